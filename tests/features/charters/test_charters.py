@@ -342,6 +342,7 @@ def test_poster_and_website_list_only_the_names_allowed_for_publication(app: App
     assert all(
         phrase in outputs["wall"] for phrase in ("Version 1 du 10 janvier 2026", "4 signataires", "ne figure pas")
     )
+
     # A signatory's certificate names the organisation and who signed for it.
     certificate_text = read_pdf_text(app.service(CharterDocumentsService).write_certificates, text, [ids[WOMAN]])
     assert f"{WOMAN} a signé le 15 janvier 2027" in certificate_text

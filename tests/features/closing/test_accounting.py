@@ -130,7 +130,8 @@ def test_dues_payments_a_deposit_slip_and_a_bounce_give_the_usual_entries(app: A
         {"4110": 200, "5120": 1900, "1100": -2100},
         {"4110": 300, "5120": -300},
     ]
-    assert (list_totals(app), list_totals(app, NEXT_YEAR)) == ([0, 2100, 1900, 0, 200], [200, 0, -300, 0, 500])
+    assert list_totals(app) == [0, 2100, 1900, 0, 200]
+    assert list_totals(app, NEXT_YEAR) == [200, 0, -300, 0, 500]
 
 
 @sqlite_only
@@ -157,7 +158,8 @@ def test_a_december_payment_for_dues_called_in_january_is_an_advance(app: Applic
     set_clock_date(clock, JANUARY)
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=date(2028, 1, 4)))
     pay(app, members["Caillou"], 600, date(2027, 12, 28))
-    assert (list_totals(app), list_totals(app, NEXT_YEAR)) == ([0, 2100, 600, 300, 1800], [1800, 2100, 0, -300, 3600])
+    assert list_totals(app) == [0, 2100, 600, 300, 1800]
+    assert list_totals(app, NEXT_YEAR) == [1800, 2100, 0, -300, 3600]
 
 
 @sqlite_only
@@ -228,10 +230,8 @@ def test_the_journal_is_a_fec_for_a_whole_year_with_a_siren_and_otherwise_a_work
     assert export_journal_name(YEAR) == "Journal des écritures.xlsx"
 
     add_invoicing_details(app)
-    assert (export_journal_name(YEAR), export_journal_name(AccountingPeriod.from_months(YEAR.first_on, 3))) == (
-        FEC,
-        "Journal des écritures.xlsx",
-    )
+    assert export_journal_name(YEAR) == FEC
+    assert export_journal_name(AccountingPeriod.from_months(YEAR.first_on, 3)) == "Journal des écritures.xlsx"
 
     with app.store.write("From September") as unit:
         unit.get(Association, 1).year_kind = MembershipYearKind.FIXED
@@ -254,7 +254,9 @@ def test_new_caledonia_has_no_fec_and_no_decimals(app: Application, tmp_path: Pa
     assert sample.read_worksheet_rows(files["Journal des écritures.xlsx"])[1]["Débit"] == 3100
     assert not any(name.endswith(".txt") for name in files)
     summary = flat(extract_pdf_text(files["0 Synthèse.pdf"]))
-    assert ("2 100 FCFP" in summary, ",00" in summary, "€" in summary) == (True, False, False)
+    assert "2 100 FCFP" in summary
+    assert ",00" not in summary
+    assert "€" not in summary
 
     (tmp_path / "a.xlsx").write_bytes(files["Paiements reçus.xlsx"])
     assert b'<xf numFmtId="4"' not in files_in(tmp_path / "a.xlsx")["xl/styles.xml"], "Excel’s format with decimals"
@@ -274,25 +276,33 @@ def test_the_archive_is_identical_when_exported_again_until_the_period_changes_o
         assert last_export is not None
         return last_export.is_outdated
 
+    # An archive made during the year differs from one made after its end.
     provisional = export_archive("a.zip")
     set_clock_date(clock, JANUARY)
     assert export_archive("b.zip") != provisional
 
+    # A late payment in the period outdates the last export.
     pay(app, members["Brume"], 600, JUNE)
     assert is_outdated()
     exported = export_archive("c.zip")
-    assert (app.closing.locked_until(), is_outdated()) == (None, False), "nothing locks by itself"
+    assert app.closing.locked_until() is None, "nothing locks by itself"
+    assert not is_outdated(), "nothing locks by itself"
 
+    # Another day gives the same bytes, and writes nothing.
     set_clock_date(clock, date(2028, 1, 20))
     before = dump_tables(app.store)
-    assert (export_archive("d.zip"), dump_tables(app.store)) == (exported, before)
+    assert export_archive("d.zip") == exported
+    assert dump_tables(app.store) == before
 
+    # Once the year is locked, later payments and changes of name do not reach its archive.
     app.closing.lock(YEAR.last_on)
     pay(app, members["Caillou"], 300)
     with app.store.write("Renamed") as unit:
         unit.get(Party, members["Brume"]).name = "Brume & Cie"
-    assert (export_archive("e.zip"), is_outdated()) == (exported, False)
+    assert export_archive("e.zip") == exported
+    assert not is_outdated()
 
+    # Unlocking outdates the export again.
     app.closing.unlock(UnlockAccounts(first_on=YEAR.first_on, reason="Un oubli"))
     assert is_outdated()
     assert export_archive("f.zip") != exported
@@ -338,7 +348,8 @@ def test_last_year_is_offered_for_six_months_until_it_is_locked(app: Application
     assert app.closing.accounts().span == NEXT_YEAR
 
     set_clock_date(clock, JANUARY)
-    assert (app.closing.accounts().span, app.closing.accounts().years) == (YEAR, (NEXT_YEAR, YEAR))
+    assert app.closing.accounts().span == YEAR
+    assert app.closing.accounts().years == (NEXT_YEAR, YEAR)
 
     app.closing.lock(YEAR.last_on)
     assert app.closing.accounts().span == NEXT_YEAR
@@ -550,7 +561,10 @@ def test_a_credit_note_of_a_later_year_lowers_the_income(app: Application, clock
     assert list_entry_amounts(app, NEXT_YEAR, JournalCode.DUES) == [{"4457": 50, "7560": 250, "4110": -300}]
 
 
-@pytest.mark.parametrize(("changed_on", "account"), [(None, "7560"), (JANUARY, "6540")])
+@pytest.mark.parametrize(
+    ("changed_on", "account"),
+    [pytest.param(None, "7560", id="corrected"), pytest.param(JANUARY, "6540", id="given up in January")],
+)
 def test_a_locked_due_is_an_expense_only_if_given_up(
     app: Application, clock: FixedClock, changed_on: date | None, account: str
 ) -> None:

@@ -558,7 +558,8 @@ def assert_fec_agrees(app: Application, span: AccountingPeriod, archive: Path) -
     for account in report.accounts:
         assert by_number[numbers["account", account.id]] == account.closing
 
-    assert (by_number["445710"], by_number["419100"] + by_number["471000"]) == (-report.vat, -report.credits)
+    assert by_number["445710"] == -report.vat
+    assert by_number["419100"] + by_number["471000"] == -report.credits
     if accounts.basis is AccountingBasis.ACCRUAL:
         assert sum(by_number[number] for number in ("401000", "411000", "441000")) == report.owed - report.to_pay
 
@@ -591,6 +592,7 @@ def test_generated_years_add_up_everywhere_and_locked_figures_stay(
         app.closing.lock(span.last_on)
         locked[span] = read_figures(app, span)
 
+    # The last argument of ``work_until`` is the average number of days between two actions.
     work_until(date(2027, 10, 10), 2)
     lock(AccountingPeriod(YEAR.first_on, date(2027, 9, 30)))
     treasurer.open_account("Caisse", AccountKind.CASH, 45)
@@ -609,6 +611,7 @@ def test_generated_years_add_up_everywhere_and_locked_figures_stay(
             actions = (treasurer.add_tax, treasurer.cancel_as_mistake, treasurer.undo_any_action, app.redo)
             treasurer.attempt(treasurer.random.choice((*actions, treasurer.undo_any_action)))
 
+    # The ledger must still agree with itself after actions that the notes cannot follow.
     act_without_notes()
     assert_all_agrees(None)
 

@@ -62,7 +62,8 @@ def test_paying_a_sale_before_the_call_creates_no_due(app: Application) -> None:
     save_scale(app)
     add_sale(app, "Stand", 25, party_id=company)
     app.dues.record_payment(cheque(company, "25", "1"))
-    assert (app.dues.member_dues(company), app.dues.other_debts()) == ((), ())
+    assert app.dues.member_dues(company) == ()
+    assert app.dues.other_debts() == ()
 
 
 def test_a_gift_pays_no_later_dues_and_its_receipt_says_so(app: Application) -> None:
@@ -75,7 +76,8 @@ def test_a_gift_pays_no_later_dues_and_its_receipt_says_so(app: Application) -> 
     file = io.BytesIO()
     receipts.write_pages(file, receipts.addressees, ())
     text = flat(extract_pdf_text(file.getvalue()))
-    assert ("Votre don s’élève à 60,00 €" in text, "prochaine cotisation" in text) == (True, False)
+    assert "Votre don s’élève à 60,00 €" in text
+    assert "prochaine cotisation" not in text
 
 
 def test_a_non_members_credit_becomes_a_gift_with_a_receipt_and_stays_one_when_moved_to_a_member(
@@ -90,10 +92,12 @@ def test_a_non_members_credit_becomes_a_gift_with_a_receipt_and_stays_one_when_m
     assert_undoable(app, lambda: app.dues.give_credit(command))
 
     printed, _email = read_letter_texts(app.dues_letters.prepare_receipts([row.id]), -row.id)
-    assert ("Votre don s’élève à 200,00 €" in printed, "adhérent" in printed) == (True, False)
+    assert "Votre don s’élève à 200,00 €" in printed
+    assert "adhérent" not in printed
 
     app.dues.edit_payment(EditPayment(id=row.id, version=load_payment(app, row.id).version, party_id=company))
-    assert (list_parts(app, row.id), load_payment(app, row.id).credit) == ([("Don", 200)], 0)
+    assert list_parts(app, row.id) == [("Don", 200)]
+    assert load_payment(app, row.id).credit == 0
 
 
 def test_a_slip_can_be_backdated_to_its_cheques_and_names_what_each_pays(app: Application) -> None:
@@ -104,6 +108,7 @@ def test_a_slip_can_be_backdated_to_its_cheques_and_names_what_each_pays(app: Ap
         app.dues.record_payment(cheque(None, "12", "2", paid_on=MAY, payer="luc roy")),
     ]
 
+    # A slip is dated neither before its cheques nor in the future.
     for day in (MAY - timedelta(days=1), app.today + timedelta(days=1)):
         with pytest.raises(UserError):
             app.dues.create_deposit_slip(ids, on=day)
@@ -112,7 +117,10 @@ def test_a_slip_can_be_backdated_to_its_cheques_and_names_what_each_pays(app: Ap
     file = io.BytesIO()
     app.dues.write_deposit_slip(slip.id, file)
     text = flat(extract_pdf_text(file.getvalue()))
-    assert (slip.deposited_on, slip.total, "Don (60,00 €)" in text, "Concert" in text) == (MAY, 372, True, True)
+    assert slip.deposited_on == MAY
+    assert slip.total == 372
+    assert "Don (60,00 €)" in text
+    assert "Concert" in text
 
 
 def test_a_bounce_and_its_fee_are_one_step(app: Application) -> None:
@@ -136,7 +144,9 @@ def test_a_late_sale_is_reminded_without_touching_the_dues_or_leading_to_a_notic
     debts = app.dues.debts_detail()
     (row,) = debts.others
     (todo,) = iter_other_debt_todos(debts, has_list=True)
-    assert (row.late, row.held, row.level is ReminderLevel.NOTICE) == (300, None, False)
+    assert row.late == 300
+    assert row.held is None
+    assert not (row.level is ReminderLevel.NOTICE)
     assert todo.route == SendReceivableRemindersRoute()
     assert app.dues.dues_status(company).standing is DuesStatus.UP_TO_DATE
     assert company not in app.dues_letters.prepare_formal_notices().debtors
@@ -155,11 +165,13 @@ def test_a_guest_is_reminded_and_thanked_at_the_address_of_the_registration(app:
     app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy", email="luc@example.org"))
     (debt,) = app.dues.other_debts()
     (reminded,) = app.dues_letters.prepare_payment_reminders([debt.id]).addressees
-    assert (reminded.email, reminded.exclusion_reason) == ("luc@example.org", None)
+    assert reminded.email == "luc@example.org"
+    assert reminded.exclusion_reason is None
 
     app.dues.record_payment(cheque(None, "12", "1", payer="Luc Roy"))
     (thanked,) = app.dues_letters.prepare_receivable_receipts([debt.id]).addressees
-    assert (thanked.email, app.dues.other_debts()) == ("luc@example.org", ())
+    assert thanked.email == "luc@example.org"
+    assert app.dues.other_debts() == ()
 
 
 def test_next_years_call_includes_a_member_whose_joining_date_is_in_that_year(app: Application) -> None:

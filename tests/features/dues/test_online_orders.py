@@ -70,6 +70,7 @@ def test_three_files_in_any_order_and_twice_give_the_same_accounts(club: Club, f
     ]
     club.add_adult("Sophie", "Roux")  # her own due is proposed for what she paid for her children
 
+    # The second round of imports must change nothing.
     for _twice in range(2):
         for file in files:
             if file == "members":
@@ -96,7 +97,8 @@ def test_three_files_in_any_order_and_twice_give_the_same_accounts(club: Club, f
 def test_members_list_alone_makes_one_payment_and_a_gift_of_the_payer(club: Club) -> None:
     club.app.association.set_feature_enabled("bank", False)
     report = club.import_members(FAMILY_ORDER)
-    assert (report.new_fields, report.warnings) == ((), 0)
+    assert report.new_fields == ()
+    assert report.warnings == 0
 
     club.app.association.set_feature_enabled("bank", True)
     import_payout(club.app, OCTOBER, 170)
@@ -125,7 +127,14 @@ def test_each_list_is_one_undo_step(club: Club) -> None:
     assert_undoable(club.app, lambda: club.import_payments(INSTALMENT_ORDER))
 
 
-@pytest.mark.parametrize(("is_locked", "ranks"), [(False, (0, 1, 2)), (True, (0, 1, 2)), (True, (2, 0, 1))])
+@pytest.mark.parametrize(
+    ("is_locked", "ranks"),
+    [
+        pytest.param(False, (0, 1, 2), id="in order"),
+        pytest.param(True, (0, 1, 2), id="in order after a lock"),
+        pytest.param(True, (2, 0, 1), id="last first after a lock"),
+    ],
+)
 def test_monthly_lists_of_instalments_add_up_to_the_order(club: Club, is_locked: bool, ranks: tuple[int, ...]) -> None:
     club.import_members(INSTALMENT_ORDER)
     if is_locked:
@@ -167,6 +176,8 @@ def test_refund_is_recorded_once_from_either_list(club: Club, steps: tuple[str, 
 
 def test_refund_of_one_member_leaves_the_rest_of_the_order(club: Club) -> None:
     club.import_members(FAMILY_ORDER)
+
+    # The second import must not refund again.
     for _twice in range(2):
         club.import_members(FAMILY_ORDER._replace(members=[CHLOE, DAVID._replace(status="Remboursé")]))
     assert club.dues() == {"Chloé": (80, 80), "David": (80, 0)}
@@ -268,16 +279,21 @@ def test_instalment_is_known_by_its_reference(club: Club) -> None:
     listed = build_payments_list(INSTALMENT_ORDER._replace(instalments=INSTALMENT_ORDER.instalments[:2]))
     club.bank.import_file(listed)
 
+    # Another date and e-mail address do not make a known instalment new.
     redated = listed.replace(b"14/10/2026", b"16/10/2026").replace(b"example.org", b"example.net")
     assert club.bank.import_file(redated).added_count == 0
 
+    # A known reference with another amount is refused.
     with pytest.raises(UserError, match="9001"):
         club.bank.import_file(listed.replace(b"50,00", b"45,00"))
 
+    # The October instalment under another payment reference is new, once.
     same_day = listed.replace(b"90011014", b"777")
-    assert [club.bank.import_file(same_day).added_count for _twice in range(2)] == [1, 0]
+    assert club.bank.import_file(same_day).added_count == 1
+    assert club.bank.import_file(same_day).added_count == 0
     assert club.figures()["HelloAsso"] == 170
 
+    # A refund finds its instalment although the date has changed.
     club.bank.import_file(redated.replace("10/2026 10:00:00;Payé".encode(), "10/2026 10:00:00;Remboursé".encode()))
     assert club.figures()["HelloAsso"] == 120
     assert len(club.app.dues.payments()) == 4
@@ -315,7 +331,8 @@ def test_reimporting_a_known_order_does_not_revert_later_changes(club: Club) -> 
     assert club.dues()["Eva"] == (80, 80)
 
     report = club.import_members(order, build_adult_order(2, "Hugo Blanc"), changes_protected_dues=True)
-    assert (report.to_change, club.dues()["Eva"]) == (0, (80, 80))
+    assert report.to_change == 0
+    assert club.dues()["Eva"] == (80, 80)
 
 
 def test_reimporting_last_seasons_order_does_not_change_this_seasons_enrolment(club: Club) -> None:
@@ -328,7 +345,8 @@ def test_reimporting_last_seasons_order_does_not_change_this_seasons_enrolment(c
     club.import_members(new, other._replace(day=new.day))
 
     report = club.import_members(old, other._replace(day=new.day))
-    assert (report.to_change, club.dues(2027)["Chloé"]) == (0, (120, 120))
+    assert report.to_change == 0
+    assert club.dues(2027)["Chloé"] == (120, 120)
 
 
 def test_order_is_still_recognised_after_its_member_is_merged(club: Club) -> None:
@@ -363,11 +381,13 @@ def test_order_of_an_erased_member_is_not_counted_again(club: Club, with_payment
 def test_treasurer_adds_the_money_of_a_list_that_the_secretary_imported(club: Club) -> None:
     orders = [FAMILY_ORDER, build_adult_order(1, "Eva Cazenave", promo=20)]
     club.app.store.role = Role.SECRETARIAT
-    assert (club.import_members(*orders).to_create, club.figures()) == (3, {})
+    assert club.import_members(*orders).to_create == 3
+    assert club.figures() == {}
 
     club.app.store.role = Role.MONEY
     club.import_members(*orders)
-    assert (club.dues()["Eva"], club.figures()["HelloAsso"]) == ((100, 100), 270)
+    assert club.dues()["Eva"] == (100, 100)
+    assert club.figures()["HelloAsso"] == 270
 
 
 def test_typed_cheque_does_not_stop_an_import(club: Club) -> None:
@@ -395,7 +415,8 @@ def test_orders_and_refunds_after_a_lock_can_be_undone(club: Club) -> None:
 
     club.app.closing.lock(date(2026, 11, 20))
     assert_undoable(club.app, lambda: club.import_payments(INSTALMENT_ORDER._replace(status="Remboursé")))
-    assert (club.figures(), club.bank.unmatched_lines()) == ({}, ())
+    assert club.figures() == {}
+    assert club.bank.unmatched_lines() == ()
 
 
 @pytest.mark.parametrize("was_imported", [False, True])
@@ -438,7 +459,8 @@ def test_payment_matched_before_its_members_list_is_not_announced_again(club: Cl
     accept_first_proposals(club.app, *club.bank.unmatched_lines())
 
     report = club.import_members(order, FAMILY_ORDER._replace(status="Remboursé"))
-    assert (report.payments.count, report.lines[1].handling) == (0, "Remboursé")
+    assert report.payments.count == 0
+    assert report.lines[1].handling == "Remboursé"
 
 
 @pytest.mark.parametrize("is_locked", [False, True])
@@ -454,7 +476,9 @@ def test_refund_imported_a_year_later_counts_with_its_payment(club: Club, by_mem
     if by_members:
         club.import_members(refunded)
     club.import_payments(refunded)
-    assert (club.figures(2026), club.figures(2027), club.bank.unmatched_lines()) == ({}, {}, ())
+    assert club.figures(2026) == {}
+    assert club.figures(2027) == {}
+    assert club.bank.unmatched_lines() == ()
 
 
 def test_payments_list_first_imported_after_an_erasure_does_not_restore_the_name(club: Club) -> None:
@@ -465,7 +489,8 @@ def test_payments_list_first_imported_after_an_erasure_does_not_restore_the_name
     club.import_payments(order)
     club.import_payments(order)
     assert not find_values_in_tables(club.app, ("Cazenave", "@example.org"))
-    assert (club.figures()["HelloAsso"], club.bank.unmatched_lines()) == (120, ())
+    assert club.figures()["HelloAsso"] == 120
+    assert club.bank.unmatched_lines() == ()
 
 
 def test_instalments_first_seen_after_an_erasure_replace_the_assumed_payment(club: Club) -> None:
@@ -476,7 +501,8 @@ def test_instalments_first_seen_after_an_erasure_replace_the_assumed_payment(clu
     instalments = [(DAY, 40), (OCTOBER, 40), (NOVEMBER, 40)]
     club.import_payments(order._replace(instalments=instalments[:2]))
     club.import_payments(order._replace(instalments=instalments))
-    assert (club.figures(), club.bank.unmatched_lines()) == ({"HelloAsso": 120, "Cotisations": 120}, ())
+    assert club.figures() == {"HelloAsso": 120, "Cotisations": 120}
+    assert club.bank.unmatched_lines() == ()
     assert not find_values_in_tables(club.app, ("Cazenave", "@example.org"))
 
 
@@ -487,4 +513,5 @@ def test_instalments_go_on_after_the_erasure_of_one_member_of_the_order(club: Cl
     erase_member(club, "Chloé")
 
     club.import_payments(order)
-    assert (club.figures(), club.bank.unmatched_lines()) == ({"HelloAsso": 160, "Cotisations": 160}, ())
+    assert club.figures() == {"HelloAsso": 160, "Cotisations": 160}
+    assert club.bank.unmatched_lines() == ()

@@ -69,6 +69,7 @@ def test_order_from_a_second_campaign_becomes_an_activity(club: Club, files: tup
     orders = {"membership": build_order(1, "Adhésion", 15), "class": build_order(2, "Yoga", 180, promo=18)}
     club.go_to(year, 11, 25)
 
+    # Each file is imported twice, which must change nothing.
     for file in files * 2:
         if file == "payments":
             club.import_payments(*orders.values())
@@ -76,7 +77,8 @@ def test_order_from_a_second_campaign_becomes_an_activity(club: Club, files: tup
         else:
             club.import_members(orders[file], rates=RATES)
 
-    assert (club.dues(), club.dues(2027)) == ({"Alice": (177, 177)}, {})
+    assert club.dues() == {"Alice": (177, 177)}
+    assert club.dues(2027) == {}
     assert club.figures() == {"HelloAsso": 177, "Cotisations": 177}
     assert read_rates_and_activities(club) == [("Adhésion", "Yoga")]
 
@@ -85,7 +87,9 @@ def test_two_classes_of_one_order_are_no_duplicate(club: Club) -> None:
     both = build_order(1, "Adulte", 120)
     pilates = OrderedMember("Alice Renaud", "Pilates", 90)
     report = club.import_members(both._replace(members=[*both.members, pilates]))
-    assert (report.doubtful, report.warnings, club.dues()) == (0, 0, {"Alice": (210, 210)})
+    assert report.doubtful == 0
+    assert report.warnings == 0
+    assert club.dues() == {"Alice": (210, 210)}
 
     club.import_members(both._replace(members=[*both.members, pilates._replace(status="Remboursé")]))
     assert club.figures() == {"HelloAsso": 120, "Cotisations": 120}
@@ -105,7 +109,8 @@ def test_renewal_of_only_the_second_class_owes_only_that(club: Club) -> None:
     club.import_members(build_order(1, "Adulte", 120), build_order(2, "Enfant", 80))
     club.go_to(2027, 9, 25)
     club.import_members(build_order(3, "Enfant", 80, day=date(2027, 9, 14)))
-    assert (club.dues(), club.dues(2027)) == ({"Alice": (200, 200)}, {"Alice": (80, 80)})
+    assert club.dues() == {"Alice": (200, 200)}
+    assert club.dues(2027) == {"Alice": (80, 80)}
 
 
 def test_class_adds_to_a_membership_paid_at_the_desk(club: Club) -> None:
@@ -135,7 +140,8 @@ def test_low_amount_is_a_deposit_until_the_rest_is_ordered(club: Club, rest: str
 def test_low_amount_is_the_price_once_the_user_has_said_so(club: Club) -> None:
     club.import_members(build_order(1, "Adulte", 100), full_prices={"Adulte": True})
     report = club.import_members(build_order(2, "Adulte", 100, "Marc Tessier"))
-    assert (report.season.deposit_questions, club.dues()) == ((), {"Alice": (100, 100), "Marc": (100, 100)})
+    assert report.season.deposit_questions == ()
+    assert club.dues() == {"Alice": (100, 100), "Marc": (100, 100)}
 
 
 def test_free_price_is_the_amount_that_each_member_chose(club: Club) -> None:
@@ -187,14 +193,16 @@ def test_last_seasons_list_does_not_change_this_seasons_enrolment(club: Club) ->
     club.go_to(2027, 11, 25)
     club.app.dues.enrol([club.find("Alice")], 2027)
     club.import_members(build_order(1, "Enfant", 80, options={"Piano": 150}))
-    assert (club.dues(), club.dues(2027)) == ({"Alice": (230, 230)}, {"Alice": (120, 0)})
+    assert club.dues() == {"Alice": (230, 230)}
+    assert club.dues(2027) == {"Alice": (120, 0)}
 
 
 def test_last_seasons_list_enrols_somebody_whom_this_seasons_list_added(club: Club) -> None:
     club.go_to(2027, 11, 25)
     club.import_members(build_order(2, "Adulte", 120, day=date(2027, 9, 14), options={"Piano": 150}))
     club.import_members(build_order(1, "Enfant", 80))
-    assert (club.dues(), club.dues(2027)) == ({"Alice": (80, 80)}, {"Alice": (270, 270)})
+    assert club.dues() == {"Alice": (80, 80)}
+    assert club.dues(2027) == {"Alice": (270, 270)}
 
 
 @pytest.mark.parametrize(("wrong", "right"), [(2026, 2027), (2027, 2026)])
@@ -205,8 +213,10 @@ def test_list_imported_again_for_the_right_season_moves_its_orders(club: Club, w
     club.import_payments(june)
 
     assert_undoable(club.app, lambda: club.import_members(june, year=right))
-    assert (club.dues(wrong), club.dues(right)) == ({}, {"Alice": (250, 250)})
-    assert (len(club.app.dues.payments()), club.bank.unmatched_lines()) == (1, ())
+    assert club.dues(wrong) == {}
+    assert club.dues(right) == {"Alice": (250, 250)}
+    assert len(club.app.dues.payments()) == 1
+    assert club.bank.unmatched_lines() == ()
 
 
 def test_order_of_an_erased_member_does_not_recreate_the_record(club: Club) -> None:

@@ -239,7 +239,7 @@ def test_a_transfer_for_tickets_asks_which_receivable_it_pays(demo_window: MainW
     demo_window.go_to(BankLinesRoute())
     user.wait(READ_MS)
 
-    # "N" refuses the proposals and "E" chooses tickets.
+    # "N" then "E" categorise the line as income from events.
     press(user, "N", "E", "Ctrl+Return")
     card = get_bank_view(demo_window).line.split_card
     assert card is not None
