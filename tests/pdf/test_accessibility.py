@@ -126,7 +126,7 @@ def _officers() -> bytes:
     [
         _ballots,
         _cards,
-        lambda: _cards(250),
+        pytest.param(lambda: _cards(250), id="many cards"),
         _labels,
         _attendance,
         _attendance_over_several_days,

@@ -109,6 +109,7 @@ def test_letter_prints_and_tags_all_its_parts_in_order() -> None:
 
 
 def test_only_the_address_shows_through_the_envelope_window() -> None:
+    # In millimetres: search a wide zone around the window, and find ink only in the address area.
     box = find_printed_bounds(render_grey_page(print_letters(build_letter())), 90, 35, 205, 95)
     assert box is not None
     left, top, right, bottom = box
@@ -133,6 +134,8 @@ def test_link_is_clickable() -> None:
 def test_reply_coupon_is_at_the_foot_of_the_last_page() -> None:
     short = replace(build_letter(), parts=(build_letter().parts[0], build_letter().parts[-1]))
     page = render_grey_page(print_letters(short))
+
+    # In millimetres: the page is blank between the text and the coupon, which reaches the bottom margin.
     assert find_printed_bounds(page, 19, 160, 191, 210) is None
     box = find_printed_bounds(page, 19, 210, 191, 276)
     assert box is not None

@@ -27,6 +27,8 @@ def test_labels_stay_inside_their_cells() -> None:
     file = io.BytesIO()
     assert write_labels(file, labels, author="A", start_cell=20, is_demonstration=True) == 2
 
+    # Cells 20 and 21 end the first sheet. They start 73.24 and 139.28 mm from the left and 243.75 mm from the top, and
+    # measure 63.5 by 38.1 mm.
     page = render_grey_page(file.getvalue())
     box = find_printed_bounds(page, 73.24, 240, 210, 297)
     assert box is not None

@@ -84,7 +84,8 @@ def test_a_word_document_uses_real_styles_lists_links_and_page_numbers() -> None
     ]
 
     first, nested, second, restarted = (paragraph._p.pPr.numPr for paragraph in paragraphs[3:7])
-    assert (nested.ilvl.val, first.numId.val) == (1, second.numId.val)
+    assert nested.ilvl.val == 1
+    assert first.numId.val == second.numId.val
     assert restarted.numId.val != first.numId.val
 
     assert paragraphs[2].hyperlinks[0].url == "https://ville.example/a"

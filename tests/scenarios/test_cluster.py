@@ -141,6 +141,7 @@ def test_a_first_year_gives_the_figures_worked_out_by_hand(
     assert read_totals(app, 2026) == (0, 0, 0)
     invoice_dues(app, smtp)
 
+    # A payment made before the year starts is an advance, and no income of 2026.
     set_clock_date(clock, date(2026, 12, 20))
     receive_transfer(app, "HOLDING AA", due_of(app, find_member_id(app, "Altéa")).invoice, 300)
     assert due_of(app, find_member_id(app, "Altéa")).balance == 0
@@ -334,7 +335,8 @@ def hold_same_day_assembly(app: Application, smtp: MailServer, clock: FixedClock
 def erase_former_contact(app: Application) -> None:
     cyril = [find_person(app, "Cyril Costa").id]
     report = build_integrity_report(app)
-    assert (report["register"], report["register_sealed"]) == ("ok", 1)
+    assert report["register"] == "ok"
+    assert report["register_sealed"] == 1
 
     plan = app.privacy.plan_erasure(cyril)
     assert [title.partition(" · ")[0] for title in plan.documents] == ["votes.csv"]

@@ -76,7 +76,8 @@ def test_imported_group_counts_among_related_members_but_is_not_convened(
     letters = app.meetings.convocation_letters(meeting_id, with_candidates=False)
 
     assert read_groups(app) == GROUPS
-    assert ([group.votes for group in findings.groups], findings.votes) == ([4], 6)
+    assert [group.votes for group in findings.groups] == [4]
+    assert findings.votes == 6
     assert {row.name for row in letters.addressees} == set(member_ids) == {name for name, _group in COMPANIES[1:]}
 
 
@@ -125,13 +126,16 @@ def test_an_imported_holding_heads_its_subsidiaries(
     assert counts(app.imports.import_file(file)) == {"unchanged": 2}
 
 
-def test_a_holding_added_then_deleted_leaves_the_group(app: Application, member_ids: dict[str, int]) -> None:
+def test_a_group_is_unchanged_after_its_holding_is_added_then_deleted(
+    app: Application, member_ids: dict[str, int]
+) -> None:
     holding_id = app.members.add_member(AddMember(name="Groupe Niaouli", category_id=app.members.categories()[0].id))
     assert app.members.member(member_ids["Kaori"]).parent_id == holding_id
 
     assert_undoable(app, lambda: app.members.delete_members([holding_id]))
 
-    assert (read_member_ids(app), read_groups(app)) == (member_ids, GROUPS)
+    assert read_member_ids(app) == member_ids
+    assert read_groups(app) == GROUPS
 
 
 @pytest.mark.parametrize(("kept", "absorbed"), [("Sagaie", "Cagou"), ("Cagou", "Sagaie"), ("Troca", "Kaori")])
@@ -216,4 +220,5 @@ def test_representatives_with_one_name_are_an_uncertain_link(app: Application, t
 
     findings = app.service(RelatedMembersService).findings(app.meetings.save_meeting(build_assembly()))
 
-    assert ([fact.display_text for fact in findings.weak_links], findings.groups) == (["Bruno Belin"], ())
+    assert [fact.display_text for fact in findings.weak_links] == ["Bruno Belin"]
+    assert findings.groups == ()

@@ -49,7 +49,8 @@ def test_only_a_repeatable_field_may_have_two_columns(qtbot: QtBot, review: Colu
 def test_unknown_value_is_asked_once_without_a_default_and_keeps_its_answer(qtbot: QtBot, review: ColumnReview) -> None:
     questions = list_value_questions(1, "Vient", ["oui", "Bof", "bof", "?"], CHOICES)
     review.set_questions(questions[:1])
-    assert (review.answers(), review.is_complete) == ({}, False)
+    assert review.answers() == {}
+    assert not review.is_complete
     assert "« Bof » dans la colonne « Vient » (2 lignes)" in review.questions.focus_problem().replace("\xa0", " ")
 
     with qtbot.waitSignal(review.answers_changed):
@@ -57,7 +58,8 @@ def test_unknown_value_is_asked_once_without_a_default_and_keeps_its_answer(qtbo
     assert review.is_complete
 
     review.set_questions(questions)
-    assert (review.answers(), review.is_complete) == ({(1, "bof"): "no"}, False)
+    assert review.answers() == {(1, "bof"): "no"}
+    assert not review.is_complete
 
 
 def test_popup_of_choices_shows_its_last_choice_whole(review: ColumnReview) -> None:
