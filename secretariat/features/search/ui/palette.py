@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, QTimer
@@ -13,11 +13,13 @@ from shiboken6 import isValid
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.routes import LogCallRoute
 from secretariat.features.search.rows import SearchResult
+from secretariat.features.search.ui.key_hints import PaletteKeyHints, build_key_hint
 from secretariat.features.search.ui.palette_actions import PaletteAction
 from secretariat.features.search.ui.palette_controller import PaletteController, PaletteResults
 from secretariat.features.search.ui.palette_items import PaletteItem
-from secretariat.features.search.ui.preview_panel import WIDTH, SearchPreviewPanel
-from secretariat.features.search.ui.results_view import PaletteResultsLayout, PaletteResultsView
+from secretariat.features.search.ui.preview_panel import PREVIEW_WIDTH, SearchPreviewPanel
+from secretariat.features.search.ui.results_layout import NO_ROW, PaletteResultsLayout
+from secretariat.features.search.ui.results_view import PaletteResultsView
 from secretariat.hookspecs.search import SearchGroup
 from secretariat.hookspecs.window import SearchHost
 from secretariat.ui import theme
@@ -25,7 +27,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.help_request import request_help
 from secretariat.ui.screen_reader import announce
-from secretariat.ui.widgets.basic_controls import KeyCap, ThemedIcon, column, divider_line, label, row, wrap_layout
+from secretariat.ui.widgets.basic_controls import ThemedIcon, column, divider_line, label, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import Panel
 
@@ -38,44 +40,9 @@ _MIN_WIDTH_WITH_PREVIEW = 1_100
 _TAB_HINT_WIDTH = 120
 _QUERY_LIFETIME_MS = 60_000
 _PREVIEW_DELAY_MS = 90  # the preview waits for a pause in typing
-_ALL = "all"
+_ALL = "all"  # key of the chip that filters nothing
 _TEXT_KEYS = frozenset(range(0x100)) - {Qt.Key.Key_C, Qt.Key.Key_K}  # passed straight to the field
 _STEPS = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1, Qt.Key.Key_PageDown: 8, Qt.Key.Key_PageUp: -8}
-
-
-def build_key_hint(key: str, description: str) -> QWidget:
-    """Build a widget with a key cap and its description."""
-    return wrap_layout(row(KeyCap(key), label(description, "small"), spacing=6))
-
-
-class PaletteKeyHints(QWidget):
-    """Show the key hints, with a ``status`` label on the right."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        enter = pgettext("key", "Enter")
-        self._hints = {
-            "choose": build_key_hint("Up+Down", pgettext("key", "choose")),
-            "read": build_key_hint("→", pgettext("key", "read the excerpt")),
-            "summary": build_key_hint("→", pgettext("key", "show the summary")),
-            "back": build_key_hint("←", pgettext("key", "back to the results")),
-            "open": build_key_hint(enter, pgettext("key", "open")),
-            "record": build_key_hint(enter, pgettext("key", "open the record")),
-            "call": build_key_hint("Ctrl+Return", pgettext("key", "note the call")),
-            "copy": build_key_hint("Ctrl+C", pgettext("key", "copy")),
-            "clear": build_key_hint("Esc", pgettext("key", "clear")),
-            "close": build_key_hint("Esc", _("Close").lower()),
-        }
-
-        self.status = label("", "small")
-        self.setLayout(row(*self._hints.values(), None, self.status, spacing=18, margins=(20, 10)))
-        self.show_keys(())
-
-    def show_keys(self, names: Collection[str]) -> None:
-        """Show only the key hints with these names."""
-        for name, widget in self._hints.items():
-            if widget.isHidden() == (name in names) or not self.isVisible():
-                widget.setVisible(name in names)
 
 
 def _build_search_field() -> QLineEdit:
@@ -137,7 +104,7 @@ class SearchPalette(QWidget):
 
         self.field = _build_search_field()
         self.chips = _build_group_chips()
-        self._tab = build_key_hint("Tab", pgettext("key", "filter"))
+        self._tab_hint = build_key_hint("Tab", pgettext("key", "filter"))
         self.message = _build_message_label()
         self.results_view = PaletteResultsView(context.today)
         self.preview = SearchPreviewPanel(context)
@@ -156,7 +123,7 @@ class SearchPalette(QWidget):
         field_frame = Panel("asking", margins=(7, 0))
         field_frame.add(row(ThemedIcon("search"), (self.field, 1), spacing=12))
         self._head = wrap_layout(
-            column(field_frame, row(self.chips, None, self._tab), spacing=10, margins=(16, 16, 16, 12))
+            column(field_frame, row(self.chips, None, self._tab_hint), spacing=10, margins=(16, 16, 16, 12))
         )
 
         self.frame = Panel("dialog", margins=(0,), spacing=0, parent=self)
@@ -279,7 +246,7 @@ class SearchPalette(QWidget):
         if same_index is not None:
             index = same_index
         elif results.has_no_match:
-            index = -1
+            index = NO_ROW
         else:
             index = 0
         self.results_view.show_listing(results.listing, index=index, keeps_position=same_index is not None)
@@ -327,7 +294,7 @@ class SearchPalette(QWidget):
 
         is_person = hit.member is not None
         names.append("record" if is_person else "open")
-        if is_person and self.preview.note.isVisibleTo(self.preview):
+        if hit.accepts_call_note:
             names.append("call")
         if hit.result is not None and not is_person:
             names.append("copy")
@@ -362,8 +329,10 @@ class SearchPalette(QWidget):
         self.results_view.opens_on_single_click = not has_panel
         self._separator.setVisible(has_panel and not is_preview_only)
         self.preview.setVisible(has_panel)
-        self.preview.setFixedWidth(width - 2 if is_preview_only else look.px(WIDTH))
-        self._tab.setVisible(bool(self._results.counts) and self.chips.sizeHint().width() + _TAB_HINT_WIDTH < width)
+        self.preview.setFixedWidth(width - 2 if is_preview_only else look.px(PREVIEW_WIDTH))
+        self._tab_hint.setVisible(
+            bool(self._results.counts) and self.chips.sizeHint().width() + _TAB_HINT_WIDTH < width
+        )
 
         list_width = width - self.preview.width() if has_panel else width
         message_height = self.message.heightForWidth(list_width) if self._results.message else 0
@@ -441,7 +410,7 @@ class SearchPalette(QWidget):
                     self._is_preview_only = False
                 self._update_preview()
         elif kind == QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent):
-            # Block the page's shortcuts: Ctrl+Enter would save the form underneath.
+            # Block the page's shortcuts, apart from Ctrl+Q: Ctrl+Enter would save the form underneath.
             event.setAccepted(event.key() != Qt.Key.Key_Q)
             return True
         elif kind == QEvent.Type.KeyPress and isinstance(event, QKeyEvent):

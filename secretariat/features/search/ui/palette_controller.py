@@ -19,16 +19,14 @@ from secretariat.features.search.rows import SearchResults
 from secretariat.features.search.rules import MatchQuality, count_precise_terms
 from secretariat.features.search.service import RESULTS_PER_GROUP
 from secretariat.features.search.text import format_search_changes
-from secretariat.features.search.ui.palette_actions import (
+from secretariat.features.search.ui.action_sources import (
     DynamicPaletteActions,
-    PaletteAction,
-    PaletteActionMatch,
     collect_palette_actions,
     iter_record_actions,
     list_frequent_actions,
     load_dynamic_actions,
-    match_palette_actions,
 )
+from secretariat.features.search.ui.palette_actions import PaletteAction, PaletteActionMatch, match_palette_actions
 from secretariat.features.search.ui.palette_items import (
     PaletteItem,
     PaletteSection,
@@ -37,7 +35,7 @@ from secretariat.features.search.ui.palette_items import (
     build_palette_sections,
     build_record_section,
 )
-from secretariat.features.search.ui.results_view import PaletteResultsLayout
+from secretariat.features.search.ui.results_layout import PaletteResultsLayout
 from secretariat.hookspecs.search import SearchGroup
 from secretariat.hookspecs.window import MenuCommand
 from secretariat.ui.actions import act
@@ -140,27 +138,28 @@ class PaletteController(QObject):
     def _search_records_and_actions(self, text: str, group: SearchGroup | None) -> PaletteResults:
         results = self._search.search_index(text, is_forgiving=not self.is_indexing, other_words=self._actions.words)
         matches = self._match_actions(results)
-        parts = build_palette_sections(results, matches, RESULTS_PER_GROUP)
-        if not parts:
+        palette_sections = build_palette_sections(results, matches, RESULTS_PER_GROUP)
+        if not palette_sections:
             if self.is_indexing:
                 return PaletteResults(PaletteResultsLayout(()), message=_("Searching…"))
             return self._build_no_match_results(text)
 
-        counts = {part.group: part.count for part in parts if part.group is not None}
-        ignored = _list_ignored_words(results.query, parts, matches)
+        counts = {part.group: part.count for part in palette_sections if part.group is not None}
+        ignored = _list_ignored_words(results.query, palette_sections, matches)
 
-        sections = {section.group: section for section in results.sections}
-        if group in sections:
-            parts = [build_record_section(self._search.expand_section(sections[group], _MAX_GROUP_RESULTS))]
+        record_sections = {section.group: section for section in results.sections}
+        if group in record_sections:
+            expanded = self._search.expand_section(record_sections[group], _MAX_GROUP_RESULTS)
+            palette_sections = [build_record_section(expanded)]
         elif group in counts:
-            parts = [build_action_section(results.query, matches, _MAX_GROUP_RESULTS)]
+            palette_sections = [build_action_section(results.query, matches, _MAX_GROUP_RESULTS)]
         elif ignored or results.corrected_text:
             typed = parse_search_query(text)
             if _is_name(typed):
-                parts += self._build_fallback_sections(typed, _("Not the one that you are looking for?"))
+                palette_sections += self._build_fallback_sections(typed, _("Not the one that you are looking for?"))
 
         message = format_search_changes(text, results.corrected_text, ignored)
-        return PaletteResults(PaletteResultsLayout(parts, has_see_all=group not in counts), counts, message)
+        return PaletteResults(PaletteResultsLayout(palette_sections, has_see_all=group not in counts), counts, message)
 
     def _match_actions(self, results: SearchResults) -> list[PaletteActionMatch]:
         """Return the matching actions; none if they answer only part of a query that names a record."""
@@ -180,8 +179,8 @@ class PaletteController(QObject):
             "Nothing for “{text}” among actions, members, decisions, minutes, events, notes and documents.",
             text=text.strip(),
         )
-        parts = self._build_fallback_sections(parse_search_query(text), "")
-        return PaletteResults(PaletteResultsLayout(parts), message=message, has_no_match=True)
+        palette_sections = self._build_fallback_sections(parse_search_query(text), "")
+        return PaletteResults(PaletteResultsLayout(palette_sections), message=message, has_no_match=True)
 
     def _build_fallback_sections(self, query: SearchQuery, heading: str) -> list[PaletteSection]:
         """Offer to create a record from a name or a phone number, and the help for anything else."""

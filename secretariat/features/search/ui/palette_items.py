@@ -87,6 +87,11 @@ class PaletteItem:
     def is_greyed(self) -> bool:
         return self.result is not None and self.result.entry.rank is SearchRank.ARCHIVED
 
+    @property
+    def accepts_call_note(self) -> bool:
+        """Return whether the row is a member or contact who is not archived, for whom a call may be noted."""
+        return self.member is not None and not self.is_greyed
+
     def format_side_note(self, today: date) -> str:
         """Return the text at the right of the row: kind of phone, synonym note or date."""
         result = self.result

@@ -35,7 +35,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
-WIDTH = 376
+PREVIEW_WIDTH = 376
 _MARGIN = 20
 _PADDING = 16
 _CARD_INSET = 2 * (_MARGIN + _PADDING + 2)  # the width of the panel that a card's text cannot use
@@ -149,7 +149,7 @@ class SearchPreviewPanel(Panel):
             for widget in (self.text, self._briefing_scroll)
             if widget.isVisibleTo(self)
         )
-        return inner.minimumHeightForWidth(theme.current().px(WIDTH) - 2 * _MARGIN) + more + 32
+        return inner.minimumHeightForWidth(theme.current().px(PREVIEW_WIDTH) - 2 * _MARGIN) + more + 32
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
@@ -195,8 +195,7 @@ class SearchPreviewPanel(Panel):
         self._contact_row.setVisible(bool(phone or email))
 
     def _show_buttons(self, hit: PaletteItem) -> None:
-        may_note = hit.member is not None and not hit.is_greyed
-        self.note.setVisible(may_note)
+        self.note.setVisible(hit.accepts_call_note)
         is_sentence = hit.result is not None and not hit.result.entry.title
         self.copy.setVisible(is_sentence)
 
@@ -207,7 +206,7 @@ class SearchPreviewPanel(Panel):
         else:
             verb = _("Open")
         self.open.setText(verb)
-        theme.set_prop(self.open, kind="secondary" if may_note else "primary")
+        theme.set_prop(self.open, kind="secondary" if hit.accepts_call_note else "primary")
         set_icon(self.open, "user" if hit.member else hit.icon)
 
     def _show_follow_up(self, result: SearchResult | None) -> None:
@@ -249,7 +248,7 @@ class SearchPreviewPanel(Panel):
         self._fit_text()
 
     def _fit_text(self) -> None:
-        width = self.width() if self.isVisible() else theme.current().px(WIDTH)
+        width = self.width() if self.isVisible() else theme.current().px(PREVIEW_WIDTH)
         measured = self.text.document().clone()
         # clone() loses the first block's format
         QTextCursor(measured).setBlockFormat(self.text.document().firstBlock().blockFormat())
@@ -263,17 +262,19 @@ class SearchPreviewPanel(Panel):
         self._card.setMaximumHeight(self.text.maximumHeight() + 26)
 
     def _load_briefing(self, member: MemberRoute | None) -> None:
-        if member != self._member:
-            self._member = member
-            self.briefing.hide()  # never show the previous caller's briefing under this name
-            if member is None:
-                self._live.clear()
-            else:
-                self._live.set_query(
-                    lambda app: app.search.caller_briefing(member.party_id, member.person_id), self._show_facts
-                )
-        elif member is None:
+        if member is None:
             self.briefing.hide()
+        if member == self._member:
+            return
+
+        self._member = member
+        if member is None:
+            self._live.clear()
+        else:
+            self.briefing.hide()  # never show the previous caller's briefing under this name
+            self._live.set_query(
+                lambda app: app.search.caller_briefing(member.party_id, member.person_id), self._show_facts
+            )
 
     def _show_facts(self, facts: Sequence[CallerBriefingLine]) -> None:
         clear_layout(self._facts)
