@@ -20,6 +20,8 @@ from tests.helpers.services.gifts import give
 @pytest.mark.both_databases
 def test_a_reimbursement_empties_the_account_and_leaves_the_income(app: Application) -> None:
     member_id = prepare_with_dues(app)["Caillou"]
+
+    # A voucher needs the account of its means of payment.
     with pytest.raises(ValidationError):
         pay(app, member_id, 50, method=PaymentMethod.VOUCHER)
 
@@ -36,9 +38,12 @@ def test_a_reimbursement_empties_the_account_and_leaves_the_income(app: Applicat
     assert app.dues.payments()[0].means_name == "Chèques vacances"
 
 
-def test_a_means_is_recognised_however_spelt_but_not_in_a_mixed_payment() -> None:
+def test_a_means_is_recognised_however_spelt() -> None:
     assert is_same_means("Pass’Sport", "PASS SPORT")
     assert is_same_means("Bon CAF", "bon caf")
+
+
+def test_a_mixed_payment_is_not_taken_for_one_of_its_means() -> None:
     assert not is_same_means("Pass’Sport", "chèque + pass sport")
 
 
@@ -47,6 +52,8 @@ def test_a_reimbursed_voucher_is_refunded_from_the_bank_and_a_waiting_one_is_han
     prepare_with_dues(app)
     means_id = app.ledger.save_account(SaveAccount(name="Bon CAF", kind=AccountKind.VOUCHERS))
     first_id = give(app, "50", method=PaymentMethod.VOUCHER, account_id=means_id)
+
+    # The first voucher is reimbursed, so its account can no longer refund it.
     split = SplitDraft(Decimal(50), account_id=means_id)
     app.ledger.save_transaction(SaveTransaction(paid_on=app.today, splits=(split,)))
 
@@ -55,6 +62,8 @@ def test_a_reimbursed_voucher_is_refunded_from_the_bank_and_a_waiting_one_is_han
         app.ledger.record_refund(refund)
 
     second_id = give(app, "60", method=PaymentMethod.VOUCHER, account_id=means_id)
+
+    # The balances are those of the vouchers (5118) and of the bank (512).
     for id_, balances in ((first_id, [60, 0]), (second_id, [0, 0])):
         version = next(row.version for row in app.dues.payments() if row.id == id_)
         app.dues.cancel_payment(

@@ -47,6 +47,8 @@ def test_a_cheque_is_received_once(app: Application, first: Callable[..., None])
     for second in (pay, give, sell, pay_in_bulk):
         with pytest.raises(UserError, match="Ce chèque est déjà saisi"):
             second(app, cheque_number="07000001", bank="banque du val", payer="M. Roux")
+
+    # Without its bank and payer, the same number is only a likely duplicate.
     with pytest.raises(DuplicatePaymentError):
         sell(app, cheque_number="7000001", payer="")
     assert get_balances_by_kind(app) == {AccountKind.CHEQUES: 50}

@@ -81,7 +81,8 @@ def test_bank_money_before_the_opening_balance_is_questioned(app: Application, k
     app.ledger.save_account(SaveAccount(name="Banque", opening_balance=Decimal(100), opened_on=date(2027, 3, 1)))
     with answering(choose_highlighted_answer), pytest.raises(ValidationError) as refusal:
         record(app, kind)
-    assert (list(refusal.value.errors), count_transactions(app)) == (["paid_on"], 0)
+    assert list(refusal.value.errors) == ["paid_on"]
+    assert count_transactions(app) == 0
 
     record(app, kind)
     assert count_transactions(app) == 1

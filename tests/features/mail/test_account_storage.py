@@ -71,14 +71,16 @@ def test_a_second_association_has_neither_the_account_nor_the_choice_of_drafts(o
     open_file("choir", settings).mail_accounts.save(CHOIR)
     open_file("club", settings).mail_accounts.choose_sender(DRAFTS)
     cluster = open_file("cluster", settings).mail_accounts
-    assert (cluster.list_all(), cluster.has_sender) == ((), False)
+    assert cluster.list_all() == ()
+    assert not cluster.has_sender
     assert open_file("choir", settings).mail_accounts.chosen_sender == CHOIR.address
 
 
 def test_a_successor_is_offered_the_account_and_confirms_it_without_changing_the_file(open_file: OpenFile) -> None:
     open_file("choir", Settings()).mail_accounts.save(CHOIR)
     app = open_file("choir", Settings())
-    assert (app.accounts(), app.mail_accounts.find_account_to_set_up()) == ((), CHOIR)
+    assert app.accounts() == ()
+    assert app.mail_accounts.find_account_to_set_up() == CHOIR
     app.mail_accounts.save(CHOIR)
     assert app.accounts() == (CHOIR,)
 
@@ -134,6 +136,7 @@ def test_an_account_from_older_settings_moves_once_to_the_association_that_used_
     add_mailing(open_file("cluster", Settings()), CHOIR.address)  # from another computer
     settings.accounts = [asdict(CHOIR), {"server": "half"}]
 
+    # Neither the association that did not use it here nor a read-only file takes the account.
     assert open_file("cluster", settings).mail_accounts.list_all() == ()
     reader = open_file("choir", settings, read_only=True)
     with pytest.raises(ReadOnlyError):
@@ -141,6 +144,7 @@ def test_an_account_from_older_settings_moves_once_to_the_association_that_used_
 
     assert open_file("choir", settings).accounts() == (CHOIR,)
 
+    # Once a colleague has removed it, the older settings do not bring it back.
     colleague = open_file("choir", Settings())
     assert colleague.mail_accounts.list_all() == (CHOIR,)
     colleague.mail_accounts.remove(CHOIR.address)
@@ -179,6 +183,7 @@ def test_a_password_is_kept_until_the_last_account_with_its_login_is_removed(
 def test_an_unclaimed_account_from_older_settings_is_offered_until_an_association_saves_it(open_file: OpenFile) -> None:
     settings = Settings(accounts=[asdict(CHOIR)], recent_files=["choir", "cluster"])
     app = open_file("choir", settings)
-    assert (app.accounts(), app.mail_accounts.find_account_to_set_up()) == ((), CHOIR)
+    assert app.accounts() == ()
+    assert app.mail_accounts.find_account_to_set_up() == CHOIR
     app.mail_accounts.save(CHOIR)
     assert open_file("cluster", settings).mail_accounts.find_account_to_set_up() is None

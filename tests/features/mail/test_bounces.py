@@ -122,7 +122,8 @@ def test_each_reading_resumes_where_the_last_one_ended_even_with_a_new_scanner(a
 
     box.messages[5] = build_raw_report(bounce_samples.POSTFIX, numbers["Bourdon"])
     (row,) = app.mail_reader.read().messages
-    assert (row.name, box.opened) == ("Bourdon", [2, 5])
+    assert row.name == "Bourdon"
+    assert box.opened == [2, 5]
 
     box.validity = 2  # the server numbered everything again
     assert app.mail_reader.read().messages[0].state is MessageState.REFUSED
@@ -137,6 +138,8 @@ def test_a_mailbox_of_5000_messages_is_read_from_the_last_month_on(
     messages = dict.fromkeys(range(1, 5001), LETTER) | {
         4000: build_raw_report(bounce_samples.GMAIL, numbers["Abeille"])
     }
+
+    # The same bounce also lies among the messages that are 40 days old.
     messages[10] = messages[4000]
     box = serve(messages=messages, arrived_on={number: today - timedelta(days=40) for number in range(1, 1000)})
 
@@ -191,7 +194,9 @@ def test_a_mailbox_is_not_read_if_its_account_has_no_incoming_server(app: Applic
     assert box.opened == []
 
 
-def test_an_unsubscribe_email_is_recorded_and_cannot_be_undone(app: Application, serve: Serve) -> None:
+def test_an_unsubscribe_email_is_recorded_for_good_and_leaves_queued_mail_waiting(
+    app: Application, serve: Serve
+) -> None:
     mailing = app.outbox.enqueue(
         QueueMailing(
             kind="newsletter",
@@ -216,7 +221,8 @@ def test_an_unsubscribe_email_is_recorded_and_cannot_be_undone(app: Application,
 
     result = app.mail_reader.read()
     assert result.opt_outs == [_(UNSUBSCRIBED_MESSAGES[Purpose.NEWSLETTER], name="Abeille")]
-    assert (result.errors, box.opened) == ({}, [1, 2])
+    assert result.errors == {}
+    assert box.opened == [1, 2]
 
     with pytest.raises(UserError):
         app.undo(app.history(limit=1)[0].id)

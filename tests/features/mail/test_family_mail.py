@@ -101,12 +101,15 @@ def test_children_of_one_guardian_give_one_email_to_her(app: Application, famili
 
 
 def test_child_gets_her_own_mail_from_her_birthday(app: Application, families: Families, clock: FixedClock) -> None:
+    # Léa comes of age within these 30 days.
     clock.instant += timedelta(days=30)
     (email,) = send(app, [families.lea])
     assert (email.address, email.text.partition("\n")[0]) == ("lea@example.org", "Bonjour Léa,")
 
 
-def test_minor_without_guardian_is_reached_through_the_adults(app: Application, families: Families) -> None:
+def test_minor_without_guardian_gets_mail_at_his_own_address_or_else_through_the_adults(
+    app: Application, families: Families
+) -> None:
     tom = add_person(app, "Tom Barbier", born_on=date(2015, 1, 1), email="tom@example.org")
     (alone,) = send(app, [tom])
     assert (alone.addressed_to, alone.text.partition("\n")[0]) == ("Famille BARBIER", "Bonjour,")
@@ -154,7 +157,8 @@ def test_household_and_guardian_get_one_label_each(app: Application, families: F
 
     draft = load_address_labels(app, app.members.active_ids(), Progress())
     names = ["Jean-Pierre et Monique BARBIER", "Sophie MARTIN", "Patrick LEMOINE et Brigitte MOREL"]
-    assert ([label.lines[0] for label in draft.labels], draft.missing) == (names, ())
+    assert [label.lines[0] for label in draft.labels] == names
+    assert draft.missing == ()
 
 
 def test_email_that_greets_somebody_who_died_is_not_sent(app: Application, families: Families) -> None:

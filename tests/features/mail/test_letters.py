@@ -204,7 +204,10 @@ def test_each_letter_about_an_event_passes_proofreading_and_greets_its_recipient
     reached = [addressee for addressee in letters.addressees if addressee.may_be_included]
     texts_by_name = {addressee.name: proofread_letter(letters, addressee) for addressee in reached}
 
-    assert all("Les mots de passe" in subject and "(e)" not in body for subject, body in texts_by_name.values())
+    assert texts_by_name
+    for subject, body in texts_by_name.values():
+        assert "Les mots de passe" in subject
+        assert "(e)" not in body
     if kind != INVITATION:
         assert texts_by_name["Claire Aubert"][1].startswith("Madame,")
         assert texts_by_name["Hugo Odin"][1].startswith("Monsieur,")
@@ -277,7 +280,8 @@ def test_an_event_without_participants_proposes_its_invitation(app: Application,
         CreateEvent(title="Loto", starts_on=on, starts=time(9), ends_on=on, ends=time(10))
     )
     letters = app.event_letters.prepare_mailing(event_id, "")
-    assert (letters.kind, bool(letters.addressees)) == ("invitation", True)
+    assert letters.kind == "invitation"
+    assert letters.addressees
 
 
 def test_a_moved_event_proposes_the_change_letter_until_it_is_sent(app: Application, event_id: int) -> None:

@@ -88,24 +88,34 @@ def test_an_accented_domain_is_encoded_in_the_login_the_envelope_and_the_headers
     assert message["Message-ID"].endswith("@xn--caf-dma.fr>")
 
 
-def test_account_errors_give_advice_for_the_provider() -> None:
-    gmail_account = MailAccount(address="a@b.fr", server="smtp.gmail.com")
-    wrong_password = MailConnectionError(MailConnectionFault.PASSWORD, "535 5.7.8 no")
-
-    google = build_account_error(gmail_account, wrong_password)
-    assert google.wants_app_password
-    assert str(google).startswith("Google refuse ce mot de passe. Suivez")
-
-    microsoft = build_account_error(replace(gmail_account, server="smtp.office365.com"), wrong_password)
-    assert microsoft.wants_sign_in
-    assert build_account_error(
-        replace(gmail_account, server="mx.asso.fr"),
-        MailConnectionError(MailConnectionFault.PASSWORD, "535 5.7.139 off"),
-    ).wants_sign_in
-
-    assert "le port 465" in str(
-        build_account_error(gmail_account, MailConnectionError(MailConnectionFault.UNREACHABLE))
+def test_a_password_refused_by_google_asks_for_an_app_password() -> None:
+    error = build_account_error(
+        MailAccount(address="a@b.fr", server="smtp.gmail.com"),
+        MailConnectionError(MailConnectionFault.PASSWORD, "535 5.7.8 no"),
     )
+    assert error.wants_app_password
+    assert str(error).startswith("Google refuse ce mot de passe. Suivez")
+
+
+@pytest.mark.parametrize(
+    ("host", "reply"),
+    [
+        pytest.param("smtp.office365.com", "535 5.7.8 no", id="known by its server"),
+        pytest.param("mx.asso.fr", "535 5.7.139 off", id="known by its reply"),
+    ],
+)
+def test_a_password_refused_by_microsoft_asks_to_sign_in(host: str, reply: str) -> None:
+    error = build_account_error(
+        MailAccount(address="a@b.fr", server=host), MailConnectionError(MailConnectionFault.PASSWORD, reply)
+    )
+    assert error.wants_sign_in
+
+
+def test_the_error_for_an_unreachable_server_names_its_port() -> None:
+    error = build_account_error(
+        MailAccount(address="a@b.fr", server="smtp.gmail.com"), MailConnectionError(MailConnectionFault.UNREACHABLE)
+    )
+    assert "le port 465" in str(error)
 
 
 @pytest.mark.parametrize(
@@ -149,14 +159,19 @@ def test_verification_finds_and_checks_the_mailbox_before_sending_the_test_messa
         ]
         assert checked_account.incoming == "localhost"
 
+        # The mailbox refuses to be read.
         box.on_password = "NO IMAP is off"
         with pytest.raises(MailAccountError, match="n’autorise pas la lecture") as refused:
             verify_mail_account(checked_account, PASSWORD, lambda *_step: None, bounces=BounceDetection.REQUIRED)
         assert refused.value.field == "refusals"
 
+    # The mailbox is no longer running.
     with pytest.raises(MailAccountError, match="serveur entrant") as refused:
         verify_mail_account(account(server), PASSWORD, lambda *_step: None, bounces=BounceDetection.REQUIRED)
     assert refused.value.field == "incoming"
 
+    # Only the first verification sent its test message.
     assert server.readers == [USER]
+
+    # Without bounce detection, the incoming server is forgotten.
     assert verify_mail_account(checked_account, PASSWORD, lambda *_step: None).incoming == ""

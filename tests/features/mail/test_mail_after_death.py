@@ -1,4 +1,4 @@
-"""No queued message leaves for someone who has died."""
+"""Test that no queued message leaves for someone who has died or, if meant for members, has resigned."""
 
 from __future__ import annotations
 
@@ -99,7 +99,8 @@ def test_no_email_meant_for_members_leaves_for_one_who_resigned(app: Application
         row.about_id = 0
 
     app.members.change_state(ChangeState(party_id=marc, state=State.RESIGNED, since=app.today))
-    assert (send_all(app), [row.reply for row in app.outbox.messages(mailing)]) == ([], ["left"])
+    assert send_all(app) == []
+    assert [row.reply for row in app.outbox.messages(mailing)] == ["left"]
 
 
 def test_an_email_shared_with_a_deceased_member_leaves_for_the_survivor(app: Application) -> None:

@@ -64,7 +64,8 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
     # Without an account, nothing can be sent or read.
     assert mail("send", "--dry-run") == [{"id": mailing, "waiting": 2}]
     refused = run("--db", file, "mail", "send")
-    assert (refused.code, "Pas d’adresse d’envoi" in refused.err) == (1, True)
+    assert refused.code == 1
+    assert "Pas d’adresse d’envoi" in refused.err
     assert "--refusals" in run("--db", file, "mail", "refusals").err
 
     rcpt_replies = {"un@asso.example": "552 5.2.2 full"}
@@ -115,9 +116,11 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
         assert [row["name"] for row in mail("again", mailing)] == ["deux"]  # although it is said not to exist
         server.behaviour.rcpt_replies["deux@asso.example"] = "550 5.1.1 User unknown"
         sending = run("--db", file, "mail", "send")
-        assert (sending.code, "550 5.1.1 User unknown" in sending.out) == (1, True)
+        assert sending.code == 1
+        assert "550 5.1.1 User unknown" in sending.out
         assert "2 échecs d’envoi ignorés" in run("--db", file, "mail", "forget", mailing).out
 
+    # An e-mail that is no bounce and an unknown mailing are refused.
     letter = tmp_path / "letter.eml"
     letter.write_bytes(b"From: ami@x.example\n\nMerci")
     assert "aucun e-mail envoyé" in run("--db", file, "mail", "report", letter).err
