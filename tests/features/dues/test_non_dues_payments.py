@@ -146,7 +146,7 @@ def test_a_late_sale_is_reminded_without_touching_the_dues_or_leading_to_a_notic
     (todo,) = iter_other_debt_todos(debts, has_list=True)
     assert row.late == 300
     assert row.held is None
-    assert not (row.level is ReminderLevel.NOTICE)
+    assert row.level is not ReminderLevel.NOTICE
     assert todo.route == SendReceivableRemindersRoute()
     assert app.dues.dues_status(company).standing is DuesStatus.UP_TO_DATE
     assert company not in app.dues_letters.prepare_formal_notices().debtors
