@@ -30,14 +30,15 @@ from tests.helpers.services.meetings_sample import prepare
 def test_each_active_member_has_one_card_for_the_present_year(app: Application) -> None:
     prepare(app)
     draft = CardsService(app.store).draft()
-    assert [row.name for row in draft.cards] == [
+    assert {row.name for row in draft.cards} == {
         "Abeille Data",
         "L’Amie du numérique",
         "Atelier Brume",
         "Doyenne",
         "Société Perdue",
         "Tramontane",
-    ] or len(draft.cards) == 6
+    }
+    assert len(draft.cards) == 6
 
     card = build_membership_card(draft, next(row for row in draft.cards if row.name == "Abeille Data"))
     assert (card.holder, card.year_label, card.valid_until_text) == (

@@ -166,6 +166,10 @@ def test_a_row_holds_the_representative_headcount_dues_and_domains_of_its_member
     )
     assert (row.domains, row.category, row.college) == (("Audit", "Cybersécurité"), "Entreprises", "")
 
+
+def test_rows_show_a_late_member_a_candidate_and_an_unknown_headcount(
+    app: Application, cluster: dict[str, int]
+) -> None:
     late = load_rows_by_id(app)[cluster["abeille"]]
     assert (late.status, late.balance, late.headcount) == (MemberStatus.LATE, Decimal(600), 8)
     assert load_rows_by_id(app)[cluster["bocage"]].status is MemberStatus.CANDIDATE
@@ -270,6 +274,8 @@ def test_describing_a_change_takes_as_many_statements_for_one_member_as_for_all(
         app.members.bulk_change(BulkChange(party_ids=party_ids, category_id=other))
         entries.append(app.history(limit=1)[0].id)
     counted = [count_statements(app, lambda id_=id_: app.overview.describe_changes([id_])) for id_ in entries]
+
+    # The first change had already moved one of the four members.
     assert len(app.overview.describe_changes(entries)[entries[1]]) == 3
     assert counted[0] == counted[1]
 

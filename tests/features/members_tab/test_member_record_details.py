@@ -1,4 +1,4 @@
-"""Test that phone numbers and notes are found by the search, and that the history shows every change."""
+"""Test the search by phone and notes, the history of a record, and the next member number."""
 
 from __future__ import annotations
 

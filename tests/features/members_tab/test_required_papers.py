@@ -14,7 +14,7 @@ from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.duplicates_sample import merge
 from tests.helpers.services.import_files import csv_file
 
-NAME = "Questionnaire de santé"
+PAPER_NAME = "Questionnaire de santé"
 
 
 @pytest.fixture
@@ -23,11 +23,11 @@ def club(app):
 
 
 def require_paper(app, kind=ExtraKind.YES_NO, validity=PaperValidity.SEASON, **options):
-    app.members.save_custom_field(SaveCustomField(name=NAME, kind=kind, validity=validity, **options))
+    app.members.save_custom_field(SaveCustomField(name=PAPER_NAME, kind=kind, validity=validity, **options))
 
 
 def hand_in(app, party_id, value):
-    app.members.bulk_change(BulkChange(party_ids=(party_id,), custom_field=NAME, custom_value=value))
+    app.members.bulk_change(BulkChange(party_ids=(party_id,), custom_field=PAPER_NAME, custom_value=value))
 
 
 def read_state(app, party_id):
@@ -37,7 +37,10 @@ def read_state(app, party_id):
 
 
 def import_answer(app, folder, answer, year):
-    rows = [("Nom", "Prénom", "Code postal", "Ville", NAME), ("Royer", "Anne", "63000", "Clermont-Ferrand", answer)]
+    rows = [
+        ("Nom", "Prénom", "Code postal", "Ville", PAPER_NAME),
+        ("Royer", "Anne", "63000", "Clermont-Ferrand", answer),
+    ]
     app.imports.import_file(csv_file(folder / "liste.csv", rows), answers=ImportAnswers(year=year))
 
 
@@ -69,6 +72,7 @@ def test_a_yes_imported_in_june_for_the_next_season_lasts_through_that_season(ap
     import_answer(app, tmp_path, "", 2027)
     assert read_state(app, club.anne) == "à renouveler (fin de validité le 31/08/2027)"
 
+    # A later import for an earlier season does not replace the answer.
     import_answer(app, tmp_path, "x", 2027)
     import_answer(app, tmp_path, "oui", 2026)
     club.go_to(date(2028, 8, 31))
@@ -80,11 +84,13 @@ def test_a_yes_imported_in_june_for_the_next_season_lasts_through_that_season(ap
 def test_existing_yeses_get_a_season_once_when_the_field_becomes_required(app, club):
     require_paper(app, validity=None)
     hand_in(app, club.anne, True)
+
+    # Saving the field again in the next season does not move the answer to that season.
     for day in (date(2027, 6, 22), date(2027, 10, 1)):
         club.go_to(day)
         (field,) = app.members.custom_fields()
         require_paper(app, id=field.id, version=field.version)
-        assert app.members.member(club.anne).extra == {NAME: "Oui (2026-2027)"}
+        assert app.members.member(club.anne).extra == {PAPER_NAME: "Oui (2026-2027)"}
 
 
 def test_a_validity_in_years_needs_their_number(app, club):
@@ -109,7 +115,7 @@ def test_a_family_gets_one_letter_with_its_own_papers(app, club):
 
     write_to(app, [family.hugo, family.lea], "missing_papers")
     (email,) = send_emails(app)
-    assert email.text.count(NAME) == 2
+    assert email.text.count(PAPER_NAME) == 2
     assert all(text in email.text for text in ("Hugo", "Léa", "à fournir", "31/08/2026"))
 
 
@@ -160,13 +166,13 @@ def test_a_merge_keeps_the_later_paper_whichever_was_typed_last(app, club, kind,
     hand_in(app, club.paul, better)
     hand_in(app, club.anne, other)
     merge(app, club.anne, club.paul)
-    assert app.members.member(club.anne).extra == {NAME: better}
+    assert app.members.member(club.anne).extra == {PAPER_NAME: better}
 
 
 def test_a_paper_handed_in_on_the_joining_day_is_imported(app, club, tmp_path):
     require_paper(app, kind=ExtraKind.DATE)
     path = tmp_path / "list.csv"
-    path.write_text(f"Nom;Prénom;Date d'adhésion;{NAME}\nNeuve;Nina;05/09/2026;05/09/2026\n", encoding="utf-8")
+    path.write_text(f"Nom;Prénom;Date d'adhésion;{PAPER_NAME}\nNeuve;Nina;05/09/2026;05/09/2026\n", encoding="utf-8")
 
     app.imports.import_file(path)
 

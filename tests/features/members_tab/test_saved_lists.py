@@ -46,6 +46,7 @@ def test_a_saved_list_follows_changes_of_address_and_payments_and_needs_a_unique
     pay(app, brume, app.today)
     assert list_matching_names(app, *saved.criteria) == []
 
+    # Names are compared without regard to case.
     with pytest.raises(ValidationError, match="existe déjà"):
         app.members.save_list(SaveList(name="retardataires DU 42", criteria=saved.criteria))
 
@@ -73,23 +74,33 @@ def test_texts_numbers_and_days_are_compared_as_people_type_them(app: Applicatio
     ):
         assert list_matching_names(app, build_criterion(app, *criterion)) == ["Atelier Brume"], criterion
 
+    # The founding day was 31 days ago.
     assert list_matching_names(app, build_criterion(app, "founded_on", "last_days", "30")) == []
+
+    # Two values of one field are alternatives.
     either = (build_criterion(app, "name", "is", name) for name in ("doyenne", "ATELIER BRUME"))
     assert list_matching_names(app, *either) == ["Atelier Brume", "Doyenne"]
+
+    # A former member is found only by a criterion on the departure.
     assert list_matching_names(app, build_criterion(app, "name", "contains", "amie")) == []
     assert list_matching_names(app, build_criterion(app, "left_on", "last_days", "7")) == ["L’Amie du numérique"]
 
 
-def test_a_criterion_with_an_unsuitable_value_or_operator_is_refused(app: Application) -> None:
+@pytest.mark.parametrize(
+    ("field", "operator", "text"),
+    [
+        pytest.param("balance", "at_least", "beaucoup", id="not a number"),
+        pytest.param("born_on", "last_days", "-1", id="negative duration"),
+        pytest.param("city", "at_least", "3", id="number operator on a text"),
+        pytest.param("city", "is", " ", id="blank value"),
+    ],
+)
+def test_a_criterion_with_an_unsuitable_value_or_operator_is_refused(
+    app: Application, field: str, operator: str, text: str
+) -> None:
     prepare(app)
-    for wrong in (
-        ("balance", "at_least", "beaucoup"),
-        ("born_on", "last_days", "-1"),
-        ("city", "at_least", "3"),
-        ("city", "is", " "),
-    ):
-        with pytest.raises(UserError):
-            build_criterion(app, *wrong)
+    with pytest.raises(UserError):
+        build_criterion(app, field, operator, text)
 
 
 def test_every_operator_offered_for_a_field_gives_a_boolean_for_every_member(app: Application) -> None:

@@ -46,7 +46,7 @@ class Screen:
     def open_first_member(self) -> EnrolmentDialog:
         self.page.load_members()
         self.wait()
-        self.click(self.page.view.viewport(), QPoint(200, 12))
+        self.click(self.page.view.viewport(), QPoint(200, 12))  # a point in the first row
         self.page.load_current_record()
         self.wait()
         self.click(self.page.inspector.enrolment)
@@ -89,14 +89,17 @@ def test_stopping_a_class_with_a_part_refund_takes_six_clicks(club: DanceClub, s
     screen.click(dialog.record)
 
     assert screen.click_count == 6
-    assert (club.asked(), club.app.dues.payment_draft(club.bea).credit, club.renewal()) == ({2026: 170}, 0, 70)
+    assert club.asked() == {2026: 170}
+    assert club.app.dues.payment_draft(club.bea).credit == 0
+    assert club.renewal() == 70
 
 
 def test_the_main_button_charges_an_added_class_this_season(club: DanceClub, screen: Screen) -> None:
     dialog = screen.open_first_member()
     screen.click(dialog.fields.activities.boxes[club.eveil])
     screen.click(dialog.record)
-    assert (club.asked(), club.renewal()) == ({2026: 570}, 570)
+    assert club.asked() == {2026: 570}
+    assert club.renewal() == 570
 
 
 @pytest.mark.parametrize("enrols", [True, False])
@@ -116,7 +119,8 @@ def test_in_june_the_season_is_asked_with_both_amounts(club: DanceClub, screen: 
         assert club.asked() == {2026: 370, 2027: 70}
     else:
         screen.click(dialog.save_choice)
-        assert (club.asked(), club.renewal()) == ({2026: 370}, 70)
+        assert club.asked() == {2026: 370}
+        assert club.renewal() == 70
 
 
 def test_a_season_that_has_ended_asks_for_the_date(club: DanceClub, screen: Screen) -> None:

@@ -60,13 +60,18 @@ def test_a_call_submitted_twice_saves_one_note_and_the_proposed_task(
     user.press_twice("Ctrl+Return")
     (note,) = page.app.notes.notes_of(row.id)
     (task,) = page.app.notes.tasks(row.id)
-    assert (note.kind, note.person, task.due_on) == ("call", caller.name, page.app.today + timedelta(days=1))
+    assert note.kind == "call"
+    assert note.person == caller.name
+    assert task.due_on == page.app.today + timedelta(days=1)
     composer = page.inspector.composer
-    assert (composer.text.toPlainText(), composer.problem.text(), page.context.drafts.names()) == ("", "", ())
+    assert composer.text.toPlainText() == ""
+    assert composer.problem.text() == ""
+    assert page.context.drafts.names() == ()
     assert [line.task for line in page.inspector.pinned_box.tasks.lines()] == [task]
 
     user.press("Ctrl+Z")
-    assert (page.app.notes.notes_of(row.id), page.inspector.pinned_box.isVisible()) == ((), False)
+    assert page.app.notes.notes_of(row.id) == ()
+    assert not page.inspector.pinned_box.isVisible()
 
 
 @pytest.mark.parametrize("size", [(1366, 728), (911, 485)])
@@ -102,7 +107,8 @@ def test_draft_notes_of_two_records_are_joined_when_the_records_are_merged(
     user.wait(500)
     user.type("and")
     user.press("Ctrl+Return")
-    assert ([note.text for note in app.notes.notes_of(kept)], page.context.drafts.names()) == (["Devis\nUn stand"], ())
+    assert [note.text for note in app.notes.notes_of(kept)] == ["Devis\nUn stand"]
+    assert page.context.drafts.names() == ()
 
 
 def test_a_call_submitted_before_the_members_are_loaded_is_still_saved(
@@ -131,14 +137,18 @@ def test_a_draft_note_and_its_dismissed_task_are_remembered_for_their_member(
     task_line, _label = composer.tasks[0]
     user.click(task_line.children()[-1])  # the button that dismisses the proposed task
 
+    # The draft is not shown on the next member's record, and comes back with its own.
     user.press("Esc", "Down")
-    assert (composer.text.toPlainText(), page.split.is_panel_shown) == ("", True)
+    assert composer.text.toPlainText() == ""
+    assert page.split.is_panel_shown
 
     user.press("Up", "Ctrl+J")
-    assert (composer.text.toPlainText(), task_texts(page)) == ("Relancer", [])
+    assert composer.text.toPlainText() == "Relancer"
+    assert task_texts(page) == []
 
     user.press("Ctrl+Return")
-    assert (len(page.app.notes.notes_of(row.id)), page.app.notes.tasks(row.id)) == (1, ())
+    assert len(page.app.notes.notes_of(row.id)) == 1
+    assert page.app.notes.tasks(row.id) == ()
 
 
 @pytest.mark.parametrize("size", [(1366, 728), (1200, 600), (911, 500)])
@@ -154,7 +164,8 @@ def test_a_second_line_in_a_note_enlarges_the_record_and_escape_restores_the_lis
     user.type("Rappeler")
     user.press("Return")
     user.type("ok")
-    assert (inspector.is_large, inspector.composer.text.toPlainText()) == (True, "Rappeler\nok")
+    assert inspector.is_large
+    assert inspector.composer.text.toPlainText() == "Rappeler\nok"
     assert [column.key for column in page.view.shown_columns()] == ["number", "name", "status"]
     assert_no_cut_text(demo_window, allow_elided=True)
     assert_accessible(demo_window)
@@ -162,15 +173,21 @@ def test_a_second_line_in_a_note_enlarges_the_record_and_escape_restores_the_lis
 
     user.press("Ctrl+Return")
     assert inspector.journal.view.isVisible()
+
+    # The columns hidden for the large record are not saved as the user's choice.
     page.save_state()
     assert "dues" not in demo_window.settings.ui["members"]["columns"]["hidden"]
 
     user.press("Esc")
-    assert (inspector.is_large, page.view.shown_columns(), page.toolbar.isVisible()) == (False, columns, True)
+    assert not inspector.is_large
+    assert page.view.shown_columns() == columns
+    assert page.toolbar.isVisible()
 
+    # The record stays large while moving to the next member.
     user.press("Return", "Down")
     user.wait(300)
-    assert (inspector.is_large, inspector.name.text()) == (True, page.view.shown_rows()[2].name)
+    assert inspector.is_large
+    assert inspector.name.text() == page.view.shown_rows()[2].name
 
 
 def test_the_journal_is_filtered_and_a_note_edited_pinned_and_deleted(
@@ -183,16 +200,19 @@ def test_the_journal_is_filtered_and_a_note_edited_pinned_and_deleted(
     pane = page.inspector.journal
     assert pane.view.current_line().note.id == note_id
 
+    # The search narrows the counts of the chips.
     user.press("Ctrl+F")
     user.type("videop")
     counts = [pane.chips.chip(key).text() for key in ("all", "exchanges", "money")]
     assert counts == ["Tous 1", "Échanges 1", "Paiements 0"]
 
+    # Edit the note.
     user.press("Down", "F2")
     user.type("s")
     user.press("Ctrl+Return")
     assert page.app.notes.notes_of(party_id)[0].text.endswith("vidéoprojecteurs")
 
+    # Pin it, then delete it.
     actions = page.note_actions.build_line_actions(pane.view.current_line())
     pin = next(action for label, _icon, action in actions if label == "Épingler")
     pin()
@@ -222,10 +242,8 @@ def test_a_file_dropped_on_a_record_is_attached_to_it(page: MembersPage, user: S
     event_arguments = (Qt.DropAction.CopyAction, files, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
 
     QApplication.sendEvent(page.inspector, QDragEnterEvent(QPoint(40, 200), *event_arguments))
-    assert (page.note_actions.drop_overlay.isVisible(), page.note_actions.drop_overlay.accessibleName()) == (
-        True,
-        f"Joindre à la fiche de {row.name}",
-    )
+    assert page.note_actions.drop_overlay.isVisible()
+    assert page.note_actions.drop_overlay.accessibleName() == f"Joindre à la fiche de {row.name}"
 
     QApplication.sendEvent(page.inspector, QDropEvent(QPointF(40, 200), *event_arguments))
     user.wait()
@@ -267,12 +285,14 @@ def test_a_note_being_typed_survives_a_reload_of_the_list_and_the_editor(
     page.app.members.edit_member(EditMember(party_id=first.id, version=first.version, name="Zèbre"))
     user.wait(300)
     user.type("stand")
-    assert (text.toPlainText(), text.hasFocus()) == ("Un stand", True)
+    assert text.toPlainText() == "Un stand"
+    assert text.hasFocus()
 
     user.press("F2")
     assert page.editing.is_open
     user.press("Esc")
-    assert (text.toPlainText(), page.inspector.journal.isVisible()) == ("Un stand", True)
+    assert text.toPlainText() == "Un stand"
+    assert page.inspector.journal.isVisible()
     assert [column.key for column in page.view.shown_columns()] == ["number", "name", "status"]
 
 
@@ -283,7 +303,8 @@ def test_an_archived_record_takes_no_note(page: MembersPage, user: SimulatedUser
     page.view.selectRow(0)
     user.wait(300)
     text = page.inspector.composer.text
-    assert (text.isEnabled(), text.placeholderText()) == (False, "Fiche archivée")
+    assert not text.isEnabled()
+    assert text.placeholderText() == "Fiche archivée"
 
 
 def test_tasks_are_added_and_ticked_on_the_home_page(demo_window: MainWindow, user: SimulatedUser) -> None:
@@ -306,11 +327,13 @@ def test_tasks_are_added_and_ticked_on_the_home_page(demo_window: MainWindow, us
     assert [task.text for task in app.notes.tasks(done=True) if not (task.objective or task.meeting_id)] == [
         "En retard"
     ]
-    assert (late.task.text, late.box.isChecked()) == ("En retard", True), "a ticked line stays in its place"
+    assert late.task.text == "En retard", "a ticked line stays in its place"
+    assert late.box.isChecked()
 
     user.press("Ctrl+Z")
     assert not late.box.isChecked()
 
+    # The tasks of others are shown on request.
     card.scope.set_value("all")
     user.wait()
     assert "Pour Léa, pour Léa Roy" in [line.text_button.accessibleName() for line in card.list.lines()]
@@ -333,7 +356,8 @@ def test_a_long_journal_loads_by_pages_and_a_new_line_keeps_the_selection_in_pla
     view.select_line("450")
     rect = view.visualRect(view.currentIndex())
     view.set_lines([replace(lines[0], key="new"), *lines], today, is_same=True)
-    assert (view.current_line().key, view.visualRect(view.currentIndex())) == ("450", rect)
+    assert view.current_line().key == "450"
+    assert view.visualRect(view.currentIndex()) == rect
 
 
 def test_the_record_of_the_next_caller_is_shown_from_its_top(

@@ -96,7 +96,8 @@ def test_a_new_rate_after_payment_is_shown_then_owed_and_renewed(club: Club) -> 
     assert "40,00" in fields.total.text.text()
 
     club.submit_dialog()
-    assert (club.questions, club.read_statuses()["Ava"]) == ([], "Doit 15,00 €")
+    assert club.questions == []
+    assert club.read_statuses()["Ava"] == "Doit 15,00 €"
     assert club.app.dues.preview_enrolment([club.ids["Ava"]], 2027).dues[0].owed == 40
 
 
@@ -143,6 +144,7 @@ def test_debtors_and_free_members_stay_to_renew_until_they_pay_or_leave(club: Cl
     page.toolbar.chips.choose(NOT_RENEWED)
     assert list(club.read_statuses()) == list(club.ids)
 
+    # Ava pays for the new season.
     page.show_record(club.ids["Ava"])
     page.load_current_record()
     club.wait()
@@ -151,6 +153,7 @@ def test_debtors_and_free_members_stay_to_renew_until_they_pay_or_leave(club: Cl
     club.submit_dialog()
     assert list(club.read_statuses()) == ["Annie", "Michel", "Paul", "Zoé"]
 
+    # The others leave, and Zoé's debt remains.
     page.view.selectAll()
     page.footer_controller.update_counts()
     assert page.toolbar.departure.isVisible()
