@@ -205,7 +205,7 @@ class SeasonMachine(RuleBasedStateMachine):
             self.model.online += amount + gift
             members = [OrderedMember(name, record.rate, amount)]
             self.orders.append(SampleOrder(501 + len(self.orders), self.app.today, name, members, gift))
-            for _twice in range(2):
+            for _twice in range(2):  # importing the same list again must change nothing
                 import_members_list(self.app, build_members_list(self.orders[-1]), year=year)
         self.before_last_action = None
 
@@ -360,10 +360,12 @@ class SeasonMachine(RuleBasedStateMachine):
     def check_money(self) -> None:
         model = self.model
         assert sum(account.balance for account in self.app.ledger.accounts()) == model.sum_money()
+        _asked, received = model.sum_season(model.year)
+        _asked, received_in_advance = model.sum_season(model.year + 1)
         assert read_report_figures(self.app, model.year) == YearFigures(
-            income=model.sum_season(model.year)[1] + model.gifts[model.year],
+            income=received + model.gifts[model.year],
             expenses=model.fees[model.year],
-            advance=model.sum_season(model.year + 1)[1],
+            advance=received_in_advance,
             bank=model.sum_money() - model.online,
             cash=0,
             online=model.online,

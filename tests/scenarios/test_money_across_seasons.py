@@ -111,6 +111,7 @@ def test_a_payment_that_is_moved_to_a_paid_season_still_pays_an_older_debt(treas
         WrongPayment(build_payment(OCTOBER, 25, 2027), "amount", Decimal(50)),
         PaymentTwice(build_payment(OCTOBER, 25, 2027)),
     ],
+    ids=["amount doubled", "entered twice"],
 )
 @pytest.mark.parametrize("is_ticked", [False, True])
 def test_a_later_payment_returns_to_its_season_when_an_earlier_one_is_corrected(

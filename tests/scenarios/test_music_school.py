@@ -146,7 +146,8 @@ class School:
 
         reconciliation = bank.detail().accounts[0].reconciliation
         assert reconciliation.book_balance == self._bank_balance
-        assert (reconciliation.difference, reconciliation.outstanding) == (0, ())
+        assert reconciliation.difference == 0
+        assert reconciliation.outstanding == ()
 
     def pay_rent(self, day: str, amount: int) -> None:
         app = self.reopen(day)
@@ -260,6 +261,7 @@ def play_first_season(school: School) -> None:
     assert school.list_asked(2026) == asked
     check_screens_agree(app, asked=Decimal(831), received=ZERO, earlier=ZERO, to_renew=set())
 
+    # The first payments: one cheque for a household, cash, vouchers and two cheques to deposit later.
     app = school.reopen("2026-09-12")
     auberts = [school.find_member_id(name) for name in ("Léo", "Zoé", "Alice")]
     app.dues.mark_paid(auberts, CHEQUE, app.today, single_payment=True)
@@ -273,6 +275,7 @@ def play_first_season(school: School) -> None:
     assert [row.name for row in app.overview.rows() if row.standing is DuesStatus.CHEQUES_HELD] == ["Emma Duval"]
     assert [row.name for row in app.dues.debts_detail().list_debtors_to_remind(is_notice=False)] == ["Farid Faure"]
 
+    # The household's cheque is one line of the slip, in the name of its payer.
     assert school.deposit("2026-09-20") == 451
     (slip,) = school.app.dues.deposit_slips()
     document = BytesIO()
@@ -282,6 +285,7 @@ def play_first_season(school: School) -> None:
     assert "Alice Aubert" in text
     assert school.deposit("2026-10-01") == 70
 
+    # The refund of the vouchers moves money between accounts, and is no new income.
     income = school.app.ledger.report().income
     assert school.get_balance("Chèques-vacances") == 50
     school.read_bank_line("2026-11-10", "VIR SEPA ANCV", 50)
@@ -293,6 +297,7 @@ def play_first_season(school: School) -> None:
 
     type_up_first_assembly(school, convene_first_assembly(school))
 
+    # A newcomer of March pays half the rate online, with a gift.
     import_members_list(school.reopen("2027-03-10"), build_members_list(MARCH_ORDER))
     assert school.list_asked(2026)["Gaël"] == 30
     assert school.list_debts() == {"Farid": 60}
@@ -348,6 +353,7 @@ def play_second_season(school: School) -> None:
     app = school.reopen("2027-10-01")
     record_departure(app, school.find_member_id("Farid"), writes_off=True)
 
+    # Carla's cheque bounces, and she then pays in cash.
     app = school.reopen("2027-10-05")
     (cheque,) = app.dues.payments(ids=[cheque_id])
     app.dues.cancel_payment(
@@ -519,6 +525,7 @@ def type_up_second_assembly(school: School) -> None:
     assert "élit Hana Henry" in school.finish_minutes(meeting_id)
     assert school.list_board() == ["Alice", "Bruno", "Carla", "Hana"]
 
+    # A second version of the minutes corrects the name.
     app = school.reopen("2028-02-05")
     app.minute_book.correct(meeting_id)
     candidates = (bruno, StatedCandidate(person=school.find_member_id("Gaël")))
@@ -555,6 +562,7 @@ def test_held_cheques_leave_only_what_they_do_not_cover_to_remind(school: School
     school.pay("Emma", 20, method=CHEQUE, deposit_from=date(2027, 4, 1))
     assert not app.dues_letters.prepare_reminders().debtors
 
+    # The next season, only the part-paid renewal is to be reminded.
     app = school.reopen("2027-09-20")
     assert app.dues.dues_status(emma).standing is DuesStatus.TO_RENEW
 
@@ -563,6 +571,7 @@ def test_held_cheques_leave_only_what_they_do_not_cover_to_remind(school: School
     assert [(due.year, due.balance) for due in debtor.dues] == [(2027, 55)]
     assert debtor.find_hold(app.today, is_notice=False) is None
 
+    # Depositing the cheques later does not change the standing of a past day.
     school.deposit("2027-09-21")
     assert school.app.dues.dues_status(emma, date(2027, 1, 1)).standing is DuesStatus.CHEQUES_HELD
 
@@ -581,7 +590,8 @@ def test_undated_payments_are_part_of_the_opening_balance_of_that_day(
     if not is_balance_first:
         app.ledger.save_account(opening)
 
-    assert (app.ledger.accounts()[0].balance, app.ledger.report().income) == (1360, 60)
+    assert app.ledger.accounts()[0].balance == 1360
+    assert app.ledger.report().income == 60
 
 
 def test_a_season_paid_on_both_merged_records_pays_the_next_one(school: School) -> None:
@@ -591,7 +601,9 @@ def test_a_season_paid_on_both_merged_records_pays_the_next_one(school: School) 
     school.pay("Emma", 5, year=2027)
 
     merge_id = merge(app, school.find_member_id("Emma"), school.find_member_id("Manou"))
-    assert (school.list_debts(), app.dues.season_list().totals.credit) == ({}, 5)
+    assert school.list_debts() == {}
+    assert app.dues.season_list().totals.credit == 5
 
     app.merge.unmerge(merge_id)
-    assert (school.list_debts(), app.dues.season_list().totals.credit) == ({"Emma": 55}, 0)
+    assert school.list_debts() == {"Emma": 55}
+    assert app.dues.season_list().totals.credit == 0

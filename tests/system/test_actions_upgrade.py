@@ -91,8 +91,10 @@ def test_actions_become_tasks_with_nothing_lost(upgraded_app: Application) -> No
     assert (mission.assignee, mission.state, mission.progress) == ("Le bureau", TaskState.DROPPED, "Trois inscrits.")
     assert mission.done_at == datetime(2027, 3, 1, 1, tzinfo=UTC), "noon in Nouméa"
     assert objective.details == "Plus d’adhérents.\nVoté par l’assemblée du 18/06/2026."
-    assert (stamps.text, stamps.id, notes.save_task(SaveTask(text="Nouvelle"))) == ("Timbres", 3, 4)
+    assert (stamps.text, stamps.id) == ("Timbres", 3)
+    assert notes.save_task(SaveTask(text="Nouvelle")) == 4, "a new task takes the next free id"
 
+    # The task of the first action keeps its share of an expense, so it cannot be deleted.
     with pytest.raises(UserError, match="dépenses"):
         notes.remove_task(salon.id)
 
