@@ -47,7 +47,8 @@ os._exit(0)
 def test_the_agenda_survives_refreshes_after_widgets_were_deleted_from_layouts() -> None:
     command = [sys.executable, "-X", "faulthandler", "-c", REFRESH_AMONG_STALE_WRAPPERS]
     process = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert (process.returncode, process.stdout.strip()) == (0, "9"), process.stderr
+    assert process.returncode == 0, process.stderr
+    assert process.stdout.strip() == "9", process.stderr  # the rows of the agenda
 
 
 def layout_item_wrappers() -> list[QWidgetItem]:

@@ -217,7 +217,9 @@ def test_a_bug_is_shown_once_with_a_report_to_save(context: UiContext, qtbot: Qt
     assert_accessible(dialogs[0])
     assert_no_cut_text(dialogs[0])
     report = dialogs[0].text.toPlainText()
-    assert ("ZeroDivisionError" in report, "broken" in report, "Morel" in report) == (True, True, False)
+    assert "ZeroDivisionError" in report
+    assert "broken" in report
+    assert "Morel" not in report, "the text of an error may hold personal data"
     dialogs[0].accept()
 
 
@@ -232,7 +234,7 @@ def test_changes_reach_the_window_thread_from_any_thread(qtbot: QtBot, app_theme
     assert listener.threads == {threading.get_ident()}
 
 
-def test_notice_hides_itself_unless_it_is_a_warning(qtbot: QtBot, app_theme: Theme) -> None:
+def test_notice_of_an_undoable_action_has_a_button_that_undoes_it(qtbot: QtBot, app_theme: Theme) -> None:
     bar = NoticeBar()
     qtbot.addWidget(bar)
     bar.resize(600, 44)
@@ -243,6 +245,12 @@ def test_notice_hides_itself_unless_it_is_a_warning(qtbot: QtBot, app_theme: The
     assert_no_cut_text(bar)
     qtbot.mouseClick(bar.action, Qt.MouseButton.LeftButton)
     assert undone == ["payment"]
+
+
+def test_notice_hides_itself_unless_it_is_a_warning(qtbot: QtBot, app_theme: Theme) -> None:
+    bar = NoticeBar()
+    qtbot.addWidget(bar)
+    bar.resize(600, 44)
 
     bar.show_message("Paiement enregistré", undo=True)
     bar._hide_timer.timeout.emit()
@@ -280,12 +288,14 @@ def test_countdown_notice_stays_visible_beside_later_notices_until_it_ends(qtbot
     bar.show_notice(Notice(text="« lettres.pdf » enregistré"))
     assert bar.text.text() == "« lettres.pdf » enregistré\nEnvoi déjà demandé\u00a0: Départ dans 3 s"
 
+    # Once the countdown has ended, only the later notice remains.
     bar.show_notice(Notice(text="Paiement enregistré", is_undoable=True))
     assert not bar.trigger_countdown_action(), "Ctrl+Z undoes the latest action instead"
     for _second in range(3):
         bar._countdown_timer.timeout.emit()
     assert (bar.text.text(), bar.action.text()) == ("Paiement enregistré", "Défaire")
 
+    # Beside a notice without an action, the button is that of the countdown.
     bar.show_notice(outgoing_notice)
     bar.show_notice(Notice(text="« lettres.pdf » enregistré"))
     qtbot.mouseClick(bar.action, Qt.MouseButton.LeftButton)
@@ -338,7 +348,7 @@ def test_the_safe_answer_is_the_default_of_a_question_that_cannot_be_undone(qtbo
     assert question.result() == ConfirmationDialog.DialogCode.Rejected
 
 
-def test_one_state_chip_is_always_chosen_and_a_field_chip_is_removed_by_its_cross(
+def test_chip_bar_starts_on_its_first_state_and_reports_a_click_on_a_state_or_on_the_cross_of_a_field(
     qtbot: QtBot, app_theme: Theme
 ) -> None:
     bar = ChipBar()
@@ -421,6 +431,7 @@ def test_pdf_preview_keeps_the_current_page_while_the_next_one_is_rendered(
     assert preview.page == 2
     assert preview.position_label.text() == "page 2 sur 3"
 
+    # A page beyond the end leads to the last one.
     preview.go_to(99)
     runner.wait_idle(5000)
     assert preview.page == 3
@@ -487,6 +498,7 @@ def test_sql_that_a_screen_runs_in_the_window_thread_is_noticed(app_theme: Theme
     read()
     assert guards.gui_thread_statements == []
 
+    # The same call, from code that seems to be in the package of the screens.
     screen = compile("read()", str(Path(secretariat.ui.__path__[0]) / "page.py"), "exec")
     exec(screen, {"read": read})
     assert len(guards.gui_thread_statements) == 1

@@ -65,18 +65,20 @@ def submit_name(window: MainWindow, page: CollegesPage, name: str) -> None:
 
 def test_a_record_is_added_selected_changed_deleted_and_restored(demo_window: MainWindow, page: CollegesPage) -> None:
     before = {row.name for row in page.rows}
+
+    # The new record is shown, although the search would have hidden it.
     page.list.search.setText("zzz")
     page.new_record()
     submit_name(demo_window, page, "Écoles du soir")
-    assert (page.pane.form(), page.inspector.title.text(), page.list.search.text()) == (None, "Écoles du soir", "")
+    assert page.pane.form() is None
+    assert page.inspector.title.text() == "Écoles du soir"
+    assert page.list.search.text() == ""
 
     page.edit_record()
     submit_name(demo_window, page, "Lycées")
     assert {row.name for row in page.rows} == before | {"Lycées"}
-    assert ([button.text() for button in page.inspector.buttons], page.inspector.more.isVisible()) == (
-        ["Modifier", "Supprimer"],
-        False,
-    )
+    assert [button.text() for button in page.inspector.buttons] == ["Modifier", "Supprimer"]
+    assert not page.inspector.more.isVisible()
 
     page.inspector.buttons[1].click()
     settle(demo_window)

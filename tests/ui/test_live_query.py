@@ -199,15 +199,23 @@ def test_failed_incremental_query_is_followed_by_a_full_query(
     assert asked == ["shorter"]
 
 
-def test_changes_invalidate_the_queries_of_their_tables_and_a_new_day_invalidates_all() -> None:
+PAYMENT_CHANGES = Changes(entry_id=1, message="Received", tables={"payment": frozenset({1})})
+
+
+def test_a_new_day_invalidates_any_query() -> None:
     new_day = Changes(entry_id=0, message="", tables={})
-    payment = Changes(entry_id=1, message="Received", tables={"payment": frozenset({1})})
-    unnamed = Changes(entry_id=2, message="", tables={"message": frozenset({1})})
     assert new_day.invalidates({"party"})
-    assert payment.invalidates({"payment", "party"})
-    assert not payment.invalidates({"party"})
-    assert payment.invalidates({"journal_entry"}), "an action with a message is a line of the history"
-    assert not unnamed.invalidates({"journal_entry"}), "a write without a message is not"
+
+
+def test_changes_invalidate_only_the_queries_of_their_tables() -> None:
+    assert PAYMENT_CHANGES.invalidates({"payment", "party"})
+    assert not PAYMENT_CHANGES.invalidates({"party"})
+
+
+def test_only_changes_with_a_message_invalidate_the_history() -> None:
+    unnamed = Changes(entry_id=2, message="", tables={"message": frozenset({1})})
+    assert PAYMENT_CHANGES.invalidates({"journal_entry"})
+    assert not unnamed.invalidates({"journal_entry"})
 
 
 def test_call_when_loaded_runs_after_a_result_but_not_after_an_error(context: UiContext, settle: Settle) -> None:
@@ -246,6 +254,8 @@ def test_query_follows_a_table_that_it_would_read_only_after_an_already_shown_ch
 ) -> None:
     view = View(context)
     view.show()
+
+    # The query reads the colleges only once there is a category.
     view.live.set_query(
         lambda app: _load_category_names(app) and [college.name for college in app.members.colleges()],
         view.results.append,

@@ -56,9 +56,11 @@ def test_missing_actions_are_shown_at_opening_and_their_banner_stays_until_ackno
     assert dialog.title.text() == "2 actions faites sur cet ordinateur ne sont pas dans ce fichier"
     assert "Même numéro donné à deux documents" in dialog.reader.toPlainText()
 
+    # The list can be copied.
     dialog.copy_button.click()
     assert "Marie · Paiement de 112,00" in QGuiApplication.clipboard().text()
 
+    # The other version opens read-only, and a banner replaces the dialog.
     dialog.view_button.click()
     (banner,) = find_shown(window, MissingActionsBanner)
     (viewer,) = window.backup_viewers
@@ -67,6 +69,7 @@ def test_missing_actions_are_shown_at_opening_and_their_banner_stays_until_ackno
     settle(viewer)
     viewer.close()
 
+    # Acknowledging the list removes the banner.
     banner.list_button.click()
     find_shown(window, MissingActionsDialog)[0].done_button.click()
     assert find_shown(window, MissingActionsBanner) == []
@@ -79,6 +82,7 @@ def test_dialog_names_the_colleague_and_marks_the_actions_that_were_entered_agai
     assert "déjà été saisi" not in dialog.reader.toPlainText()
     dialog.reject()
 
+    # Enter one of the two missing payments again.
     window.close_association()
     settle(window)
     pay_and_close("Marie", file, 112)
@@ -87,7 +91,8 @@ def test_dialog_names_the_colleague_and_marks_the_actions_that_were_entered_agai
     (dialog,) = find_shown(window, MissingActionsDialog)
     lines = dialog.reader.toPlainText().splitlines()
     dialog.reject()
-    assert ["112,00" in line for line in lines if "déjà été saisi de nouveau" in line] == [True]
+    (marked_line,) = (line for line in lines if "déjà été saisi de nouveau" in line)
+    assert "112,00" in marked_line
 
 
 def test_dialog_starts_with_the_fastest_remedy_and_the_duplicate_numbers_and_copies_a_value(
@@ -98,6 +103,7 @@ def test_dialog_starts_with_the_fastest_remedy_and_the_duplicate_numbers_and_cop
     assert dialog.restore_button.y() < dialog.reader.y()
     assert dialog.reader.toPlainText().startswith("Même numéro")
 
+    # The first « Copier » link copies the value that stands before it.
     dialog.reader.anchorClicked.emit(QUrl("#0"))
     assert f": {QGuiApplication.clipboard().text()}   Copier" in dialog.reader.toPlainText()
     dialog.reject()
@@ -115,7 +121,9 @@ def test_dialog_grows_with_the_window(window: MainWindow, dialog: MissingActions
     dialog.reject()
 
 
-def test_banner_names_the_colleague_who_has_actions_to_enter_again(window: MainWindow, file: Path) -> None:
+def test_banner_names_the_colleague_who_has_actions_to_enter_again_until_it_is_hidden(
+    window: MainWindow, file: Path
+) -> None:
     shutil.copy(make_colleague_version(file, 222, 223), file.with_stem("asso (conflit)"))
     window.open_target(str(file))
     (banner,) = find_shown(window, MissingActionsBanner)

@@ -82,5 +82,6 @@ def test_officer_details_open_with_the_profession_focused(demo_window: MainWindo
     dialog: Any = QApplication.activeModalWidget()
     user.press("Ctrl+A")
     user.type("Potier")
-    assert (dialog.windowTitle(), dialog.form.value("profession")) == (contact.name, "Potier")
+    assert dialog.windowTitle() == contact.name
+    assert dialog.form.value("profession") == "Potier"
     dialog.reject()

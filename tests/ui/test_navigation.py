@@ -67,6 +67,7 @@ def test_features_that_are_off_have_no_tab_and_their_routes_say_so(demo_window: 
     assert "Comptes" not in tabs
     assert tabs["Courrier"] == ["Envois", "Modèles"]
 
+    # Their routes leave the window on the last tab that was read, and show a notice.
     notices: list[Any] = []
     demo_window.context.notices.posted.connect(notices.append)
     hidden = [spec for spec in PAGES.all() if spec not in PAGES.enabled(ALWAYS_ON)]
@@ -75,6 +76,7 @@ def test_features_that_are_off_have_no_tab_and_their_routes_say_so(demo_window: 
     assert demo_window.page_key == "mail"
     assert [notice.text for notice in notices] == ["Cette fonctionnalité est désactivée."] * len(hidden)
 
+    # One feature brings its tab back, with a single page and so no sub-tabs.
     switch_feature(demo_window, "projects", True)
     assert read_tabs(demo_window)["Réseau"] == []
     assert demo_window.page_key == "projects"
@@ -120,7 +122,8 @@ def test_feature_switched_off_at_another_workstation_keeps_what_is_being_typed(
 
     assert "press" not in demo_window.context.features
     assert isinstance(field, QLineEdit)
-    assert (field.text(), field.hasFocus()) == ("Atelier", True)
+    assert field.text() == "Atelier"
+    assert field.hasFocus()
 
 
 def test_tab_returns_to_its_last_page_and_shortcuts_move_between_its_sub_tabs(
@@ -133,6 +136,7 @@ def test_tab_returns_to_its_last_page_and_shortcuts_move_between_its_sub_tabs(
     user.press("Ctrl+Tab", "Ctrl+Tab")
     assert demo_window.page_key == "debts"
 
+    # The search key moves from the calendar to the list.
     user.press("Ctrl+5", "Ctrl+F")
     assert demo_window.subtabs is not None
     assert demo_window.subtabs.current() == "event_list"

@@ -104,6 +104,8 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
 ) -> None:
     monkeypatch.setattr(SystemClock, "now", lambda _clock: datetime(2026, 12, 30, 10, tzinfo=UTC))
     monkeypatch.setattr(window.context, "ask_open", lambda *_given: Path(__file__).parent / "data" / "basket.xlsx")
+
+    # Three clicks happen outside what this test drives.
     clicks: list[object] = ["create an association", "select the workbook", "open it"]
 
     def click(widget: QWidget) -> None:
@@ -228,7 +230,8 @@ def test_a_caledonian_network_gets_its_currency_and_never_replaces_a_file(
     assert (detail.territory, detail.currency, detail.time_zone) == (Territory.CALEDONIE, "XPF", "Pacific/Noumea")
     assert detail.year_kind is MembershipYearKind.CIVIL
     assert [category.name for category in app.members.categories()] == ["Adhérent", "Membre d’honneur"]
-    assert (app.store.file.name, (home / "cluster.secretariat").read_text()) == ("cluster-2.secretariat", "kept")
+    assert app.store.file.name == "cluster-2.secretariat"
+    assert (home / "cluster.secretariat").read_text() == "kept"
     assert window.header.tab("network").accessibleName() == "Réseau"
 
 
@@ -240,6 +243,7 @@ def test_the_checklist_ticks_itself_and_stays_hidden_once_dismissed(
     card = window.page("home").first_steps
     assert list(card.buttons) == ["members", "board", "account", "backup"]
 
+    # Add a member and record a copy of the file, which ticks two steps.
     category_id = app.members.categories()[0].id
     app.members.add_members_in_bulk([NewMemberData(name="Allain", category_id=category_id, joined_on=None)])
     card.buttons["backup"].click()
@@ -249,6 +253,7 @@ def test_the_checklist_ticks_itself_and_stays_hidden_once_dismissed(
     settle(window)
     assert list(card.buttons) == ["board", "account"]
 
+    # Dismiss the checklist.
     card.head.link.click()
     assert card.isHidden()
 
@@ -273,6 +278,7 @@ def test_club_category_settings_change_the_vote_and_keep_the_household_rate(
     settle(window)
     assert [(row.is_voting, row.is_per_household) for row in app.members.categories()] == [(False, True)]
 
+    # The button for colleges appears once the club has one.
     app.members.save_college(SaveCollege(name="Anciens"))
     settle(window)
     assert section.add_college.isVisible()

@@ -40,7 +40,7 @@ def list_covered_buttons(window: MainWindow) -> list[str]:
     for button in page.findChildren(QAbstractButton):
         visible_rect = button.visibleRegion().boundingRect()
         if button.isVisible() and not visible_rect.isEmpty():
-            rect = visible_rect.translated(button.mapTo(window.stack, visible_rect.topLeft() - visible_rect.topLeft()))
+            rect = visible_rect.translated(button.mapTo(window.stack, QPoint()))
             if rect.intersects(notice.geometry()):
                 overlaps.append(f"{type(page).__name__}: {button.text() or button.accessibleName()}")
     return overlaps
@@ -156,6 +156,8 @@ def test_progress_of_a_job_is_shown_and_stopped_over_the_open_dialog(
 def test_window_shows_the_new_day_and_year_after_midnight(demo_window: MainWindow, user: SimulatedUser) -> None:
     app = demo_window.context.app
     assert app is not None
+
+    # One minute before midnight in Paris.
     clock = app.store.clock = FixedClock(datetime(2026, 12, 31, 22, 59, tzinfo=UTC))
     demo_window.refresh()
     user.wait(4_000)
@@ -210,7 +212,8 @@ def test_notice_of_a_form_opened_over_a_dialog_is_shown_over_that_dialog(
 
     notice = demo_window.overlay.notice
     dialog = section.window()
-    assert (notice.isVisible(), notice.window()) == (True, dialog)
+    assert notice.isVisible()
+    assert notice.window() is dialog
     dialog.close()
 
 
