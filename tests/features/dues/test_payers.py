@@ -50,13 +50,16 @@ def test_one_cheque_pays_for_several_companies(app: Application) -> None:
         "Nacelle",
         "COT-2027-0001, COT-2027-0002",
     )
+
+    # Each company that was paid for gets its certificate, and the payer gets the receipt.
     certified = app.dues_letters.prepare_certificates(2027)
     assert {row.name: [certified.certificates[row.party_id].due.name] for row in certified.addressees} == {
         "Atelier Brume": ["Atelier Brume"],
         "Caillou & Fils": ["Caillou & Fils"],
     }
     (receipt,) = app.dues_letters.prepare_receipts([get_latest_payment(app).id]).payers.values()
-    assert (receipt.reader.name, [due.name for due in receipt.dues]) == ("Nacelle", ["Atelier Brume", "Caillou & Fils"])
+    assert receipt.reader.name == "Nacelle"
+    assert [due.name for due in receipt.dues] == ["Atelier Brume", "Caillou & Fils"]
 
     before = app.dues.debts()
     app.undo()
@@ -67,6 +70,8 @@ def test_one_cheque_pays_for_several_companies(app: Application) -> None:
 
 def test_a_non_members_payment_stays_a_credit_until_allocated_to_dues(app: Application) -> None:
     members = prepare_with_dues(app)
+
+    # A payment needs a member or the name of a payer.
     with pytest.raises(ValidationError) as refused:
         pay(app, "300")
     assert set(refused.value.errors) == {"party_id"}
@@ -83,12 +88,14 @@ def test_a_non_members_payment_stays_a_credit_until_allocated_to_dues(app: Appli
     assert (get_latest_payment(app).credit, get_latest_payment(app).allocated_to) == (50, "COT-2027-0002")
     assert due_of(app, members["Caillou"]).standing is DuesStatus.UP_TO_DATE
 
+    # The same allocation cannot be made a second time.
     with pytest.raises(ValidationError) as refused:
         app.dues.allocate_payment_credit(
             AllocatePaymentCredit(id=row.id, version=get_latest_payment(app).version, allocation=command.allocation)
         )
     assert set(refused.value.errors) == {"allocation"}
 
+    # Allocating the payment does not hide it from the check for duplicates.
     with pytest.raises(DuplicatePaymentError):
         pay(app, "350", payer="SARL Untel")
 
@@ -130,6 +137,8 @@ def test_a_payment_with_a_known_operation_key_is_not_recorded_again(app: Applica
 def test_a_held_cheque_counts_as_received_from_its_deposit(app: Application, clock: FixedClock) -> None:
     members = prepare_with_dues(app)
     company = members["Caillou"]
+
+    # Only a cheque can be held.
     with pytest.raises(ValidationError):
         pay(app, "300", party_id=company, deposit_from=KEPT_UNTIL)
 
@@ -137,20 +146,27 @@ def test_a_held_cheque_counts_as_received_from_its_deposit(app: Application, clo
     pay(app, "300", party_id=company, **cheque)
     due = due_of(app, company)
     row = get_latest_payment(app)
-    assert (due.paid, due.kept_until, company in find_parties_to_remind(app)) == (0, KEPT_UNTIL, False)
-    assert (row.kept_until, row.is_received, row.allocated_to) == (KEPT_UNTIL, False, "COT-2027-0002")
+    assert due.paid == 0
+    assert due.kept_until == KEPT_UNTIL
+    assert company not in find_parties_to_remind(app)
+    assert row.kept_until == KEPT_UNTIL
+    assert not row.is_received
+    assert row.allocated_to == "COT-2027-0002"
 
+    # It cannot be deposited before the agreed day.
     deposit = RecordChequeDeposit(id=row.id, version=row.version, banked_on=TODAY)
     with pytest.raises(ValidationError) as refused:
         app.dues.mark_cheque_deposited(deposit)
     assert set(refused.value.errors) == {"banked_on"}
 
+    # Its due is paid from the day of the deposit, not before.
     clock.instant = JULY
     deposit = RecordChequeDeposit(id=row.id, version=row.version, banked_on=date(2027, 7, 2))
     assert_undoable(app, lambda: app.dues.mark_cheque_deposited(deposit))
     assert due_of(app, company).balance == 0
     assert [row.balance for row in app.dues.debts(date(2027, 7, 1)) if row.party_id == company] == [300]
 
+    # It cannot be deposited twice.
     with pytest.raises(NoFundsAvailableError):
         app.dues.mark_cheque_deposited(
             RecordChequeDeposit(id=row.id, version=get_latest_payment(app).version, banked_on=date(2027, 7, 2))
@@ -180,7 +196,9 @@ def test_a_held_cheque_that_is_given_back_pays_nothing_and_reminders_resume(app:
     row = get_latest_payment(app)
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Rendu"))
     due = due_of(app, members["Caillou"])
-    assert (due.paid, due.kept_until, due.party_id in find_parties_to_remind(app)) == (0, None, True)
+    assert due.paid == 0
+    assert due.kept_until is None
+    assert due.party_id in find_parties_to_remind(app)
 
 
 def test_fees_reductions_and_vat_are_added_to_a_due_but_cannot_lower_it_below_what_was_paid(app: Application) -> None:
@@ -206,6 +224,7 @@ def test_fees_reductions_and_vat_are_added_to_a_due_but_cannot_lower_it_below_wh
             AddDueLines(id=due.id, version=due.version, amounts={AdjustmentKind.REDUCTION: Decimal(100)})
         )
 
+    # A command without any amount, or with a negative one, is invalid.
     for wrong in ({}, {AdjustmentKind.REDUCTION: Decimal(-5)}):
         with pytest.raises(ValidationError):
             AddDueLines(id=due.id, version=due.version, amounts=wrong)
@@ -221,6 +240,7 @@ def test_a_due_in_instalments_is_late_only_for_the_instalment_that_is_overdue(
         ScheduledInstalment(due_on=day, amount=Decimal(300)) for day in (date(2027, 6, 15), date(2027, 9, 15))
     )
 
+    # The instalments must add up to the due.
     with pytest.raises(ValidationError) as refused:
         app.dues.agree_instalments(AgreeInstalments(id=due.id, version=due.version, parts=agreed[:1]))
     assert set(refused.value.errors) == {"parts"}
@@ -232,6 +252,7 @@ def test_a_due_in_instalments_is_late_only_for_the_instalment_that_is_overdue(
     assert app.dues.dues_status(company).is_up_to_date
     assert not app.dues.dues_status(company, date(2027, 5, 31)).is_up_to_date, "it was late before that was agreed"
 
+    # In July, only the instalment of June is late and reminded.
     clock.instant = JULY
     due = due_of(app, company)
     assert (due.standing, due.balance, due.overdue) == (DuesStatus.LATE, 600, 300)
@@ -244,6 +265,7 @@ def test_a_due_in_instalments_is_late_only_for_the_instalment_that_is_overdue(
     assert due_of(app, company).due_on == date(2027, 9, 15)
     assert app.dues.dues_status(company).is_up_to_date
 
+    # Without instalments, the due is late again.
     due = due_of(app, company)
     app.dues.agree_instalments(AgreeInstalments(id=due.id, version=due.version))
     assert due_of(app, company).standing is DuesStatus.LATE

@@ -66,7 +66,8 @@ def test_a_lower_amount_corrects_the_slip_and_lets_a_later_advance_pay_the_rest(
 
     assert app.dues.deposit_slips()[0].total == 25
     assert read_bank_and_cheques(app, DEPOSITED_ON) == [25, 0]
-    assert (read_owed(app, YEAR_END), read_owed(app, date(2027, 1, 20))) == ([15], [])
+    assert read_owed(app, YEAR_END) == [15]
+    assert read_owed(app, date(2027, 1, 20)) == []
 
 
 def test_a_higher_amount_turns_a_later_payment_into_an_advance(app: Application, club: RenewingClub) -> None:
@@ -74,7 +75,8 @@ def test_a_higher_amount_turns_a_later_payment_into_an_advance(app: Application,
     later_id = pay(app, club.paul, 15)
 
     assert edit(app, payment_id, amount=Decimal(40)).credit == 0
-    assert (read_owed(app, PAID_ON), app.dues.payments(ids=[later_id])[0].credit) == ([], 15)
+    assert read_owed(app, PAID_ON) == []
+    assert app.dues.payments(ids=[later_id])[0].credit == 15
 
 
 def test_the_banks_correction_of_a_credited_slip_is_proposed_and_is_not_an_expense(
@@ -92,13 +94,15 @@ def test_the_banks_correction_of_a_credited_slip_is_proposed_and_is_not_an_expen
     bank.match([MatchLine(line_id=waiting.line.id, shares=waiting.proposals[0].shares)])
 
     assert bank.unmatched_lines() == ()
-    assert (club.balances(club.paul), read_bank_and_cheques(app)) == ({2026: 15}, [25, 0])
+    assert club.balances(club.paul) == {2026: 15}
+    assert read_bank_and_cheques(app) == [25, 0]
 
 
 def test_changing_a_cheque_to_cash_removes_it_from_its_slip(app: Application, club: RenewingClub) -> None:
     assert edit(app, deposit_cheque(app, club.paul), method=PaymentMethod.CASH).slip_id is None
     assert app.dues.deposit_slips()[0].cancelled_on is not None
-    assert (club.balances(club.paul), read_bank_and_cheques(app)) == ({2026: 0}, [0, 0])
+    assert club.balances(club.paul) == {2026: 0}
+    assert read_bank_and_cheques(app) == [0, 0]
 
 
 def test_a_corrected_payment_date_applies_but_cannot_follow_the_deposit(app: Application, club: RenewingClub) -> None:
@@ -139,7 +143,9 @@ def test_a_held_cheque_can_change_its_date_and_number_but_not_to_a_used_number(
 
     row = edit(app, payment_id, cheque_number="13", deposit_from=date(2027, 8, 1))
 
-    assert (row.cheque_number, row.kept_until, club.balances(club.paul)) == ("13", date(2027, 8, 1), {2026: 30})
+    assert row.cheque_number == "13"
+    assert row.kept_until == date(2027, 8, 1)
+    assert club.balances(club.paul) == {2026: 30}
     with pytest.raises(DuplicateChequeError):
         edit(app, payment_id, cheque_number="11")
 
@@ -177,8 +183,10 @@ def test_a_locked_amount_is_corrected_on_the_first_open_day(app: Application, cl
     app.undo()
     edit(app, edit(app, payment_id, amount=Decimal(20)).id, amount=Decimal(25))
 
-    assert (read_bank_and_cheques(app, YEAR_END), read_owed(app, YEAR_END)) == ([40, 0], [])
-    assert (read_bank_and_cheques(app, date(2027, 1, 1)), read_owed(app, date(2027, 1, 1))) == ([25, 0], [15])
+    assert read_bank_and_cheques(app, YEAR_END) == [40, 0]
+    assert read_owed(app, YEAR_END) == []
+    assert read_bank_and_cheques(app, date(2027, 1, 1)) == [25, 0]
+    assert read_owed(app, date(2027, 1, 1)) == [15]
 
 
 def test_a_locked_payment_cannot_move_to_another_locked_date(app: Application, club: RenewingClub) -> None:

@@ -91,7 +91,8 @@ def test_a_locked_payment_moves_on_the_first_open_day(app: Application) -> None:
     pay(app, wrong, 200, MARCH)
     app.closing.lock(APRIL)
     assign_latest_payment(app, right)
-    assert (get_paid_by_party(app, APRIL), get_paid_by_party(app, MAY)) == ({wrong: 200}, {right: 200})
+    assert get_paid_by_party(app, APRIL) == {wrong: 200}
+    assert get_paid_by_party(app, MAY) == {right: 200}
     assert moves(app, BANK) == [(MARCH, 200)]
 
 
@@ -103,13 +104,16 @@ def test_a_locked_payment_with_a_credit_cannot_be_reassigned(app: Application) -
         assign_latest_payment(app, right)
 
 
-def test_a_partly_refunded_or_cancelled_payment_cannot_be_reassigned(app: Application) -> None:
+def test_a_partly_refunded_payment_cannot_be_reassigned(app: Application) -> None:
     member = prepare_overpayment(app)["Nacelle"]
-    refund_id = app.dues.refund_credit(refund(app, 100))
+    app.dues.refund_credit(refund(app, 100))
     with pytest.raises(PartlyRefundedError):
         assign_latest_payment(app, member)
 
-    app.dues.withdraw_refund(refund_id)
+
+def test_a_cancelled_payment_cannot_be_reassigned(app: Application) -> None:
+    member = prepare_overpayment(app)["Nacelle"]
+    app.dues.withdraw_refund(app.dues.refund_credit(refund(app, 100)))
     row = app.dues.payments()[0]
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Erreur"))
     with pytest.raises(PaymentCancelledError):

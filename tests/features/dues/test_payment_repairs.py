@@ -64,7 +64,8 @@ def test_a_parents_credit_pays_the_childs_due_only_if_confirmed(
     app: Application, club: RenewingClub, child: int
 ) -> None:
     set_amount(app, pay(app, club.paul, 40, PAID_ON), 90)
-    assert (app.dues.use_credit(club.paul), club.balances(child)) == (0, {2026: 40})
+    assert app.dues.use_credit(club.paul) == 0
+    assert club.balances(child) == {2026: 40}
 
     with answering(lambda _question: True):
         assert app.dues.use_credit(club.paul) == 40
@@ -102,7 +103,8 @@ def test_an_overpayment_for_a_ticket_pays_its_corrected_price(app: Application, 
         app.events.edit_event(edited(app, dinner, member_price=Decimal(25)))
 
     assert app.events.registrations(dinner)[0].paid == 25
-    assert (app.dues.other_debts(DINNER_ON), club.balances(club.anne)) == ((), {2026: 0, 2027: 40})
+    assert app.dues.other_debts(DINNER_ON) == ()
+    assert club.balances(club.anne) == {2026: 0, 2027: 40}
 
 
 def test_removing_an_enrolment_gives_back_the_advance_that_it_took(app: Application, club: RenewingClub) -> None:

@@ -54,7 +54,8 @@ def test_the_next_season_is_paid_in_part_with_a_receipt_then_by_a_held_cheque(
     letters = app.dues_letters.prepare_receipts([pay(app, club.anne, 15, year=2027)])
     values = letters.build_extra_values(letters.addressees[0])
     assert "2027-2028" in values["dues"]
-    assert (values["owed"].split(), values["credit"]) == (["25,00", "€"], "")
+    assert values["owed"].split() == ["25,00", "€"]
+    assert values["credit"] == ""
 
     pay(app, club.anne, 25, year=2027, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 10, 1))
     assert [due.held for due in app.dues.payment_draft(club.anne, 2027).dues] == [25]
@@ -90,17 +91,20 @@ def test_marking_as_paid_deducts_credit_and_one_undo_removes_every_enrolment(
 
     app.undo()
     assert not any(app.dues.enrolment(party_id, 2027) for party_id in party_ids)
-    assert (club.balances(club.anne), app.dues.payment_draft(club.anne).credit) == ({2026: 0}, credit)
+    assert club.balances(club.anne) == {2026: 0}
+    assert app.dues.payment_draft(club.anne).credit == credit
 
     app.redo()
-    assert (club.balances(club.anne), app.dues.payment_draft(club.anne).credit) == ({2026: 0, 2027: 0}, 0)
+    assert club.balances(club.anne) == {2026: 0, 2027: 0}
+    assert app.dues.payment_draft(club.anne).credit == 0
 
 
 def test_one_cheque_renews_the_ticked_housemates_who_have_their_own_rate(app: Application, club: RenewingClub) -> None:
     app.members.group_into_household([club.anne, club.paul, club.emma])
     choices = FullPaymentChoices(with_housemates=True, left_out_ids=frozenset([club.emma]))
     assert app.dues.mark_paid([club.anne], PaymentMethod.CHEQUE, app.today, 2027, choices) == 1
-    assert (app.dues.payments()[0].amount, club.balances(club.paul)) == (80, {2026: 40, 2027: 0})
+    assert app.dues.payments()[0].amount == 80
+    assert club.balances(club.paul) == {2026: 40, 2027: 0}
     assert app.dues.enrolment(club.emma, 2027) is None
 
 
@@ -120,7 +124,8 @@ def test_undoing_the_payment_of_somebody_who_joined_her_households_due_leaves_no
     assert club.balances(club.michel) == {2026: 0, 2027: 50}
 
     app.undo()
-    assert (club.balances(club.michel), club.balances(club.annie)) == ({2026: 0, 2027: 0}, {2026: 0})
+    assert club.balances(club.michel) == {2026: 0, 2027: 0}
+    assert club.balances(club.annie) == {2026: 0}
 
     app.undo()
     assert club.balances(club.michel) == {2026: 0}
@@ -129,7 +134,8 @@ def test_undoing_the_payment_of_somebody_who_joined_her_households_due_leaves_no
 def test_joining_an_unpaid_household_due_pays_it_once(app: Application, club: RenewingClub) -> None:
     app.dues.enrol([club.michel], 2027, with_household=False)
     app.dues.mark_paid([club.michel, club.annie], PaymentMethod.CHEQUE, app.today, 2027)
-    assert (app.dues.payments()[0].amount, club.balances(club.annie)) == (215, {2026: 0, 2027: 0})
+    assert app.dues.payments()[0].amount == 215
+    assert club.balances(club.annie) == {2026: 0, 2027: 0}
 
     app.undo()
     assert club.balances(club.michel) == {2026: 0, 2027: 65}
@@ -150,10 +156,12 @@ def test_a_reassigned_payment_keeps_its_season_and_takes_the_enrolment_along(
 ) -> None:
     (payment,) = app.dues.payments(ids=[pay(app, club.anne, 40, year=2027)])
     app.dues.edit_payment(EditPayment(id=payment.id, version=payment.version, party_id=club.paul))
-    assert (club.balances(club.anne), club.balances(club.paul)) == ({2026: 0}, {2026: 40, 2027: 0})
+    assert club.balances(club.anne) == {2026: 0}
+    assert club.balances(club.paul) == {2026: 40, 2027: 0}
 
     app.undo()
-    assert (club.balances(club.anne), club.balances(club.paul)) == ({2026: 0, 2027: 0}, {2026: 40})
+    assert club.balances(club.anne) == {2026: 0, 2027: 0}
+    assert club.balances(club.paul) == {2026: 40}
 
 
 def test_batch_entry_offers_the_next_season_once_the_running_one_is_settled(

@@ -44,7 +44,9 @@ def test_payments_are_recorded_shared_reassigned_edited_and_cancelled(run: Run, 
     run_output(run, demo, "dues", "pay", first["number"], "10", "--for", second["number"], "--operation", "HA-1")
     run_output(run, demo, "dues", "pay", "SARL Untel", "25", "--unknown")
     unknown, other = run_json(run, demo, "payments", "list")[:2]
-    assert (other["dues"], unknown["name"], unknown["credit"]) == (second["reference"], "SARL Untel", "25.00")
+    assert other["dues"] == second["reference"]
+    assert unknown["name"] == "SARL Untel"
+    assert unknown["credit"] == "25.00"
 
     assert first["reference"] in run_output(run, demo, "payments", "share", unknown["number"], first["reference"])
     assert second["reference"] in run_output(run, demo, "payments", "assign", unknown["number"], second["number"])
@@ -53,6 +55,8 @@ def test_payments_are_recorded_shared_reassigned_edited_and_cancelled(run: Run, 
     assert [(row["amount"], row["payer"]) for row in edited] == [("20.00", "Holding Untel")]
 
     assert unknown["number"] in run_output(run, demo, "payments", "cancel", unknown["number"], "--reason", "Erreur")
+
+    # A payment that is not a held cheque cannot be deposited.
     assert run("--db", demo, "payments", "bank", other["number"]).code == 1
 
 
@@ -78,8 +82,11 @@ def test_a_due_takes_an_entry_fee_and_an_instalment_plan(run: Run, demo: Path) -
     assert find_debt(run, demo, first["reference"])["due_on"] == f"{year}-12-31"
 
 
-def test_an_unknown_payment_or_due_is_refused(run: Run, demo: Path) -> None:
+def test_an_unknown_payment_is_refused(run: Run, demo: Path) -> None:
     assert run("--db", demo, "payments", "cancel", "PAI-1", "--reason", "?").code == 1
+
+
+def test_an_unknown_due_is_refused(run: Run, demo: Path) -> None:
     assert run("--db", demo, "dues", "change", "COT-0", "--vat", "20").code == 1
 
 
@@ -88,6 +95,8 @@ def test_a_deposit_slip_is_made_printed_and_undone(run: Run, demo: Path, tmp_pat
 
     cheque = ("dues", "pay", "SARL Untel", "25", "--unknown", "--cheque", "12", "--bank", "Banque du Val")
     run_output(run, demo, *cheque)
+
+    # The same cheque is refused, even with --again.
     assert run("--db", demo, *cheque, "--again").code == 1
     assert "25,00" in run_output(run, demo, "slips", "list")
 
@@ -100,6 +109,8 @@ def test_a_deposit_slip_is_made_printed_and_undone(run: Run, demo: Path, tmp_pat
 
     run_output(run, demo, "slips", "undo", deposit_slip["number"])
     assert run_json(run, demo, "slips", "list")[0]["cancelled_on"]
+
+    # An unknown slip is refused.
     assert run("--db", demo, "slips", "undo", "REM-1").code == 1
 
 

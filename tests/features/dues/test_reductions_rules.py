@@ -127,12 +127,15 @@ def test_the_forecast_matches_a_worked_example_of_176_members() -> None:
 
 
 def test_the_forecast_leaves_out_members_who_cannot_be_priced() -> None:
+    # A negative amount stands for a price that is not typed yet.
     untyped = build_tariff(2028, (0, 10), (300, -1), 260)
     result = compute_forecast(
         [build_member(5), build_member(12), build_member(None), build_member(3, category_id=3)], untyped, EUR
     )
     assert (result.total.count, result.total.amount) == (1, 300)
-    assert (result.line_counts[1], result.without_headcount, sum(result.without_line.values())) == (1, 1, 1)
+    assert result.line_counts[1] == 1
+    assert result.without_headcount == 1
+    assert sum(result.without_line.values()) == 1
 
 
 @given(
@@ -174,11 +177,17 @@ def test_tax_that_was_added_follows_the_new_amount() -> None:
     assert build_basis(called=Decimal(300), tax=Decimal(50)).compute_change(Decimal(480), EUR) == (230, 46)
 
 
-def test_a_due_never_becomes_negative_and_is_not_corrected_twice() -> None:
+def test_a_corrected_due_never_becomes_negative() -> None:
     assert build_basis(called=Decimal(50), by_hand=Decimal(-200)).compute_change(Decimal(100), EUR) == (-50, 0)
+
+
+def test_a_due_already_corrected_by_hand_is_not_corrected_again() -> None:
     assert build_basis(called=Decimal(480), by_hand=Decimal(230)).compute_change(Decimal(480), EUR) == (0, 0)
 
 
-def test_a_headcount_five_times_larger_or_smaller_is_suspicious() -> None:
-    pairs = ((21, 118), (21, 104), (50, 10), (0, 4), (0, 5))
-    assert [is_suspicious_headcount(*pair) for pair in pairs] == [True, False, True, False, True]
+@pytest.mark.parametrize(
+    ("first", "second", "is_suspicious"),
+    [(21, 118, True), (21, 104, False), (50, 10, True), (0, 4, False), (0, 5, True)],
+)
+def test_a_headcount_five_times_larger_or_smaller_is_suspicious(first: int, second: int, is_suspicious: bool) -> None:
+    assert is_suspicious_headcount(first, second) == is_suspicious

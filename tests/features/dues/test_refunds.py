@@ -49,25 +49,29 @@ def test_a_partial_refund_of_a_credit_is_booked_on_its_date_and_changes_no_debt(
     assert sum(line.amount for line in app.closing.accounts(YEAR).payments) == 380
 
     receipt = build_payments_table([row], "EUR")
-    assert (receipt.rows[1][3], receipt.rows[1][4][1:7], receipt.total[4][:6]) == ("Remboursé", "200,00", "380,00")
+    refund_row = receipt.rows[1]
+    assert refund_row[3] == "Remboursé"
+    assert refund_row[4][1:7] == "200,00"  # between the sign and the currency
+    assert receipt.total[4][:6] == "380,00"
 
 
 def test_a_cash_refund_of_a_cheque_leaves_the_cash_box_and_does_not_change_the_slip(app: Application) -> None:
     prepare_overpayment(app, method=PaymentMethod.CHEQUE)
     app.dues.refund_credit(refund(app, 280, MARCH, method=PaymentMethod.CASH))
     app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
-    assert (moves(app, CASH), moves(app, BANK)) == ([(MARCH, -280)], [(app.today, 580)])
+    assert moves(app, CASH) == [(MARCH, -280)]
+    assert moves(app, BANK) == [(app.today, 580)]
     assert moves(app, CHEQUES) == [(MARCH, 580), (app.today, -580)]
 
 
 @pytest.mark.parametrize(
     ("amount", "on", "field"),
     [
-        (281, APRIL, "amount"),
-        (0, APRIL, "amount"),
-        ("0.5", APRIL, "amount"),
-        (10, date(2027, 2, 28), "refunded_on"),
-        (10, date(2028, 1, 1), "refunded_on"),
+        pytest.param(281, APRIL, "amount", id="above the credit"),
+        pytest.param(0, APRIL, "amount", id="zero"),
+        pytest.param("0.5", APRIL, "amount", id="fraction of a franc"),
+        pytest.param(10, date(2027, 2, 28), "refunded_on", id="before the payment"),
+        pytest.param(10, date(2028, 1, 1), "refunded_on", id="in the future"),
     ],
 )
 def test_an_invalid_refund_is_refused_on_its_field(app: Application, amount: object, on: date, field: str) -> None:
@@ -75,7 +79,8 @@ def test_an_invalid_refund_is_refused_on_its_field(app: Application, amount: obj
     before = dump_tables(app.store)
     with pytest.raises(ValidationError) as refused:
         app.dues.refund_credit(refund(app, amount, on))
-    assert (list(refused.value.errors), dump_tables(app.store)) == ([field], before)
+    assert list(refused.value.errors) == [field]
+    assert dump_tables(app.store) == before
 
 
 def test_a_refund_is_recorded_once_and_blocks_changes_to_its_payment_until_withdrawn(app: Application) -> None:
@@ -95,6 +100,7 @@ def test_a_refund_is_recorded_once_and_blocks_changes_to_its_payment_until_withd
         with pytest.raises(PartlyRefundedError):
             action()
 
+    # Once the refund is withdrawn, the whole credit can be allocated.
     app.dues.withdraw_refund(refund_id)
     assert moves(app, LedgerAccount.ADVANCES) == [(MARCH, -280)]
     (row,) = app.dues.payments()
@@ -102,7 +108,8 @@ def test_a_refund_is_recorded_once_and_blocks_changes_to_its_payment_until_withd
     app.dues.allocate_payment_credit(
         AllocatePaymentCredit(id=row.id, version=row.version, allocation={due.id: Decimal(250)})
     )
-    assert (app.dues.payments()[0].credit, app.dues.member_dues(members["Brume"])[0].paid) == (30, 250)
+    assert app.dues.payments()[0].credit == 30
+    assert app.dues.member_dues(members["Brume"])[0].paid == 250
 
 
 def test_dues_that_are_lowered_below_what_was_paid_leave_a_credit_to_refund(app: Application) -> None:
@@ -115,7 +122,8 @@ def test_dues_that_are_lowered_below_what_was_paid_leave_a_credit_to_refund(app:
 
     assert_undoable(app, lambda: app.dues.adjust_due(lowered))
     app.dues.refund_credit(refund(app, 150, app.today))
-    assert (app.dues.member_dues(member)[0].balance, app.dues.member_dues(member, MAY)[0].paid) == (0, 600)
+    assert app.dues.member_dues(member)[0].balance == 0
+    assert app.dues.member_dues(member, MAY)[0].paid == 600
     assert moves(app, BANK) == [(MARCH, 600), (app.today, -150)]
 
 

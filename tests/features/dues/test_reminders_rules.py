@@ -79,15 +79,13 @@ def test_each_letter_is_firmer_and_the_formal_notice_follows_three_reminders() -
 
 def test_a_custom_schedule_changes_the_delays_and_the_number_of_reminders() -> None:
     schedule = ReminderSchedule(timedelta(7), timedelta(20), 2)
-    assert [describe_hold(DUE_ON + timedelta(days), cycle=schedule) == "" for days in (6, 7)] == [False, True]
-    assert [
-        describe_hold(FIRST_REMINDER_ON + timedelta(days), build_sent_reminders(FIRST_REMINDER_ON), cycle=schedule)
-        == ""
-        for days in (19, 20)
-    ] == [
-        False,
-        True,
-    ]
+    assert describe_hold(DUE_ON + timedelta(6), cycle=schedule) != ""
+    assert describe_hold(DUE_ON + timedelta(7), cycle=schedule) == ""
+
+    history = build_sent_reminders(FIRST_REMINDER_ON)
+    assert describe_hold(FIRST_REMINDER_ON + timedelta(19), history, cycle=schedule) != ""
+    assert describe_hold(FIRST_REMINDER_ON + timedelta(20), history, cycle=schedule) == ""
+
     assert [schedule.get_next_level(count) for count in range(3)] == [
         ReminderLevel.FIRST,
         ReminderLevel.SECOND,
