@@ -96,7 +96,6 @@ def test_open_button_is_enabled_only_with_a_quorum(driver: LiveMeetingDriver) ->
     assert "8 pour un quorum de 9" in driver.page.opening.strip.detail.text()
 
     # With a ninth member, Enter opens the meeting.
-    check_in_people(driver, 0)
     driver.app.live_meeting.check_in(MeetingCheckIn(meeting_id=driver.meeting, party_id=driver.people["Quentin"]))
     driver.settle()
     driver.page.setFocus()

@@ -1,4 +1,4 @@
-"""Test that departures and arrivals during a vote neither lose nor refuse a vote that was cast."""
+"""Test departures, arrivals and skipped items around a vote: no vote that was cast is lost or refused."""
 
 # ruff: noqa: F811  (imported fixtures are also parameters)
 
@@ -26,6 +26,12 @@ def leave(driver: LiveMeetingDriver, minute: int, party_id: int, holder_id: int 
     driver.settle()
 
 
+def build_voting_sample(driver: LiveMeetingDriver) -> VotingSample:
+    """Build a sample that votes on the meeting's first resolution."""
+    first_resolution = driver.app.voting.resolutions(driver.meeting)[0]
+    return VotingSample(app=driver.app, meeting=driver.meeting, people=driver.people, resolution=first_resolution.id)
+
+
 def count_then_replace_a_voter(
     driver: LiveMeetingDriver, *votes: int, latecomers: int = 1, method: VoteProcedure | None = None
 ) -> VotingSample:
@@ -33,12 +39,7 @@ def count_then_replace_a_voter(
     open_live_meeting(driver, 12)
     people = list(driver.people.values())
     voting = driver.app.voting
-    sample = VotingSample(
-        app=driver.app,
-        meeting=driver.meeting,
-        people=driver.people,
-        resolution=voting.resolutions(driver.meeting)[0].id,
-    )
+    sample = build_voting_sample(driver)
 
     open_vote_by(sample, method or voting.resolutions(driver.meeting)[0].method)
     sample.vote(*votes)
@@ -54,10 +55,10 @@ def count_then_replace_a_voter(
 @pytest.mark.parametrize(
     ("method", "marks_voters"),
     [
-        (VoteProcedure.ROLL_CALL, False),
-        (VoteProcedure.SECRET, True),
-        (VoteProcedure.SECRET, False),
-        (VoteProcedure.SHOW_OF_HANDS, False),
+        pytest.param(VoteProcedure.ROLL_CALL, False, id="roll call"),
+        pytest.param(VoteProcedure.SECRET, True, id="secret with voters marked"),
+        pytest.param(VoteProcedure.SECRET, False, id="secret without voters marked"),
+        pytest.param(VoteProcedure.SHOW_OF_HANDS, False, id="show of hands"),
     ],
 )
 def test_member_who_voted_and_left_stays_in_the_count(
@@ -68,12 +69,7 @@ def test_member_who_voted_and_left_stays_in_the_count(
     open_live_meeting(driver)
     voting = driver.app.voting
     people = list(driver.people.values())[:17]
-    sample = VotingSample(
-        app=driver.app,
-        meeting=driver.meeting,
-        people=driver.people,
-        resolution=voting.resolutions(driver.meeting)[0].id,
-    )
+    sample = build_voting_sample(driver)
 
     open_vote_by(sample, method)
     if method is VoteProcedure.ROLL_CALL:
@@ -84,12 +80,14 @@ def test_member_who_voted_and_left_stays_in_the_count(
     if marks_voters:
         voting.mark_voted(MarkVoted(resolution_id=sample.resolution, party_ids=tuple(people)))
 
-    for minute, party_id in enumerate(people[8:], start=5):  # and the quorum goes with them
+    # Nine of the 17 voters leave, so the meeting loses its quorum.
+    for minute, party_id in enumerate(people[8:], start=5):
         leave(driver, minute, party_id)
 
     assert driver.page.vote.entry is not None
     preview = driver.page.vote.entry.compute_preview()
-    assert (preview.present, preview.obstacle) == (17, "")
+    assert preview.present == 17
+    assert preview.obstacle == ""
     assert driver.page.vote.proclaim.isEnabled()
     assert voting.proclaim(sample.resolution).votes_present == 17
     assert "pas pris part" not in generate_minutes(driver.app, driver.meeting)
@@ -109,11 +107,11 @@ def test_check_in_panel_reports_the_effect_of_an_arrival_on_proxies(
     leave(driver, 5, giver, holder)
     leave(driver, 10, holder)
 
-    for minute, party_id, movement in ((15, holder, holder_notice), (20, giver, giver_notice)):
+    for minute, party_id, notice in ((15, holder, holder_notice), (20, giver, giver_notice)):
         driver.clock.instant = at(15, minute)
         driver.page.meeting_actions.check_in(party_id, ParticipationMode.ROOM)
         driver.settle()
-        assert movement in driver.page.presence.check_in.status_strip.detail.text().replace("\u00a0", " ")
+        assert notice in driver.page.presence.check_in.status_strip.detail.text().replace("\u00a0", " ")
 
 
 def test_next_item_after_the_last_is_the_first_that_was_skipped(driver: LiveMeetingDriver) -> None:
@@ -150,7 +148,7 @@ def test_a_recusal_recorded_afterwards_does_not_move_the_end_of_a_vote(driver: L
     assert voting.resolutions(driver.meeting)[0].closed_at < at(15, 5)
 
 
-@pytest.mark.parametrize("first", [(7, 5), (7, 4)])
+@pytest.mark.parametrize("first", [(7, 5), (7, 4)], ids=["first count complete", "first count one short"])
 def test_a_count_that_is_corrected_does_not_move_the_end_of_a_vote(
     driver: LiveMeetingDriver, first: tuple[int, int]
 ) -> None:
@@ -174,13 +172,7 @@ def test_arrivals_after_a_secret_count_make_the_window_ask_for_an_explanation(
 ) -> None:
     open_live_meeting(driver, 12)
     people = list(driver.people.values())
-    voting = driver.app.voting
-    sample = VotingSample(
-        app=driver.app,
-        meeting=driver.meeting,
-        people=driver.people,
-        resolution=voting.resolutions(driver.meeting)[0].id,
-    )
+    sample = build_voting_sample(driver)
 
     open_vote_by(sample, VoteProcedure.SECRET)
     leave(driver, 5, people[11])
@@ -195,12 +187,7 @@ def test_arrivals_after_a_secret_count_make_the_window_ask_for_an_explanation(
 def test_show_of_hands_cannot_count_a_member_who_left_before_it(driver: LiveMeetingDriver) -> None:
     open_live_meeting(driver)
     voting = driver.app.voting
-    sample = VotingSample(
-        app=driver.app,
-        meeting=driver.meeting,
-        people=driver.people,
-        resolution=voting.resolutions(driver.meeting)[0].id,
-    )
+    sample = build_voting_sample(driver)
     voting.open_vote(sample.resolution)
     leave(driver, 5, list(driver.people.values())[16])
     sample.vote(17)

@@ -59,9 +59,11 @@ def test_a_vote_is_counted_on_the_top_row(driver: LiveMeetingDriver) -> None:
     box = driver.page.vote.boxes[BallotChoice.FOR]
     assert box.value == 12
 
+    # The minus of the number pad takes one vote away.
     QApplication.sendEvent(driver.focus(), build_key_press("-", scan=82, modifiers=PAD))
     assert box.value == 11
 
+    # The minus of the top row is the digit 6.
     driver.page.setFocus()
     QApplication.sendEvent(driver.page, build_key_press("-", scan=15))
     assert box.value == 6

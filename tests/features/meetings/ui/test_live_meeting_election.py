@@ -35,13 +35,15 @@ def test_a_second_round_fills_the_seat_that_is_left(driver: LiveMeetingDriver) -
     assert view.isVisible()
     assert_accessible(driver.page)
 
+    # Enter opens the first round.
     driver.page.setFocus()
     driver.key(Qt.Key.Key_Return)
     assert driver.app.voting.election(election).round_rows[0].state is RoundState.OPEN
     assert driver.page.focusWidget() is view.ballots
-    count(driver, (17, 1, 0, 12, 8, 7))
+    count(driver, (17, 1, 0, 12, 8, 7))  # ballots, blank, null, then the votes of each candidate
     assert_no_cut_text(driver.page, allow_elided=True)
 
+    # Closing it elects one candidate.
     driver.page.setFocus()
     driver.key(Qt.Key.Key_Return)
     row = driver.app.voting.election(election)
@@ -52,6 +54,7 @@ def test_a_second_round_fills_the_seat_that_is_left(driver: LiveMeetingDriver) -
     assert "Postes pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire." in explained
     assert_no_cut_text(driver.page, allow_elided=True)
 
+    # The second round elects another, and the election is proclaimed.
     driver.page.setFocus()
     driver.key(Qt.Key.Key_Return)
     count(driver, (17, 0, 0, 8, 9))  # by family name: Loisel, then Vasseur
@@ -62,6 +65,7 @@ def test_a_second_round_fills_the_seat_that_is_left(driver: LiveMeetingDriver) -
     assert row.is_closed
     assert [candidate.name for candidate in row.candidates if candidate.elected_in == 2] == ["Clémence Vasseur"]
 
+    # A winner's name can still be corrected afterwards.
     open_election_dialog(driver.page, driver.meeting, election_id=election)
     submit_fact_dialog(driver.settle, person_1="Zoé Neuve")
     row = driver.app.voting.election(election)
@@ -114,12 +118,14 @@ def test_a_tie_asks_for_a_lot(driver: LiveMeetingDriver, size: tuple[int, int]) 
     driver.settle()
     view = driver.page.election
 
+    # The first round elects nobody.
     view.act()
     driver.settle()
     count(driver, (16, 0, 0, 8, 8))
     view.act()
     driver.settle()
 
+    # The second ends in the same tie, which only a lot can settle.
     view.act()
     driver.settle()
     count(driver, (16, 0, 0, 8, 8))
@@ -154,6 +160,7 @@ def test_voters_are_marked_and_the_ballots_are_checked_against_the_marks(driver:
     assert view.voters.isVisible()
     assert len(view.voters.list.lines()) == 9
 
+    # Mark one voter.
     view.voters.picker.field.setFocus()
     driver.type("delm")
     driver.key(Qt.Key.Key_Return)
@@ -162,6 +169,7 @@ def test_voters_are_marked_and_the_ballots_are_checked_against_the_marks(driver:
     assert "1 voix" in view.voters.count.text()
     assert_accessible(driver.page)
 
+    # Two ballots for one mark get a warning.
     count(driver, (2, 0, 0, 1, 1))
     assert "2 bulletins, mais la liste d’émargement ne compte que 1 voix" in view.strip.text.text()
     assert_no_cut_text(driver.page, allow_elided=True)
@@ -169,7 +177,9 @@ def test_voters_are_marked_and_the_ballots_are_checked_against_the_marks(driver:
     view.ballots.setFocus()
     driver.type("1")
     assert "pour 1 voix" not in view.strip.text.text()
+    assert "2 bulletins, mais" not in view.strip.text.text()
 
+    # Choosing the marked line again removes the mark.
     marked = next(line for line in view.voters.list.lines() if line.is_faint)
     view.voters.list.chosen.emit(marked.id)
     driver.settle()
@@ -289,6 +299,13 @@ def test_election_left_open_in_a_closed_meeting_can_be_proclaimed_from_the_windo
     assert driver.app.voting.election(election).is_closed
 
 
-@pytest.mark.parametrize(("votes", "tone"), [((0, 0), "warn"), ((6, 4), "warn"), ((6, 5), "info")])
+@pytest.mark.parametrize(
+    ("votes", "tone"),
+    [
+        pytest.param((0, 0), "warn", id="no vote"),
+        pytest.param((6, 4), "warn", id="one vote short"),
+        pytest.param((6, 5), "info", id="one vote per valid ballot"),
+    ],
+)
 def test_round_with_fewer_votes_than_ballots_gets_a_warning(votes: tuple[int, ...], tone: str) -> None:
     assert assess_round_counts(31, 11, votes, present=31, marked=0, preview=None)[1] == tone

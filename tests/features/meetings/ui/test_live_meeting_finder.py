@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+from collections import Counter
 from datetime import date
 
 import pytest
@@ -86,13 +87,11 @@ def count_keystrokes(finder: VoterSearchIndex, wanted: Elector, checked_in: froz
 def test_each_of_200_voters_among_5000_is_found_in_five_keystrokes_or_eight_for_a_namesake(
     people: tuple[Elector, ...], finder: VoterSearchIndex
 ) -> None:
-    names: dict[str, int] = {}
-    for voter in people:
-        names[voter.name] = names.get(voter.name, 0) + 1
+    name_counts = Counter(voter.name for voter in people)
 
     checked_in: set[int] = set()
     for wanted in (*random.Random(200).sample(people, 180), *people[4900:4920]):
-        is_namesake = names[wanted.name] > 1
+        is_namesake = name_counts[wanted.name] > 1
         keys = count_keystrokes(finder, wanted, frozenset(checked_in))
         assert keys is not None, wanted.name
         assert keys <= (8 if is_namesake else 5), (wanted.name, keys)
@@ -123,6 +122,12 @@ def test_the_exact_number_comes_before_everything() -> None:
     )
     assert next(voter.party_id for voter in finder.find("12")) == 2
     assert finder.find("0120", last={3})[0].party_id == 3
+
+
+def test_start_of_a_number_is_told_from_a_name_with_a_digit() -> None:
+    finder = VoterSearchIndex(
+        [elector(1, "Les 12 Métiers", "0500"), elector(2, "Nacelle", "0012"), elector(3, "Zinc", "0120")]
+    )
     assert finder.is_number_prefix("01")
     assert not finder.is_number_prefix("gue1")
 
@@ -140,16 +145,18 @@ CODES = ScannedCodeVerifier(key="k", on=date(2027, 6, 17), meetings=frozenset({"
 @pytest.mark.parametrize(
     ("code", "expected"),
     [
-        (build_card_code("k", "0151", date(2027, 12, 31)), [1]),
-        (build_card_code("k", "0151-02", date(2027, 12, 31)), [1]),
-        (build_card_code("k", "0151", date(2026, 12, 31)), []),
-        (build_proxy_code("k", "2027-AGO-01", "0151"), [1]),
-        (build_proxy_code("k", "2026-AGO-01", "0151"), []),
-        ("ASSO1|M0151|20271231|AAAAAAAAAAAAAAAA", []),
-        ("0151", [1]),
+        pytest.param(build_card_code("k", "0151", date(2027, 12, 31)), [1], id="card"),
+        pytest.param(build_card_code("k", "0151-02", date(2027, 12, 31)), [1], id="card of a contact"),
+        pytest.param(build_card_code("k", "0151", date(2026, 12, 31)), [], id="expired card"),
+        pytest.param(build_proxy_code("k", "2027-AGO-01", "0151"), [1], id="proxy"),
+        pytest.param(build_proxy_code("k", "2026-AGO-01", "0151"), [], id="proxy for another meeting"),
+        pytest.param("ASSO1|M0151|20271231|AAAAAAAAAAAAAAAA", [], id="forged card"),
+        pytest.param("0151", [1], id="plain number"),
     ],
 )
-def test_only_a_genuine_code_names_its_member(code: str, expected: list[int]) -> None:
+def test_member_is_found_by_a_valid_code_or_a_plain_number_but_not_by_an_invalid_code(
+    code: str, expected: list[int]
+) -> None:
     finder = VoterSearchIndex([elector(1, "Nacelle", "0151"), elector(2, "Zinc", "1510")], CODES)
     assert [voter.party_id for voter in finder.find(code)] == expected
 

@@ -1,4 +1,4 @@
-"""Test events during a live meeting: an amendment, a tie broken by age, and advance votes on some items."""
+"""Test amendments, ties broken by age and advance votes in a live meeting, and its projector window and agenda."""
 
 # ruff: noqa: F811  (imported fixtures are also parameters)
 
@@ -49,6 +49,7 @@ def test_resolution_can_be_amended_in_the_window_until_its_vote_opens(driver: Li
     )
     assert (fact.presented_text, fact.amended_by) == (first.text or "Le salon reçoit 10 000 €.", "Mme Renard")
 
+    # An empty text is refused.
     with pytest.raises(VoteStateError):
         voting.amend(first.id, " ")
 
@@ -83,6 +84,8 @@ def test_tie_asks_for_birth_dates_when_the_statutes_elect_the_oldest(driver: Liv
     driver.page.choose_point(f"election:{election}")
     round_ = voting.open_round(election)
     driver.settle()
+
+    # Birth dates are refused while there is no tie.
     with pytest.raises(VoteStateError):
         voting.record_birth_dates(round_, {elder: date(1960, 1, 1)})
 
@@ -90,6 +93,8 @@ def test_tie_asks_for_birth_dates_when_the_statutes_elect_the_oldest(driver: Liv
     view.flush_autosave()
     driver.settle()
     assert "le plus âgé est élu" in plain(view.strip.text.text())
+
+    # A birth date in the future is refused too.
     with pytest.raises(InvalidVoteTimeError):
         voting.record_birth_dates(round_, {elder: date(2960, 1, 1)})
 

@@ -25,7 +25,8 @@ def test_an_assembly_is_held_from_the_keyboard_alone(typist: Typist) -> None:
     typist.type("doy")
     typist.press(ENTER, modifiers=CONTROL)
     snapshot = app.live_meeting.snapshot(meeting)
-    assert (len(snapshot.present), snapshot.quorum.remote) == (4, 1)
+    assert len(snapshot.present) == 4
+    assert snapshot.quorum.remote == 1
 
     # F6 goes to the opening: chair, secretary, tellers, and the button.
     typist.clock.instant = evening(18, 35)
@@ -35,7 +36,8 @@ def test_an_assembly_is_held_from_the_keyboard_alone(typist: Typist) -> None:
     assert app.live_meeting.detail(meeting).opened_at is None
     typist.press(ENTER)
     detail = app.live_meeting.detail(meeting)
-    assert (detail.opened_at, detail.secretary, detail.tellers) == (evening(18, 35), "Camille Morel", "Paul Martin")
+    assert detail.opened_at == evening(18, 35)
+    assert (detail.secretary, detail.tellers) == ("Camille Morel", "Paul Martin")
     assert detail.chaired_by == "Claire Aubert"
 
     # The first resolution: P opens the vote, digits count it, A takes one, R the rest.

@@ -49,6 +49,7 @@ def test_resolution_added_during_the_meeting_is_voted_and_reported_as_off_the_ag
     assembly.app.meetings.convene(assembly.meeting)
     open_with_three_members(assembly)
 
+    # The editor proposes the majority of the statutes, and Escape closes it.
     assembly.page.setFocus()
     assembly.key(Qt.Key.Key_F7)
     editor = assembly.page.centre.resolution_editor
@@ -62,13 +63,12 @@ def test_resolution_added_during_the_meeting_is_voted_and_reported_as_off_the_ag
 
     add_resolution_by_keyboard(assembly, "Revocation du tresorier", "Incident de seance")
     row = assembly.app.voting.resolutions(assembly.meeting)[-1]
-    assert (row.title, row.is_late, row.rule.fraction, row.rule.base) == (
-        "Revocation du tresorier",
-        True,
-        Fraction(2, 3),
-        MajorityBase.EXPRESSED,
-    )
+    assert row.title == "Revocation du tresorier"
+    assert row.is_late
+    assert row.rule.fraction == Fraction(2, 3)
+    assert row.rule.base == MajorityBase.EXPRESSED
 
+    # The vote card and the agenda both mark it as off the convocation.
     vote = assembly.page.vote
     assert vote.isVisible()
     assert vote.card.title.text() == "Revocation du tresorier"
@@ -78,6 +78,7 @@ def test_resolution_added_during_the_meeting_is_voted_and_reported_as_off_the_ag
     names = [button.accessibleName() for button in assembly.page.agenda.findChildren(QAbstractButton)]
     assert any("Revocation" in name and "hors convocation" in name for name in names)
 
+    # Adopt it, close the meeting, and read the minutes.
     assembly.page.setFocus()
     for key in (Qt.Key.Key_Return, Qt.Key.Key_R, Qt.Key.Key_Return):
         assembly.key(key)
@@ -89,6 +90,7 @@ def test_resolution_added_during_the_meeting_is_voted_and_reported_as_off_the_ag
     minutes = generate_minutes(assembly.app, assembly.meeting)
     assert "ajoutée à l’ordre du jour après l’envoi des convocations. Incident de seance." in minutes
 
+    # Without a convocation date, the minutes only say that it was not on the agenda.
     with assembly.app.store.write("Sample") as unit:
         unit.load(Meeting, assembly.meeting).convened_on = None
     minutes = generate_minutes(assembly.app, assembly.meeting)
@@ -152,7 +154,8 @@ def test_second_resolution_on_an_item_belongs_to_it_and_is_not_late(assembly: Li
     row = next(
         resolution for resolution in assembly.app.voting.resolutions(assembly.meeting) if resolution.title == "Un don"
     )
-    assert (row.agenda_item_id, row.is_late) == (assembly.page.points[0].item_id, False)
+    assert row.agenda_item_id == assembly.page.points[0].item_id
+    assert not row.is_late
     text = generate_minutes(assembly.app, assembly.meeting)
     assert "Autres votes" not in text
     assert "après l’envoi des convocations" not in text

@@ -56,11 +56,12 @@ def test_seats_default_to_the_number_of_candidates_and_the_term_can_be_entered_l
     user.press("Ctrl+Return")
     user.wait()
     (election,) = driver.app.voting.elections(driver.meeting)
-    assert (election.seats, len(election.active_candidates), election.term_months) == (3, 3, 24)
+    assert election.seats == len(election.active_candidates) == 3
+    assert election.term_months == 24
     assert driver.page.current_key == f"election:{election.id}"
 
 
-@pytest.mark.parametrize("is_by_keys", [False, True])
+@pytest.mark.parametrize("is_by_keys", [False, True], ids=["by mouse", "by keyboard"])
 def test_list_longer_than_the_seats_leads_back_to_the_seats_field(
     driver: LiveMeetingDriver, user: SimulatedUser, is_by_keys: bool
 ) -> None:
@@ -76,7 +77,8 @@ def test_list_longer_than_the_seats_leads_back_to_the_seats_field(
     else:
         user.click(driver.page.vote.card.candidates_button)
     form = dialog(ElectionSetupDialog).form
-    assert (form.value("seats"), form.fields["seats"].state) == ("2", "warning")
+    assert form.value("seats") == "2"
+    assert form.fields["seats"].state == "warning"
 
     form.restore_draft({"seats": "3"})
     user.press("Ctrl+Return")
@@ -85,6 +87,7 @@ def test_list_longer_than_the_seats_leads_back_to_the_seats_field(
 
 
 def count_tied_round(driver: LiveMeetingDriver, user: SimulatedUser) -> int:
+    """Count an approval round in which one candidate leads and two tie for the other seat; return the election's id."""
     election = elect(driver, user, 2, "Basile", "Clémence", "Damien")
     choose_voting_method(user, 2)
     user.press("Return")
@@ -105,16 +108,15 @@ def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(
     view = driver.page.election
     driver.page.resize(*SMALL)
     user.wait()
-    assert (read_result_strip(driver.page)[2], view.main.isEnabled(), view.lot.isVisible()) == (
-        "Passer au tour 2",
-        True,
-        True,
-    )
+    assert read_result_strip(driver.page)[2] == "Passer au tour 2"
+    assert view.main.isEnabled()
+    assert view.lot.isVisible()
     assert_accessible_and_uncut(driver)
 
     user.click(view.main)
     assert [line.state.text for line in view.candidates.lines.values()] == ["Élu", "Égalité", "Égalité"]
 
+    # The last round ties again, and only a lot can settle it.
     user.press("Return")
     count_boxes(user, 17, 0, 0, 9, 8, 9, 8)
     assert not view.main.isEnabled()
@@ -123,6 +125,7 @@ def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(
     ended = driver.app.voting.election(election)
     assert sorted(candidate.elected_in or 0 for candidate in ended.candidates) == [0, 1, 2]
 
+    # The round that left the tie can still be corrected from the minutes.
     driver.app.live_meeting.close_meeting(driver.meeting)
     first = ended.round_rows[0]
     driver.app.minutes.correct_round(copy_fields(RecordRound, first, round_id=first.id, against={}))
@@ -166,7 +169,8 @@ def test_last_item_offers_to_close_the_meeting_after_confirmation(
 
     driver.page.choose_point(next(point.key for point in driver.page.points if point.title == "Divers"))
     user.wait()
-    assert (driver.focus(), driver.page.discussion.next.text()) == (driver.page.discussion.next, "Lever la séance")
+    assert driver.focus() == driver.page.discussion.next
+    assert driver.page.discussion.next.text() == "Lever la séance"
 
     asked = answer(driver)
     user.press("Return")
@@ -182,7 +186,8 @@ def test_on_a_small_window_the_quorum_comes_back_after_a_note(
     driver.page.new_record()
     user.type("Vu")
     user.press(key)
-    assert (driver.page.presence.isVisible(), driver.page.agenda.isVisible()) == (True, False)
+    assert driver.page.presence.isVisible()
+    assert not driver.page.agenda.isVisible()
 
 
 def test_amendment_opens_with_one_key_and_its_author_is_completed(

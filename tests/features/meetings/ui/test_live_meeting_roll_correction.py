@@ -44,6 +44,7 @@ def test_somebody_without_a_vote_is_offered_a_correction_with_its_reason(assembl
     assert assembly.people["Brume"] in assembly.page.live.snapshot.present
     assert assembly.page.focusWidget() is panel.arrival.field
 
+    # Undo both the arrival and the correction.
     assembly.app.undo()
     assembly.app.undo()
     assembly.settle()

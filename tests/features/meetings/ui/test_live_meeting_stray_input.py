@@ -1,4 +1,4 @@
-"""Test that a name or a card entered during a vote, without F2, is an arrival and never a count."""
+"""Test keys typed during a live meeting: a name or a card is an arrival, and never a count or part of a note."""
 
 # ruff: noqa: F811
 from __future__ import annotations
@@ -78,6 +78,7 @@ def test_a_name_or_a_card_is_an_arrival_and_leaves_the_vote_as_it_was(
     before = read_vote()
     assert page.vote.is_running == bool(keys)
 
+    # In a roll call, the last name cannot be told from three answers.
     names = NAMES[:-1] if method else NAMES
     for word in (*names, card_code(assembly, page.finder.elector(latecomer).number)):
         page.presence.check_in.arrival.clear()
@@ -97,11 +98,8 @@ def test_shortcut_keys_typed_quickly_are_not_taken_for_a_name(assembly: LiveMeet
     user.type("a0pr")
     user.press("Return")
     detail = assembly.app.voting.vote_detail(resolution)
-    assert (detail.resolution.state, detail.tally.for_count, detail.tally.against_count) == (
-        ResolutionState.ADOPTED,
-        2,
-        1,
-    )
+    assert detail.resolution.state == ResolutionState.ADOPTED
+    assert (detail.tally.for_count, detail.tally.against_count) == (2, 1)
 
 
 @pytest.mark.parametrize("way", ["scanned", "scanned after stray keys", "typed"])
@@ -143,7 +141,8 @@ def test_note_typed_without_enter_is_saved_when_the_item_is_left(
     user.wait()
 
     notes = assembly.app.live_meeting.detail(assembly.meeting).notes
-    assert ([(note.text, note.agenda_item_id) for note in notes], page.context.drafts.names()) == ([("Dit", item)], ())
+    assert [(note.text, note.agenda_item_id) for note in notes] == [("Dit", item)]
+    assert page.context.drafts.names() == ()
 
 
 def test_note_typed_without_enter_is_restored_in_a_new_page(assembly: LiveMeetingDriver, user: SimulatedUser) -> None:
@@ -170,7 +169,7 @@ def test_departure_panel_names_the_proxies_that_the_member_holds(
     assert "Abeille" in assembly.page.presence.check_in.leaver_label.text()
 
 
-@pytest.mark.parametrize("is_requested", [True, False])
+@pytest.mark.parametrize("is_requested", [True, False], ids=["requested by voters", "chosen in the menu"])
 def test_switching_to_a_secret_ballot_clears_the_show_of_hands_count(
     assembly: LiveMeetingDriver, user: SimulatedUser, is_requested: bool
 ) -> None:
@@ -185,11 +184,12 @@ def test_switching_to_a_secret_ballot_clears_the_show_of_hands_count(
     user.wait(GAP_MS)
 
     detail = assembly.app.voting.vote_detail(resolution)
-    assert (detail.resolution.method, detail.tally.total) == (VoteProcedure.SECRET, 0)
+    assert detail.resolution.method == VoteProcedure.SECRET
+    assert detail.tally.total == 0
     assert not assembly.page.vote.proclaim.isEnabled()
 
 
-@pytest.mark.parametrize("method", [None, VoteProcedure.ROLL_CALL])
+@pytest.mark.parametrize("method", [None, VoteProcedure.ROLL_CALL], ids=["show of hands", "roll call"])
 def test_counting_goes_on_around_a_scanned_card(
     assembly: LiveMeetingDriver, user: SimulatedUser, method: VoteProcedure | None
 ) -> None:
@@ -207,7 +207,8 @@ def test_counting_goes_on_around_a_scanned_card(
     user.type("a" if method else "a1")
     user.wait(GAP_MS)
     tally = assembly.app.voting.vote_detail(resolution).tally
-    assert (page.live.is_present(latecomer), tally.against_count, tally.total) == (True, 1, 2)
+    assert page.live.is_present(latecomer)
+    assert (tally.against_count, tally.total) == (1, 2)
 
 
 def test_unknown_name_typed_during_a_roll_call_records_no_answer(
@@ -236,7 +237,8 @@ def test_card_scanned_into_a_note_checks_the_member_in_and_leaves_the_note_intac
     for typed in ("Il " + card_code(assembly, page.finder.elector(latecomer).number), "dit"):
         user.type(typed)
         user.press("Return")
-    assert (page.live.is_present(latecomer), [note.text for note in page.live.detail.notes]) == (True, ["Il dit"])
+    assert page.live.is_present(latecomer)
+    assert [note.text for note in page.live.detail.notes] == ["Il dit"]
 
 
 @pytest.mark.parametrize("location", ["opening", "officers", "resolution", "correction"])
@@ -310,7 +312,7 @@ def test_enter_checks_in_neither_of_two_namesakes_until_one_is_chosen(
     assert set(page.live.attendee_ids()) == {first.id, second.id}
 
 
-@pytest.mark.parametrize("by_card", [True, False])
+@pytest.mark.parametrize("by_card", [True, False], ids=["by card", "by name"])
 def test_voter_marked_twice_gets_a_message_and_stays_marked(
     assembly: LiveMeetingDriver, user: SimulatedUser, by_card: bool
 ) -> None:
@@ -320,7 +322,7 @@ def test_voter_marked_twice_gets_a_message_and_stays_marked(
     picker = page.vote.voters.picker
     voter = page.finder.elector(assembly.people["Tramontane"])
 
-    for _twice in range(2):
+    for _attempt in ("first", "repeated"):
         picker.field.setFocus()
         user.type(card_code(assembly, voter.number) if by_card else "tram")
         user.press("Return")
@@ -329,7 +331,7 @@ def test_voter_marked_twice_gets_a_message_and_stays_marked(
     assert "a déjà voté" in picker.message_label.text()
 
 
-@pytest.mark.parametrize("method", [None, VoteProcedure.ROLL_CALL])
+@pytest.mark.parametrize("method", [None, VoteProcedure.ROLL_CALL], ids=["show of hands", "roll call"])
 def test_three_letters_and_enter_record_no_vote_even_if_they_match_nobody(
     assembly: LiveMeetingDriver, user: SimulatedUser, method: VoteProcedure | None
 ) -> None:
@@ -340,7 +342,8 @@ def test_three_letters_and_enter_record_no_vote_even_if_they_match_nobody(
     user.press("Return")
     user.wait(GAP_MS)
     detail = assembly.app.voting.vote_detail(resolution)
-    assert (detail.resolution.figures, detail.tally.total) == (None, 0)
+    assert detail.resolution.figures is None
+    assert detail.tally.total == 0
 
 
 def test_mistyped_key_after_roll_call_answers_cancels_none_of_them(
@@ -362,6 +365,7 @@ def test_card_scanned_on_a_combo_box_or_the_projector_window_checks_the_member_i
     page.meeting_actions.begin_resolution()
     user.wait()
     choices = [widget for widget in page.findChildren(QComboBox) if widget.isVisible() and widget.isEnabled()]
+    assert choices
     before = [widget.currentIndex() for widget in choices]
 
     def scan_card() -> None:
@@ -444,4 +448,5 @@ def test_open_combo_box_keeps_its_choice_when_a_card_is_scanned(
     user.click(method)
     user.type(card_code(assembly, page.finder.elector(latecomer).number))
     user.press("Return")
-    assert (method.currentText(), page.live.is_present(latecomer)) == (before, True)
+    assert method.currentText() == before
+    assert page.live.is_present(latecomer)
