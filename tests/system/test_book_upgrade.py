@@ -86,9 +86,8 @@ def _sum_by_account_number(app: Application, last_on: date) -> dict[str, Decimal
     with app.store.read() as unit:
         for entry in load_entries(unit.session, AccountingBasis.ACCRUAL, last_on):
             for posting in entry.postings:
-                totals[numbers.get(posting.target) or _LEDGER_NUMBERS[PostingTarget(posting.target.kind)]] += (
-                    posting.amount
-                )
+                number = numbers.get(posting.target) or _LEDGER_NUMBERS[PostingTarget(posting.target.kind)]
+                totals[number] += posting.amount
     return {number: Decimal(total) for number, total in totals.items() if total}
 
 
@@ -119,6 +118,7 @@ def test_upgrade_keeps_payments_slips_debts_and_locked_totals(upgraded: Upgraded
 
     assert any("verrouillée" in note for note in app.ledger.conversion_notes()), "lines were left unexplained"
 
+    # The upgraded ledger takes a new transaction.
     bank = app.ledger.accounts()[0]
     rent = app.ledger.categories()[-1]
     split = SplitDraft(Decimal(-600), category_id=rent.id)

@@ -18,7 +18,7 @@ from secretariat.startup.demo.build import build_demo
 
 @pytest.mark.release
 @pytest.mark.parametrize("day", ["2027-01-01", "2027-02-28", "2027-06-20", "2027-08-25", "2027-09-01", "2027-09-20"])
-def test_the_club_has_sixty_members_a_few_debts_and_a_coming_assembly(tmp_path: Path, day: str) -> None:
+def test_the_club_has_believable_members_dues_and_assemblies_and_prints_its_papers(tmp_path: Path, day: str) -> None:
     now = datetime.fromisoformat(f"{day} 10:00").replace(tzinfo=UTC)
     app = Application(Store.create(tmp_path / "club.secretariat", clock=FixedClock(now)))
     try:
@@ -37,6 +37,7 @@ def test_the_club_has_sixty_members_a_few_debts_and_a_coming_assembly(tmp_path: 
         with app.store.read() as unit:
             assert load_photos(unit.session, app.members.active_ids()).keys() == set(app.members.active_ids())
 
+        # One assembly is past and one is to come, with its election.
         assemblies = [meeting for meeting in app.meetings.meetings() if meeting.kind in ASSEMBLIES]
         assert sorted(meeting.held_on > app.today for meeting in assemblies) == [False, True]
         assert app.dues.season_draft().period.starts_on > app.today

@@ -79,6 +79,7 @@ def test_an_assembly_is_convened_by_e_mail_and_by_post(
     positions = [pages.index(" ".join(recipient.name.split())) for recipient in by_post]
     assert positions == sorted(positions)
 
+    # The meeting stays a draft until the letters are marked as sent.
     detail = app.meetings.detail(meeting)
     assert detail.state is MeetingState.DRAFT
     assert detail.sending_progress == ConvocationProgress(
@@ -88,7 +89,8 @@ def test_an_assembly_is_convened_by_e_mail_and_by_post(
 
     app.outbox.mark_sent(mailing)
     detail = app.meetings.detail(meeting)
-    assert (detail.state, detail.convened_on, detail.sending_progress) == (MeetingState.CONVENED, detail.today, None)
+    assert (detail.state, detail.convened_on) == (MeetingState.CONVENED, detail.today)
+    assert detail.sending_progress is None
     app.close()
 
 
@@ -118,7 +120,8 @@ def test_convocations_are_sent_once_through_microsoft_despite_an_expired_token_a
         clock.instant += timedelta(days=1)
         assert app.deliver(microsoft.time).sent == 0
 
-    assert (result.sent, result.halt) == (len(readers) - 1, None)
+    assert result.sent == len(readers) - 1
+    assert result.halt is None
     assert sorted(microsoft.readers) == sorted(to_ascii_address(reader.email) for reader in readers)
     assert len(set(microsoft.readers)) == 153
     assert all(any(map(_is_pdf, message.iter_attachments())) for message in microsoft.messages)
@@ -126,9 +129,9 @@ def test_convocations_are_sent_once_through_microsoft_despite_an_expired_token_a
     assert len(set(microsoft.tokens)) == 2
 
     gaps = [later - earlier for earlier, later in pairwise(microsoft.request_times)]
-    assert gaps[59] >= 45
+    assert gaps[59] >= 45  # the pause that the 60th request was asked for
     del gaps[19]  # the request with the expired token sent nothing
-    assert min(gaps) >= 60 / 30
+    assert min(gaps) >= 60 / 30  # at most 30 messages a minute
     app.close()
 
 

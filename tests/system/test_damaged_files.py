@@ -97,7 +97,8 @@ def test_write_ahead_log_of_a_later_day_is_not_applied_to_an_older_copy(file: Pa
         Path(f"{file}-wal").write_bytes(journal)
 
         store = Store.open(file)
-        assert (store.check_integrity(), bool(store.list_missing_actions())) == ("ok", True), f"journal {number}"
+        assert store.check_integrity() == "ok", f"journal {number}"
+        assert store.list_missing_actions(), f"journal {number}"
         store.close()
         assert file.read_bytes() == yesterday
 

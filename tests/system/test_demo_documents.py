@@ -49,7 +49,8 @@ def draft(app: Application) -> ConvocationDraft:
 def letters(app: Application, tmp_path_factory: pytest.TempPathFactory) -> bytes:
     target = tmp_path_factory.mktemp("papers") / "convocations.pdf"
     printed = print_convocations(app, app.meetings.next_assembly_reference(), target)
-    assert (printed.count, printed.left_out) == (184, ())
+    assert printed.count == 184
+    assert printed.left_out == ()
     return target.read_bytes()
 
 
@@ -105,6 +106,7 @@ def test_the_code_of_a_card_decodes_and_verifies(app: Application, cards: bytes)
         assert has_valid_signature(key, token)
         assert not has_valid_signature(key, token.replace("ASSO1|M", "ASSO1|N"))
 
+    # Each code is at least 15 mm wide, on a page of 210 mm.
     positions = [code.position for code in barcodes]
     widths = [
         (position.top_right.x - position.top_left.x) / (render_grey_page(cards).width / 210) for position in positions
@@ -123,6 +125,7 @@ def test_code_on_the_proxy_form_of_a_voter_decodes_and_verifies(
 
 @pytest.mark.parametrize("letter", [0, 3, 50, 100, 183])
 def test_address_lies_within_the_envelope_window(letters: bytes, letter: int) -> None:
+    # In millimetres: search a wide zone around the window, and find ink only in the address area.
     box = find_printed_bounds(render_grey_page(letters, 2 * letter), 90, 35, 205, 95)
     assert box is not None
     left, top, right, bottom = box

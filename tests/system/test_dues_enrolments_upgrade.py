@@ -69,7 +69,9 @@ def test_upgrading_keeps_what_a_record_held_for_next_season(
         old.execute(f"INSERT INTO member_discount ({columns}) VALUES (1, ?, 50, '', 2027)", (club.bea,))
 
     club.app = Application(Store.open(old_file, clock=app.store.clock))
-    assert (club.asked(), club.renewal()) == ({2026: 370}, 155)
+    assert club.asked() == {2026: 370}
+    assert club.renewal() == 155
+
     club.change_bea(amount=Decimal(300))
     assert club.renewal() == 155
     club.app.close_without_backup()

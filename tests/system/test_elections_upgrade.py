@@ -36,7 +36,8 @@ def test_the_sealed_rows_of_an_election_of_officers_survive(tmp_path: Path, monk
         facts = build_meeting_snapshot(unit.session, unit.get(Meeting, 1))
     store.close()
 
-    assert (facts["election"], facts["candidate"]) == ([], [])
+    assert facts["election"] == []
+    assert facts["candidate"] == []
     assert [{key: row[key] for key in ELECTION} for row in facts["office_election"]] == [ELECTION]
     assert [{key: row[key] for key in OFFICERS[0]} for row in facts["elected_officer"]] == OFFICERS
 

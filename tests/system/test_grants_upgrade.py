@@ -76,7 +76,8 @@ def test_grants_keep_their_figures_and_the_ledger_gains_only_missing_transaction
     first, second = (upgraded_app.service(GrantsService).detail(id_) for id_ in (1, 2))
     assert (first.row.granted, first.row.received, first.row.awaited) == (5000, 4500, 0)
     assert first.row.step(GrantStepKind.BALANCE).done_on == date(2025, 12, 20)
-    assert (first.actual_cost, first.planned, first.answers[f"gap:{first.lines[0].id}"]) == (4710, 300, "Un poste")
+    assert (first.actual_cost, first.planned) == (4710, 300)
+    assert first.answers[f"gap:{first.lines[0].id}"] == "Un poste"
     assert [step.done_on for step in second.row.advances] == [date(2026, 2, 3), date(2026, 9, 1), None]
     assert [row.balance for row in upgraded_app.ledger.receivables(ReceivableFilter())] == [second.row.awaited]
     assert [row.amount for row in upgraded_app.ledger.transactions(TransactionFilter())] == [600, 700, -420, 3000]

@@ -33,7 +33,8 @@ def file(tmp_path: Path) -> Path:
 def _read_member_names(file: Path) -> set[str]:
     app = Application(Store.open(file))
     stored_names = {row.name for row in app.overview.rows()}
-    assert (app.store.check_integrity(), app.store.is_altered) == ("ok", False)
+    assert app.store.check_integrity() == "ok"
+    assert not app.store.is_altered
     app.store.close()
     return stored_names
 
