@@ -46,19 +46,24 @@ def test_a_class_is_stopped_with_a_part_refund_in_one_step(app: Application, clu
     club.change_bea(stop=club.jazz, changed_on=JANUARY, amount=Decimal(170), refund_method=PaymentMethod.TRANSFER)
 
     (due,) = app.dues.member_dues(club.bea)
-    assert (due.called, due.paid, club.renewal()) == (170, 170, 70)
+    assert due.called == 170
+    assert due.paid == 170
+    assert club.renewal() == 70
     with app.store.read() as unit:
         assert unit.session.execute(select(Refund.paid_on, Refund.amount)).all() == [(JANUARY, -200)]
         lines = {share.activity_id: share.amount for share in load_due_shares(unit.session, [due.id])[due.id]}
     assert lines == {None: 20, club.licence: 50, club.jazz: 100}
 
     app.undo()
-    assert (club.asked(), sum_debts(app), club.renewal()) == ({2026: 370}, 0, 370)
+    assert club.asked() == {2026: 370}
+    assert sum_debts(app) == 0
+    assert club.renewal() == 370
 
 
 def test_a_class_can_be_stopped_while_the_amount_stays(app: Application, club: DanceClub) -> None:
     club.change_bea(stop=club.jazz, amount=Decimal(370))
-    assert (club.asked(), sum_debts(app)) == ({2026: 370}, 0)
+    assert club.asked() == {2026: 370}
+    assert sum_debts(app) == 0
     assert set(app.dues.enrolment(club.bea, 2026).activities) == {club.licence}
 
 
@@ -69,13 +74,16 @@ def test_a_sister_owes_her_class_from_her_joining_date(app: Application, club: D
     add_person(
         app, "Mia Noel", housemate_id=club.bea, activity_ids=(club.eveil,), joined_on=joined_on, season_year=2026
     )
-    assert (sum_debts(app, date(2026, 10, 2)), sum_debts(app, joined_on), club.asked()) == (0, 200, {2026: 570})
+    assert sum_debts(app, date(2026, 10, 2)) == 0
+    assert sum_debts(app, joined_on) == 200
+    assert club.asked() == {2026: 570}
 
 
 def test_a_sister_who_comes_in_a_list_owes_her_class(app: Application, club: DanceClub) -> None:
     members = "Nom;Prénom;Tarif;Foyer;Activités\nNoel;Bea;Foyer;Noel;\nNoel;Mia;Foyer;Noel;Éveil\n"
     import_members_list(app, members.encode())
-    assert (club.asked(), sum_debts(app)) == ({2026: 570}, 200)
+    assert club.asked() == {2026: 570}
+    assert sum_debts(app) == 200
 
 
 def test_an_activity_added_by_a_bulk_change_is_owed(app: Application, club: DanceClub) -> None:
@@ -83,7 +91,14 @@ def test_an_activity_added_by_a_bulk_change_is_owed(app: Application, club: Danc
     assert sum_debts(app) == 200
 
 
-@pytest.mark.parametrize(("adds", "stops", "expected"), [(False, True, 170), (True, False, 370), (True, True, 70)])
+@pytest.mark.parametrize(
+    ("adds", "stops", "expected"),
+    [
+        pytest.param(False, True, 170, id="removal"),
+        pytest.param(True, False, 370, id="addition"),
+        pytest.param(True, True, 70, id="both"),
+    ],
+)
 def test_an_amount_set_by_hand_follows_added_activities_but_not_a_removal_alone(
     app: Application, club: DanceClub, adds: bool, stops: bool, expected: int
 ) -> None:
@@ -93,7 +108,7 @@ def test_an_amount_set_by_hand_follows_added_activities_but_not_a_removal_alone(
     assert club.asked() == {2026: expected}
 
 
-@pytest.mark.parametrize("changed_on", [None, date(2029, 1, 1), date(2026, 12, 1)])
+@pytest.mark.parametrize("changed_on", [None, date(2029, 1, 1), date(2026, 12, 1)], ids=["missing", "future", "locked"])
 def test_a_missing_future_or_locked_date_is_refused(app: Application, club: DanceClub, changed_on: date | None) -> None:
     app.closing.lock(date(2026, 12, 31))
     club.go_to(YEARS_LATER)
@@ -107,7 +122,10 @@ def test_a_quote_saves_nothing_and_saving_is_refused_if_the_amount_differs_from_
 ) -> None:
     edit = EnrolmentEdit(removed_ids=frozenset({club.jazz}))
     quote = app.dues.quote_enrolment(SaveEnrolment(party_ids=(club.bea,), year=2026, edit=edit))
-    assert (quote.before, quote.after, quote.excess, quote.is_protected) == (370, 70, 300, True)
+    assert quote.before == 370
+    assert quote.after == 70
+    assert quote.excess == 300
+    assert quote.is_protected
 
     with pytest.raises(UserError, match="70,00"):
         club.change_bea(stop=club.jazz, seen_amount=Decimal(370))
@@ -117,10 +135,12 @@ def test_a_quote_saves_nothing_and_saving_is_refused_if_the_amount_differs_from_
 def test_a_choice_for_the_renewal_enrols_nobody_and_outlasts_a_change_of_this_season(club: DanceClub) -> None:
     club.open_next_season()
     club.change_bea(stop=club.jazz, year=2027, is_choice_only=True)
-    assert (club.asked(), club.renewal()) == ({2026: 370}, 70)
+    assert club.asked() == {2026: 370}
+    assert club.renewal() == 70
 
     club.change_bea(add=club.eveil)
-    assert (club.asked(), club.renewal()) == ({2026: 570}, 70)
+    assert club.asked() == {2026: 570}
+    assert club.renewal() == 70
 
 
 def test_changing_one_seasons_activities_leaves_the_other_season_unchanged(club: DanceClub) -> None:
@@ -157,7 +177,8 @@ def test_nobody_is_enrolled_before_the_call(app: Application) -> None:
     anne = add_person(app, "Anne Roy", season_year=2027)
     edit = EnrolmentEdit(category_id=app.dues.rates()[1].category_id)
     quote = app.dues.save_enrolment(SaveEnrolment(party_ids=(anne,), year=2027, edit=edit))
-    assert (quote.after, app.dues.enrolment(anne, 2027)) == (25, None)
+    assert quote.after == 25
+    assert app.dues.enrolment(anne, 2027) is None
 
 
 def test_a_role_without_money_rights_cannot_change_a_paid_due(app: Application, club: DanceClub) -> None:
@@ -170,4 +191,5 @@ def test_a_role_without_money_rights_cannot_change_a_paid_due(app: Application, 
         app.dues.set_discount(SetDiscount(party_ids=(club.bea,), year=2026, discount=free))
     with pytest.raises(UserError, match="ne permet pas"), answering(lambda _question: True):
         give_discount(app, club.bea, free)
-    assert (club.asked(anne), club.asked()) == ({2026: 0}, {2026: 370})
+    assert club.asked(anne) == {2026: 0}
+    assert club.asked() == {2026: 370}

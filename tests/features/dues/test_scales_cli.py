@@ -40,6 +40,7 @@ def test_a_scale_is_simulated_with_dry_run_then_added(run: Run, demo: Path) -> N
     lines = [line for line in run_json(run, demo, "scales", "list")[0]["lines"] if line["category"] == category]
     assert [(line["to_headcount"], line["amount"]) for line in lines] == [(19, "100.00"), (None, "2000.00")]
 
+    # An unknown category, brackets that do not start at zero and an unreadable amount are refused.
     for wrong in ("Inconnue=5", f"{category}:3=5", f"{category}=x"):
         assert run("--db", demo, *arguments[:4], wrong).code == 1
 
@@ -48,12 +49,15 @@ def test_headcounts_are_recorded_and_imported_then_their_dues_are_corrected(
     run: Run, demo: Path, tmp_path: Path
 ) -> None:
     first, second = sorted(run_json(run, demo, "headcounts", "list"), key=lambda row: row["known"])[:2]
+
+    # A note needs a headcount, and there is nothing to correct yet.
     assert run("--db", demo, "headcounts", "note", first["number"]).code == 1
     assert run("--db", demo, "headcounts", "correct").code == 1
 
     (noted,) = run_json(run, demo, "headcounts", "note", f"{first['number']}=300")
     assert Decimal(noted["change"]) > 0
 
+    # The import reports the name that it does not know.
     (tmp_path / "a.csv").write_text(f"Nom;Effectif\n{second['name']};300\nPersonne;4\n", encoding="utf-8")
     assert "Personne" in run("--db", demo, "headcounts", "import", tmp_path / "a.csv").err
 
@@ -76,6 +80,7 @@ def test_activities_are_added_then_repriced_for_one_season(run: Run, demo: Path)
     ]
     assert run_json(run, demo, "dues", "activities")[0]["amount"] == "90.00"
 
+    # A missing, unreadable or negative price is refused.
     for wrong in ("Salon", "Salon=x", "Salon=-1"):
         assert run("--db", demo, "dues", "activities", wrong).code == 1
 
@@ -88,7 +93,8 @@ def test_a_year_that_is_not_called_lists_the_members_enrolled_for_it(run: Run, d
 
     assert str(year) in run("--db", demo, "dues", "enrol", "--year", year, first["number"]).out
     (row,) = run_json(run, demo, "dues", "list", "--year", year)
-    assert (row["number"], row.keys()) == (first["number"], first.keys())
+    assert row["number"] == first["number"]
+    assert row.keys() == first.keys()
 
 
 def test_a_price_stays_never_reduced_until_marked_as_reducible(run: Run, tmp_path: Path) -> None:
@@ -103,6 +109,7 @@ def test_a_price_stays_never_reduced_until_marked_as_reducible(run: Run, tmp_pat
         assert not run_json(run, club, "dues", command, "--reducible", "Licence")[0]["never_reduced"]
         assert run("--db", club, "dues", command, "--never-reduced", "Inconnu").code == 1
 
+    # A later scale inherits the mark from the previous one.
     run_json(run, club, "scales", "add", "A", "01/01/2028", "--never-reduced", "Licence")
     run_json(run, club, "scales", "add", "B", "01/01/2029", "Licence=60")
     assert run_json(run, club, "scales", "list")[0]["lines"][0]["is_never_reduced"]

@@ -90,7 +90,8 @@ def test_settled_members_are_enrolled_and_up_to_date_all_season(club: Club) -> N
     alice = club.find("Alice")
     assert [debt.amount for debt in club.report.debts] == [230, 80, 80]
     assert ["Réglé avant" in line.summary for line in club.report.lines] == [True, False, True]
-    assert (alice.is_enrolled, alice.rate) == (True, "Adulte + Piano")
+    assert alice.is_enrolled
+    assert alice.rate == "Adulte + Piano"
     for day in (OCTOBER, app.today):
         status = app.dues.dues_status(alice.id, day)
         assert (status.standing, status.is_up_to_date) == (DuesStatus.UP_TO_DATE, True)
@@ -102,7 +103,8 @@ def test_settled_members_are_enrolled_and_up_to_date_all_season(club: Club) -> N
 
 def test_settled_dues_give_no_income_and_no_certificate(club: Club) -> None:
     report = club.app.ledger.report(2026)
-    assert (report.owed, sum(category.amount for category in report.categories)) == (80, 0)
+    assert report.owed == 80
+    assert sum(category.amount for category in report.categories) == 0
     assert not club.app.dues.payments()
     assert not club.app.dues_letters.prepare_certificates(2026).addressees
     with pytest.raises(UserError, match="pas de paiement à attester"):
@@ -154,8 +156,10 @@ def test_importing_the_list_again_does_not_change_who_owes(club: Club) -> None:
 
 def test_a_later_list_of_payments_replaces_the_settlement(club: Club) -> None:
     report = club.import_list("Nom;Prénom;Montant payé\nAubert;Alice;230\nCosta;Carla;40\n")
-    assert (club.read_money("Alice"), club.read_money("Carla")) == ((230, 0, 0), (40, 40, 0))
-    assert (report.warnings, report.debts) == (0, ())
+    assert club.read_money("Alice") == (230, 0, 0)
+    assert club.read_money("Carla") == (40, 40, 0)
+    assert report.warnings == 0
+    assert report.debts == ()
 
 
 def test_a_later_online_order_replaces_the_settlement(club: Club) -> None:

@@ -89,8 +89,10 @@ def test_the_remind_button_counts_the_members_that_the_composer_then_selects(
     user.wait(200)
 
     user.click(view.card.left_out_link)
-    cell_texts = [view.list.model.columns[7].text(row) for row in view.list.model.shown_rows()]
-    assert (cell_texts[0], cell_texts[1][:11]) == ("Désaccord", "Promis pour")
+    status_column = view.list.model.columns[7]
+    cell_texts = [status_column.text(row) for row in view.list.model.shown_rows()]
+    assert cell_texts[0] == "Désaccord"
+    assert cell_texts[1][:11] == "Promis pour"
 
     wanted = {row.id for row in view.list.model.rows if row.collection_status is CollectionStatus.TO_REMIND}
     assert view.card.remind.text() == f"Relancer ({len(wanted)})"
@@ -116,7 +118,8 @@ def test_enter_and_ctrl_enter_collect_a_debt_and_a_double_press_collects_no_othe
     assert [payment.amount for payment in app.dues.payments_for(row.id)[:1]] == [row.owed]
     assert len(app.dues.payments()) == before + 1
     assert row.id not in {debt.id for debt in view.list.model.rows}
-    assert (view.inspector.isVisible(), view.list.table.hasFocus()) == (True, True)
+    assert view.inspector.isVisible()
+    assert view.list.table.hasFocus()
 
 
 def test_a_debt_in_instalments_is_not_late_until_the_plan_is_stopped(user: SimulatedUser, view: DebtsView) -> None:
@@ -133,12 +136,10 @@ def test_a_debt_in_instalments_is_not_late_until_the_plan_is_stopped(user: Simul
     user.press("Ctrl+Return")
 
     updated = next(debt for debt in view.list.model.rows if debt.id == row.id)
-    assert (updated.owed, updated.late, len(updated.dues[0].instalments), updated.collection_status) == (
-        row.owed,
-        0,
-        4,
-        CollectionStatus.TO_COME,
-    )
+    assert updated.owed == row.owed
+    assert updated.late == 0
+    assert len(updated.dues[0].instalments) == 4
+    assert updated.collection_status == CollectionStatus.TO_COME
     assert view.inspector._since.text().startswith(f"dont {format_money(row.owed / 4, 'EUR')} à payer")
 
     choose("Arrêter les mensualités")
@@ -183,7 +184,8 @@ def test_the_page_shows_an_empty_state_once_every_debt_is_paid(
         paid = {"amount": debt.balance, "paid_on": app.today, "is_another": True}
         app.dues.record_payment(RecordPayment(payer=debt.name, allocation={debt.id: debt.balance}, **paid))
     user.wait(200)
-    assert (view.card.isVisible(), view._empty.title.text()) == (False, "Tout est payé")
+    assert not view.card.isVisible()
+    assert view._empty.title.text() == "Tout est payé"
 
 
 def test_a_payment_starts_from_the_payers_name_and_the_paid_debtor_leaves_the_list_and_panel(

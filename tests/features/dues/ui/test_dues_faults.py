@@ -57,7 +57,8 @@ def test_the_list_of_members_keeps_this_years_dues_when_the_next_year_is_called(
     app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft(), called_on=app.today))
     user.wait(200)
     assert app.dues.campaign_detail().rows[0].year == app.today.year + 1
-    assert (column.title(), read_list()) == (f"Cotisation {app.today.year}", before)
+    assert column.title() == f"Cotisation {app.today.year}"
+    assert read_list() == before
     assert f"{format_money(called, 'EUR')} demandés" in read_footer()
 
 
@@ -79,6 +80,7 @@ def test_the_reference_of_a_payment_is_searchable_shown_and_exported(
     assert column.text(row) == "Virement · VIR ALIZE 2026"
     assert [exported.text(row) for exported in column.export_columns] == ["Virement", "", "VIR ALIZE 2026"]
 
+    # The column of references must not make the table wider than a laptop's screen.
     demo_window.resize(1366, 728)
     user.wait(200)
     assert not view.list.table.horizontalScrollBar().maximum()
@@ -91,11 +93,13 @@ def test_the_panel_of_a_payment_updates_when_the_payment_is_cancelled(
     row = view.list.model.shown_rows()[1]
     view.list.table.select_id(row.id)
     user.wait(200)
-    assert (view.inspector.pill.text, view.inspector.cancel.isVisible()) == ("Encaissé", True)
+    assert view.inspector.pill.text == "Encaissé"
+    assert view.inspector.cancel.isVisible()
 
     get_app(demo_window).dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé"))
     user.wait(200)
-    assert (view.inspector.pill.text, view.inspector.cancel.isVisible()) == ("Annulé", False)
+    assert view.inspector.pill.text == "Annulé"
+    assert not view.inspector.cancel.isVisible()
 
 
 @pytest.mark.parametrize(("route", "part"), [(PaymentsRoute(), "payments"), (LateDuesRoute(), "debts")])
@@ -109,7 +113,8 @@ def test_the_panel_never_shows_a_row_that_the_search_filtered_out(
 
     user.type(other.name, into=view.list.search)
     user.wait(300)
-    assert (view.inspector.isVisible(), other.name in view.inspector.name.text()) == (True, True)
+    assert view.inspector.isVisible()
+    assert other.name in view.inspector.name.text()
 
     user.type("zzz")
     user.wait(300)
@@ -129,10 +134,8 @@ def test_a_part_of_a_credit_is_refunded_once_from_the_panel_of_its_payment(
     user.type("280")
     user.double_click(view._split.form().record)
     user.wait(200)
-    assert (app.dues.payments(ids=[payment_id])[0].credit, "280,00" in view.inspector.lines.text()) == (
-        credit - 280,
-        True,
-    )
+    assert app.dues.payments(ids=[payment_id])[0].credit == credit - 280
+    assert "280,00" in view.inspector.lines.text()
 
     user.click(view.inspector.withdraw)
     assert app.dues.payments(ids=[payment_id])[0].credit == credit
@@ -171,6 +174,8 @@ def test_a_cheque_is_shown_as_to_deposit_then_cashed_then_bounced_and_its_debtor
 
     user.click(view.inspector.cancel)
     user.type("Sans provision")
+
+    # The right arrow chooses the bounce as the way in which the payment ends.
     user.press("Tab", "Right", "Ctrl+Return")
     user.wait(200)
     assert view.inspector.pill.text == "Impayé"

@@ -120,6 +120,7 @@ def test_a_payment_draft_is_restored_for_its_member_until_discarded(screen: Scre
     screen.qtbot.keyClicks(form.amount, "123")
     form.window().reject()
 
+    # Another member's form has no draft. Caillou's is restored once, then discarded.
     for name, amount in (("Nacelle", 1200), ("Caillou & Fils", 123), ("Caillou & Fils", 300)):
         form = screen.open_payment(name)
         assert form.amount.value() == amount
@@ -146,7 +147,9 @@ def test_an_open_payment_follows_what_was_paid_elsewhere_and_keeps_what_was_type
     pay_elsewhere(app, members, "Caillou", 200)
     screen.settle()
     assert "Caillou & Fils" not in screen.shown(), "it has left the list of those who owe"
-    assert (form.name.text()[:7], form.reference.text(), form.amount.value()) == ("Caillou", "VIR CAILLOU", None)
+    assert form.name.text()[:7] == "Caillou"
+    assert form.reference.text() == "VIR CAILLOU"
+    assert form.amount.value() is None
     assert form.debts._lines == []
 
 
@@ -253,6 +256,7 @@ def test_a_due_takes_a_promise_then_a_new_amount_from_the_panel_beside_the_list(
     assert app.dues.member_dues(row.id)[0].promised_on == date(2027, 5, 30)
     assert view.list.chips.chip("promised").isVisible()
 
+    # A new amount needs a reason.
     screen.page.edit_record()
     form = view._split.side.currentWidget()
     assert isinstance(form, FormPanel)
@@ -283,7 +287,8 @@ def test_a_payment_is_cancelled_with_its_reason(screen: Screen, app: Application
     screen.settle()
 
     assert app.dues.payments()[0].cancel_reason == "Chèque sans provision"
-    assert (view.inspector.pill.text, view.inspector.cancel.isHidden()) == ("Annulé", True)
+    assert view.inspector.pill.text == "Annulé"
+    assert view.inspector.cancel.isHidden()
     assert app.dues.dues_status(2).standing is DuesStatus.LATE
 
 
@@ -359,7 +364,8 @@ def test_a_first_call_in_december_proposes_the_coming_year(qtbot: QtBot, app_the
     assert dialog.title.text() == "Demander les cotisations 2028"
 
     dialog.year.set_value(2027)
-    assert (dialog.title.text(), dialog.form.value("due_on")) == ("Demander les cotisations 2027", date(2028, 1, 29))
+    assert dialog.title.text() == "Demander les cotisations 2027"
+    assert dialog.form.value("due_on") == date(2028, 1, 29)
 
     dialog.year.set_value(2028)
     dialog.refresh_preview()
@@ -421,13 +427,13 @@ def test_a_scale_shows_its_errors_beside_the_brackets_and_is_saved_once_correcte
 @pytest.mark.parametrize(
     ("row", "box", "typed", "wrong_row", "wrong_box"),
     [
-        (1, "to_edit", "20", 2, "from_edit"),
-        (1, "to_edit", "30", 2, "from_edit"),
-        (0, "from_edit", "1", 0, "from_edit"),
-        (1, "to_edit", "5", 1, "to_edit"),
-        (3, "to_edit", "90", 3, "to_edit"),
-        (2, "amount", "", 2, "amount"),
-        (2, "amount", "-5", 2, "amount"),
+        pytest.param(1, "to_edit", "20", 2, "from_edit", id="gap"),
+        pytest.param(1, "to_edit", "30", 2, "from_edit", id="overlap"),
+        pytest.param(0, "from_edit", "1", 0, "from_edit", id="not from zero"),
+        pytest.param(1, "to_edit", "5", 1, "to_edit", id="end before start"),
+        pytest.param(3, "to_edit", "90", 3, "to_edit", id="last bracket closed"),
+        pytest.param(2, "amount", "", 2, "amount", id="no amount"),
+        pytest.param(2, "amount", "-5", 2, "amount", id="negative amount"),
     ],
 )
 def test_the_invalid_field_of_a_scale_is_highlighted_and_focused(
@@ -588,7 +594,7 @@ def test_escape_clears_the_search_then_closes_the_panel(screen: Screen) -> None:
     assert view._split.side.isHidden()
 
 
-def test_on_a_narrow_window_the_panel_covers_the_list(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+def test_no_text_is_cut_on_a_narrow_window(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
     prepare_with_dues(app)
     screen = Screen(qtbot, app_theme, app, width=900)
     assert_no_cut_text(screen.page, allow_elided=True)

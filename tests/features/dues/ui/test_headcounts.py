@@ -69,13 +69,15 @@ def test_headcounts_are_typed_one_after_another_and_each_shows_its_effect(
     view: HeadcountsView, user: SimulatedUser
 ) -> None:
     assert flat(view.detail.whole_text()) == "Saisissez le nombre de salariés de chaque adhérent qui répond"
-    assert (view.panel.correct.text(), view.panel.correct.isEnabled()) == ("Aucune cotisation à corriger", False)
+    assert view.panel.correct.text() == "Aucune cotisation à corriger"
+    assert not view.panel.correct.isEnabled()
 
     type_headcount(user, "caill", "19")
     messages = [field.message for field in view.entry.form.fields.values()]
     assert messages == ["Effectif précédent : 9 salariés", "Tranche 10–25"]
     assert flat(view.entry.effect_label.text()) == "300,00 € de plus, soit une cotisation de 600,00 €"
 
+    # The second Enter must not save twice, nor may a slow save lose what is typed next.
     with user.slow_computer():
         user.press("Return", "Return")
         type_headcount(user, "brume", "14")
@@ -107,7 +109,8 @@ def test_a_headcount_that_is_not_a_whole_number_is_refused_and_stays_in_its_fiel
 ) -> None:
     type_headcount(user, "brume", "12,5")
     user.press("Return")
-    assert (view.entry.form.invalid_keys(), view.entry.count_edit.text()) == (("count",), "12,5")
+    assert view.entry.form.invalid_keys() == ("count",)
+    assert view.entry.count_edit.text() == "12,5"
 
 
 def test_a_double_click_corrects_the_calls_once_and_opens_their_letter(
@@ -128,7 +131,8 @@ def test_a_double_click_corrects_the_calls_once_and_opens_their_letter(
 
     user.click(view.request_button)
     screen.page.on_escape()
-    assert (screen.went, screen.notices) == ([SendDuesCorrectionsRoute(), RequestHeadcountsRoute(), DuesRoute()], [])
+    assert screen.went == [SendDuesCorrectionsRoute(), RequestHeadcountsRoute(), DuesRoute()]
+    assert screen.notices == []
 
 
 def test_unrecognised_imported_names_are_listed_first_until_matched_or_removed(
@@ -146,6 +150,7 @@ def test_unrecognised_imported_names_are_listed_first_until_matched_or_removed(
     first, second = view.list.model.shown_rows()
     assert flat(view.detail.whole_text()).startswith("2 noms n’ont pas été reconnus")
 
+    # The first unrecognised name is matched with Caillou, and the second is removed.
     view.list.table.activated_row.emit(first)
     user.type("caill")
     user.press("Return", "Return")
@@ -211,7 +216,8 @@ def test_the_campaign_card_is_not_cut_on_a_small_screen_with_members_to_call(
     user.wait(200)
 
     card = screen.page.season.card
-    assert (screen.page.width(), card.missing.isVisible()) == (900, True)
+    assert screen.page.width() == 900
+    assert card.missing.isVisible()
     assert_no_cut_text(card)
     assert card.headcounts.isVisible()
 
@@ -248,6 +254,7 @@ def test_a_low_window_leaves_the_list_five_rows(demo_window: MainWindow, user: S
 def test_headcounts_can_be_imported_before_any_call_and_a_notice_gives_the_result(
     screen: Screen, user: SimulatedUser, app: Application, tmp_path: Path
 ) -> None:
+    # Undo the call of the sample.
     while run_outside_gui_thread(app.dues.headcount_detail).campaign is not None:
         run_outside_gui_thread(app.undo)
     run_outside_gui_thread(lambda: add_member(app, "Acier Loire SAS"))
