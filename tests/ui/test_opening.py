@@ -238,7 +238,7 @@ def test_an_association_that_was_being_opened_is_closed_with_the_window(
     window.close()
     settle(window)
     assert not window.isVisible()
-    assert not file.with_name("amis.secretariat-wal").exists()
+    assert not file.with_name("amis.secretariat-wal").exists(), "SQLite removes this file when the database is closed"
 
 
 def test_failed_backup_asks_before_closing(demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -341,7 +341,8 @@ def test_file_put_aside_by_a_restore_opens_in_a_viewer(window: MainWindow, demon
     for path in (file, aside):
         window.open_target(str(path))
         settle(window)
-    assert (window.settings.last_file, len(window.backup_viewers)) == (str(file), 1)
+    assert window.settings.last_file == str(file)
+    assert len(window.backup_viewers) == 1
     window.backup_viewers[0].close()
 
 
@@ -462,6 +463,7 @@ def test_missing_file_is_recreated_from_its_last_backup_which_stays_unchanged(
     file.unlink()
     demo_window.context.notices.posted.connect(notices.append)
 
+    # The notice offers the last backup, which opens in a viewer.
     report_missing_file(demo_window, file)
     settle(demo_window)
     notices[-1].on_action()
@@ -469,14 +471,18 @@ def test_missing_file_is_recreated_from_its_last_backup_which_stays_unchanged(
     (viewer,) = demo_window.backup_viewers
     settle(viewer)
 
+    # Choosing to work in it recreates the file.
     next(button for button in viewer.findChildren(QPushButton) if "Travailler" in button.text()).click()
     qtbot.waitUntil(lambda: not demo_window.backup_viewers and demo_window.context.app is not None)
     settle(demo_window)
-    assert (demo_window.context.opened.store.file, str(file) in notices[-1].text) == (file, True)
+    assert demo_window.context.opened.store.file == file
+    assert str(file) in notices[-1].text
 
+    # The backup is unchanged, even after it was opened directly.
     by_command = bootstrap.open_association(backup.path, demo_window.settings)
     by_command.close()
-    assert (by_command.store.is_read_only, backup.path.read_bytes()) == (True, before)
+    assert by_command.store.is_read_only
+    assert backup.path.read_bytes() == before
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody delete a file that is open")

@@ -37,6 +37,7 @@ def check_header(window: MainWindow) -> None:
     if exports or any(table.isVisible() for table in page.findChildren(RowTableView)):
         assert exports == [header.export_button], key
 
+    # Only the last button may be primary, and the export button comes right before the main ones.
     in_header = sorted(filter(header.isAncestorOf, buttons), key=lambda button: button.mapTo(header, QPoint()).x())
     main_count = 2 if "Recette" in [button.text() for button in in_header] else 1  # it goes with « Dépense »
     assert header.export_button not in in_header[: -1 - main_count], key

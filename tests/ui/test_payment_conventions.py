@@ -59,7 +59,8 @@ def assert_draft_survives_escape(book: BookDriver, form: PaymentForm, **preset: 
     drafts.save(key, json.loads(json.dumps(drafts.get(key))))
 
     form = open_form(book, **preset)
-    assert (replace(form.read_entry(), operation=entry.operation), form.name.text()) == (entry, name)
+    assert replace(form.read_entry(), operation=entry.operation) == entry
+    assert form.name.text() == name
 
     form.window().form_footer.discard_button.click()
     assert drafts.names() == ()
@@ -88,7 +89,8 @@ def test_ticked_debts_cheques_and_other_members_survive_escape(book: BookDriver)
     add_member(book, "Roux")
     sale_id = add_sale(book.app, "Stage", 80, party_id=party_id)
     form = open_form(book, receivable_id=sale_id)
-    assert (form.amount.hasFocus(), form.name.cursorPosition()) == (True, 0)
+    assert form.amount.hasFocus()
+    assert form.name.cursorPosition() == 0, "a long name is shown from its start"
 
     form.debts._lines[0].box.click()
     form.add_other_member()
@@ -108,7 +110,8 @@ def test_payment_submitted_twice_then_closed_is_recorded_once_and_leaves_no_draf
     with book.user.slow_computer():
         book.user.press("Ctrl+Return", "Ctrl+Return", "Esc")
     settle(book.window)
-    assert (book.app.ledger.report().income, book.window.context.drafts.names()) == (37, ())
+    assert book.app.ledger.report().income == 37
+    assert book.window.context.drafts.names() == ()
 
 
 def test_enter_tab_and_save_shortcuts_work_as_in_every_form(book: BookDriver) -> None:
@@ -119,13 +122,16 @@ def test_enter_tab_and_save_shortcuts_work_as_in_every_form(book: BookDriver) ->
     form.submitted.disconnect()
     form.submitted.connect(lambda _entry, command: sent.append(command))
 
+    # Enter goes to the next field, and submits from the last.
     book.user.type("90")
     form.focus(form.name)
-    for following in (form.number, form.number):
-        book.user.press("Return")
-        assert following.hasFocus()
+    book.user.press("Return")
+    assert form.number.hasFocus()
+    book.user.press("Return")
+    assert form.number.hasFocus()
     assert len(sent) == 1
 
+    # With more lines of cheques, everything still has a name and fits.
     for _cheque in range(3):
         form.add_cheque()
     book.user.wait()
@@ -133,6 +139,7 @@ def test_enter_tab_and_save_shortcuts_work_as_in_every_form(book: BookDriver) ->
     assert_no_cut_text(dialog, allow_elided=True)
     assert "Prélèvement" in [part.text() for part in form.method.findChildren(QPushButton)]
 
+    # Tab follows the visual order, in lines of 24 pixels, and both shortcuts submit from every field.
     fields = [field for field in dialog.findChildren(QLineEdit) if field.isVisible()]
     fields.sort(key=lambda field: (field.mapTo(dialog, QPoint()).y() // 24, field.mapTo(dialog, QPoint()).x()))
     fields[0].setFocus()
@@ -149,13 +156,19 @@ def test_enter_tab_and_save_shortcuts_work_as_in_every_form(book: BookDriver) ->
 
 def test_fields_read_cards_amounts_and_dates_as_in_every_form(book: BookDriver) -> None:
     form = open_form(book, party_id=add_member(book, "Martin"))
+
+    # A scanned card leaves no text, moves no cursor and saves nothing.
     for field in (form.number, form.amount, form.name):
         form.focus(field)
-        before = (field.text(), True, book.app.history(limit=1))
+        text = field.text()
+        history = book.app.history(limit=1)
         book.user.type("ASSO1|M")
         book.user.press("Return")
-        assert (field.text(), field.hasFocus(), book.app.history(limit=1)) == before
+        assert field.text() == text
+        assert field.hasFocus()
+        assert book.app.history(limit=1) == history
 
+    # The point of the keypad types a comma.
     form.add_cheque()
     for amount in form.findChildren(MoneyEdit):
         amount.clear()
@@ -163,6 +176,7 @@ def test_fields_read_cards_amounts_and_dates_as_in_every_form(book: BookDriver) 
         QTest.keyClick(amount, Qt.Key.Key_Period, Qt.KeyboardModifier.KeypadModifier)
         assert amount.text() == "12,"
 
+    # A day without a year is in the past only for the date of payment, and a far future is refused.
     for day in (form.paid_on, form.later.day, form.cheques.lines[0].day):
         day.setText("15/10")
         assert (day.value() < TODAY) == (day is form.paid_on)

@@ -30,7 +30,7 @@ from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.settings import backups
 from secretariat.ui.context import Notice
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.menus import list_entries
@@ -299,6 +299,7 @@ def test_a_forbidden_button_stays_disabled_and_a_click_says_why(demo_window: Mai
     assert page.event_button.isEnabled()
     assert page.member_button.isEnabled()
 
+    # Both a click and the route give the reason.
     QTest.mouseClick(
         demo_window.windowHandle(),
         Qt.MouseButton.LeftButton,
@@ -327,4 +328,4 @@ def test_a_forbidden_menu_entry_is_disabled_and_its_shortcut_says_why(demo_windo
     menu.close()
     for action in actions:
         action.trigger()
-    assert notices == [reason] * 4
+    assert notices == [reason] * 4  # the click and the three shortcuts

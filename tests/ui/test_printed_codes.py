@@ -249,6 +249,7 @@ def test_a_name_that_is_typed_over_the_attendance_list_marks_nobody(
     page.go_to_step("attend")
     view = page.attendance
 
+    # The names start with letters that could be taken for the keys that mark a presence.
     for name in ("perdue", "doyenne", "abeille", "dupont", "perrier", "adam", "roux"):
         view.search.clear()
         user.wait(300)
@@ -279,23 +280,25 @@ def test_card_checks_only_board_members_into_a_board_meeting(
     meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD_ON, starts=time(15)))
 
     paul_number = app.cards.draft(party_ids=[abeille], with_contacts=True).cards[-1].number
+    organisation_number = paul_number[:-3]  # without the contact's suffix
     assert app.live_meeting.find_card_holder(meeting, paul_number) == (person, "")
 
+    # The organisation's own card stands for its first contact, who is accepted only once on the board.
     first_contact = app.members.member(abeille).contacts[0]
     with pytest.raises(NotOnRollError, match=first_contact.name):
-        app.live_meeting.find_card_holder(meeting, paul_number[:-3])
+        app.live_meeting.find_card_holder(meeting, organisation_number)
 
     mandate = SaveMandate(
         body_id=board, person_id=first_contact.person_id, function=MandateFunction.MEMBER, starts_on=app.today
     )
     app.committees.save_mandate(mandate)
-    assert app.live_meeting.find_card_holder(meeting, paul_number[:-3]) == (first_contact.person_id, "")
+    assert app.live_meeting.find_card_holder(meeting, organisation_number) == (first_contact.person_id, "")
 
     clock.instant += timedelta(days=3)
     live_meeting = show_page(LiveMeetingPage)
     live_meeting.show_record(meeting)
     user.wait()
-    for number in (paul_number, paul_number[:-3], "0002"):
+    for number in (paul_number, organisation_number, "0002"):  # the last one is not on the board
         user.type(build_card_code(app.association.detail().card_key, number, HELD_ON))
         user.press("Return")
     assert set(live_meeting.live.attendee_ids()) == {person, first_contact.person_id}
@@ -312,7 +315,7 @@ def test_presence_keys_keep_their_marks_when_a_name_is_typed_right_after(
 
     page.attendance.table.select_id(page.attendance.model.shown_rows()[0].id)
     page.attendance.table.setFocus()
-    user.type("ppppjarry")
+    user.type("ppppjarry")  # four presses of the presence key, then a name
     assert sum(row.presence is not None for row in app.meetings.attendance(sample.meeting_id)) == 4
 
 

@@ -234,7 +234,7 @@ def test_external_pdf_is_rendered_in_another_process_and_a_heavy_page_is_reporte
     window: MainWindow, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Two kilobytes of nested forms are enough to crash the process that renders them."""
-    monkeypatch.delattr(pypdfium2, "PdfDocument")
+    monkeypatch.delattr(pypdfium2, "PdfDocument")  # rendering in this process would now fail
     notices: list[Notice] = []
     window.context.notices.posted.connect(notices.append)
 
@@ -243,7 +243,9 @@ def test_external_pdf_is_rendered_in_another_process_and_a_heavy_page_is_reporte
     page_view = dialog.preview._canvas
     preview.show_pdf(build_heavy_pdf())  # does not wait for the heavy one
     assert window.context.runner.wait_idle(15_000)
-    assert (preview.page, page_view.image is None, page_view.error_label.isVisible()) == (1, False, False)
+    assert preview.page == 1
+    assert page_view.image is not None
+    assert not page_view.error_label.isVisible()
 
     dialog.print_pages()
     settle(window)
@@ -253,16 +255,16 @@ def test_external_pdf_is_rendered_in_another_process_and_a_heavy_page_is_reporte
     for page in (2, 3):
         preview.go_to(page)
         settle(window)
-        assert (preview.position_label.text(), page_view.image, page_view.error_label.isVisible()) == (
-            f"page {page} sur 3",
-            None,
-            True,
-        )
+        assert preview.position_label.text() == f"page {page} sur 3"
+        assert page_view.image is None
+        assert page_view.error_label.isVisible()
     dialog.reject()
 
 
 def test_pdf_just_written_is_rendered_identically_without_the_sandbox(monkeypatch: pytest.MonkeyPatch) -> None:
     PdfWriter(buffer := BytesIO(), title="Liste", author="").save()
+
+    # With one more byte, it is no longer the PDF that was just written.
     sandboxed = page_rasterizer.render_pdf_page(buffer.getvalue() + b"\n", 0, 0.5, Progress())
     monkeypatch.delattr(page_rasterizer, "run_in_sandbox")
     assert page_rasterizer.render_pdf_page(buffer.getvalue(), 0, 0.5, Progress()).pixels == sandboxed.pixels != b""

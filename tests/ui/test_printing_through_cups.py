@@ -130,6 +130,7 @@ def check_batch(window: MainWindow, printer: NetworkPrinter, content: bytes) -> 
     preferences = PdfReader(io.BytesIO(content)).viewer_preferences
     assert (preferences["/Duplex"], preferences["/PrintScaling"]) == ("/Simplex", "/None")
 
+    # A letter and a slip to cut out each start a sheet, and nothing goes on the back of a slip.
     expected: list[tuple[str, str]] = []
     for page in pages:
         if "Page 1 sur" in page or is_cut_out(page) or expected[-1][1] or is_cut_out(expected[-1][0]):
