@@ -72,16 +72,29 @@ def test_two_merges_into_one_record_must_be_separated_latest_first(app: Applicat
 @pytest.mark.parametrize(
     "write",
     [
-        lambda app, id_: app.members.add_contact(AddContact(organisation_id=id_, contact=NewContact(last_name="Roy"))),
-        lambda app, id_: app.events.register(RegisterParticipant(event_id=1, name="Luc Roy", organisation_id=id_)),
-        lambda app, id_: edit(app, id_, phone="04 71 00 00 52"),
-        lambda app, id_: app.dues.record_payment(
-            RecordPayment(party_id=id_, paid_on=app.today, amount=Decimal(10), keep_credit=True)
+        pytest.param(
+            lambda app, id_: app.members.add_contact(
+                AddContact(organisation_id=id_, contact=NewContact(last_name="Roy"))
+            ),
+            id="contact",
+        ),
+        pytest.param(
+            lambda app, id_: app.events.register(RegisterParticipant(event_id=1, name="Luc Roy", organisation_id=id_)),
+            id="registration",
+        ),
+        pytest.param(lambda app, id_: edit(app, id_, phone="04 71 00 00 52"), id="edit"),
+        pytest.param(
+            lambda app, id_: app.dues.record_payment(
+                RecordPayment(party_id=id_, paid_on=app.today, amount=Decimal(10), keep_credit=True)
+            ),
+            id="payment",
         ),
     ],
 )
 def test_nothing_is_written_on_an_absorbed_record(app: Application, write: Callable[..., object]) -> None:
     duplicates = prepare_duplicates(app)
+
+    # The event is the one that the registration names by its id, 1.
     create_event(app)
     merge(app, duplicates.old, duplicates.new, sources={"name": duplicates.old})
     before = dump_tables(app.store)

@@ -44,26 +44,28 @@ def test_a_death_ends_what_the_preview_listed_in_one_step_and_the_firm_stays_a_m
     firm = sample.members["Abeille"]
     app.members.add_consent(AddConsent(party_id=sample.person, purpose="newsletter", given_on=date(2026, 1, 5)))
     preview = app.merge.preview_death(sample.contact)
-    assert (preview.is_representative, len(preview.registrations), len(preview.clubs), len(preview.seats)) == (
-        True,
-        3,
-        1,
-        1,
-    )
+    assert preview.is_representative
+    assert len(preview.registrations) == 3
+    assert len(preview.clubs) == 1
+    assert len(preview.seats) == 1
 
     assert_undoable(app, lambda: record_death(app, sample))
     assert app.history(limit=1)[0].label == "Décès de Marc Fontanel enregistré"
 
+    # His alternate takes over, and the firm stays a member.
     assert "Marc Fontanel" not in load_roles_by_contact(app, firm)
     assert ContactRoleKind.REPRESENTATIVE in load_roles_by_contact(app, firm)["Lucas Perrin"]
     assert app.members.member(firm).membership.state is State.ACTIVE
+
+    # His registrations, mandates and consent end.
     states = {registration.state for id_ in sample.events for registration in app.events.detail(id_).registrations}
     assert states == {RegistrationState.CANCELLED}
     assert mandates(app) == [(firm, app.today)] * 2
     assert "Poste vacant après le décès de Marc Fontanel" in [
         item.title for item in app.meetings.detail(sample.board).agenda
     ]
-    assert ([registration.name for registration in app.events.refunds_due()], tasks(app)) == (["Marc Fontanel"], [])
+    assert [registration.name for registration in app.events.refunds_due()] == ["Marc Fontanel"]
+    assert tasks(app) == []
     with app.store.read() as unit:
         assert [consent.withdrawn_on for consent in unit.session.query(Consent).filter_by(party_id=sample.person)] == [
             app.today
@@ -93,9 +95,9 @@ def test_a_deceased_contact_leaves_every_firm_including_a_future_employer(app: A
     assert len(app.merge.preview_death(sample.contact).others) == 2
     assert_undoable(app, lambda: record_death(app, sample))
     for name in ("Abeille", "Bocage", "Brume"):
-        assert "Marc Fontanel" not in load_roles_by_contact(
-            app, sample.members[name], date(2027, 7, 1)
-        ) | load_roles_by_contact(app, sample.members[name])
+        firm = sample.members[name]
+        assert "Marc Fontanel" not in load_roles_by_contact(app, firm)
+        assert "Marc Fontanel" not in load_roles_by_contact(app, firm, date(2027, 7, 1))
 
 
 def test_the_death_of_a_contact_also_ends_his_own_membership(app: Application) -> None:

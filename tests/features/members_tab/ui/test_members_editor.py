@@ -39,9 +39,12 @@ def new_form_page(page: MembersPage, qtbot: Any) -> MembersPage:
 
 def test_a_field_shows_no_error_until_it_is_first_left(new_form_page: MembersPage, qtbot: Any) -> None:
     type_in(new_form_page, "siret", "8123456780001", qtbot)
-    assert field_state(new_form_page, "siret")[0] == ""
+    state, _text = field_state(new_form_page, "siret")
+    assert state == ""
+
     type_in(new_form_page, "ape", "62", qtbot)
-    assert field_state(new_form_page, "siret")[0] == "error", "it is checked once it is left"
+    state, _text = field_state(new_form_page, "siret")
+    assert state == "error", "it is checked once it is left"
 
 
 def test_an_invalid_field_is_checked_at_each_keystroke_until_it_is_valid(
@@ -76,6 +79,7 @@ def test_the_headcount_shows_its_bracket_or_an_error(new_form_page: MembersPage,
     assert state == "ok"
     assert text.startswith("Tranche 26 à 50")
 
+    # Typing in another field leaves the headcount, which is then checked.
     type_in(new_form_page, "headcount", "many", qtbot)
     type_in(new_form_page, "name", "Vent", qtbot)
     assert field_state(new_form_page, "headcount")[0] == "error"
@@ -152,6 +156,8 @@ def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: App
         "rep_last_name": "Lambert",
         "rep_email": "e.lambert@tramontane.example",
     }
+
+    # Return goes from field to field, and Ctrl+Return in the last one that is filled saves.
     for key, field in editor.form.fields.items():
         control = field.control
         if not control.isEnabled() or key == "notes":
@@ -370,7 +376,9 @@ def test_striking_off_needs_who_decided_and_why_and_readmission_keeps_the_number
     assert readmitted.memberships[0].number == row.number
 
 
-def test_a_headcount_is_recorded_with_its_day(page: MembersPage, app: Application, qtbot: Any) -> None:
+def test_a_headcount_entered_in_its_dialog_shows_on_the_record_and_in_the_list(
+    page: MembersPage, app: Application, qtbot: Any
+) -> None:
     row = page.view.current_row()
     dialog = open_headcount_dialog(page, row)
     dialog.form.set_values({"count": 77})

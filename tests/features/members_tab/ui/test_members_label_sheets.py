@@ -52,6 +52,7 @@ def test_the_sheet_the_offsets_and_the_next_free_cell_are_remembered(
     assert (placing.sheet, placing.offset_mm) == (other, (1.5, -0.5))
     assert placing.start_cell == 2, "the same batch is a reprint"
 
+    # Another batch starts after the cells that the first one used, from cell 2 on.
     again.set_ready(["somebody else"], today="")
     assert again.form.value("start_cell") == (1 + count) % LABEL_SHEETS[other].cell_count + 1
     again.reject()
@@ -67,6 +68,7 @@ def test_the_preview_says_how_many_sheets_will_be_printed(page: MembersPage, qtb
     assert dialog.preview.position_label.text().endswith(str(sheet_count))
     assert dialog.page_count_label.text().startswith(str(sheet_count))
 
+    # Give the preview one drawn page of six.
     dialog.preview.show_pdf(build_one_page_pdf(), total_pages=6)
     settle(page, qtbot)
     assert dialog.preview.position_label.text().endswith("6"), "of many members only the first sheets are drawn"
@@ -92,6 +94,7 @@ def test_ticked_members_get_next_years_cards_on_a_new_sheet(
     dialog.save_pdf()
     settle(page, qtbot)
 
+    # The next batch of this year would start after these five cards.
     ticked_ids = ticked_ids[:4]
     dialog = MembershipCardsDialog(page, page.context, ticked_ids).begin()
     settle(page, qtbot)
@@ -106,7 +109,9 @@ def test_ticked_members_get_next_years_cards_on_a_new_sheet(
     dialog.reject()
 
 
-def test_chosen_field_is_kept_and_offsets_appear_on_request(page: MembersPage, qtbot: Any) -> None:
+def test_the_cards_dialog_keeps_the_chosen_field_and_shows_the_offsets_on_request(
+    page: MembersPage, qtbot: Any
+) -> None:
     page.app.members.save_custom_field(SaveCustomField(name="Licence"))
     dialog = MembershipCardsDialog(page, page.context, [page.view.shown_rows()[0].id]).begin()
     settle(page, qtbot)
@@ -115,6 +120,7 @@ def test_chosen_field_is_kept_and_offsets_appear_on_request(page: MembersPage, q
     assert dialog.draft is not None
     assert dialog.draft.field_keys == (dialog.form.value("first_field"),)
 
+    # The offsets are hidden until the user asks to align the sheet.
     assert not dialog.form.fields["right"].isVisible()
     dialog.align_button.click()
     assert dialog.form.fields["right"].isVisible()

@@ -42,6 +42,8 @@ def test_the_list_and_the_inspector_are_accessible_and_uncut(
     page.page_layout.open_panel()
     settle(page, qtbot)
     assert_accessible_and_uncut(page)
+
+    # Selecting all the rows shows the bar of bulk actions.
     page.view.selectAll()
     settle(page, qtbot)
     assert_accessible_and_uncut(page)
@@ -64,6 +66,7 @@ def test_the_editor_is_accessible_and_uncut(
     assert editor is not None
     assert_accessible_and_uncut(page)
     if is_new:
+        # Submitting the empty form shows its errors.
         editor.submit()
         settle(page, qtbot)
         assert_accessible_and_uncut(page)

@@ -123,6 +123,7 @@ def test_the_list_shows_persons_with_their_custom_fields_and_no_company_word(clu
     assert club.view.horizontalScrollBar().maximum() == 0
     assert list_first_names(club) == ["Hugo", "Annie", "Michel", "Zoé"], "a guardian is no member"
 
+    # Gather the texts of the menus, columns, filters, printed notes and form.
     rows = club.model.rows
     menus = (club.actions_.build_menu(rows[:1]), club.actions_.build_menu(rows), club.toolbar.build_chip_menu(""))
     texts = [action.text() for menu in menus for action in list_entries(menu)]
@@ -147,13 +148,13 @@ def test_a_child_with_household_and_new_guardian_fits_the_screen_and_is_one_undo
     editor.submit()
     wait(club)
     detail = club.app.members.member(find_row(club, "Léa").id)
-    assert (detail.street, [person.name for person in detail.household]) == ("4 rue des Lilas", ["Annie Duval"])
-    assert (detail.guardian.last_name, detail.guardian.email, detail.guardian.is_member) == (
-        "Roux",
-        "paul@example.org",
-        False,
-    )
+    assert detail.street == "4 rue des Lilas"
+    assert [person.name for person in detail.household] == ["Annie Duval"]
+    assert detail.guardian.last_name == "Roux"
+    assert detail.guardian.email == "paul@example.org"
+    assert not detail.guardian.is_member
 
+    # One undo removes the child and her household.
     club.app.undo()
     wait(club)
     assert len(club.model.rows) == 4
@@ -169,8 +170,10 @@ def test_editing_leaves_a_household_and_keeps_the_fields_that_the_form_lacks(clu
     editor.submit()
     wait(club)
     detail = club.app.members.member(annie.id)
-    assert (detail.household, detail.extra) == ((), {"Pupitre": "Soprano"})
-    assert (detail.addresses[0].street, detail.domains) == ("1 rue Haute", ("Chant",))
+    assert detail.household == ()
+    assert detail.extra == {"Pupitre": "Soprano"}
+    assert detail.addresses[0].street == "1 rue Haute"
+    assert detail.domains == ("Chant",)
 
 
 def test_a_guardian_who_is_no_member_is_found_and_edited_from_the_child(club: MembersPage) -> None:
@@ -231,7 +234,8 @@ def test_naming_another_guardian_clears_the_details_of_the_previous_one(club: Me
     editor = open_form(club)
     fill(editor, born_on="01/01/2020", guardian="Sophie Martin")
     fill(editor, guardian="Paul Roux")
-    assert (editor.form.value("housemate_id"), editor.form.value("guardian_email")) == (None, "")
+    assert editor.form.value("housemate_id") is None
+    assert editor.form.value("guardian_email") == ""
 
 
 def test_a_mother_who_joins_is_one_person_in_her_childs_household(club: MembersPage) -> None:
@@ -243,7 +247,8 @@ def test_a_mother_who_joins_is_one_person_in_her_childs_household(club: MembersP
 
     hugo = club.app.members.member(find_row(club, "Hugo").id)
     assert hugo.household == (hugo.guardian,)
-    assert (hugo.guardian.is_member, hugo.guardian.email) == (True, "sophie@example.org")
+    assert hugo.guardian.is_member
+    assert hugo.guardian.email == "sophie@example.org"
 
     club.app.undo()
     assert not club.app.members.member(hugo.id).guardian.is_member
@@ -313,7 +318,8 @@ def test_the_footer_counts_the_dues_of_a_household_once(club: MembersPage) -> No
     for search, owed in (("", "145,00"), ("duval", "65,00"), ("michel", "65,00")):
         club.toolbar.search.setText(search)
         club.footer_controller.update_counts()
-        assert club.footer.left.text().split(" · ")[1].startswith(owed)
+        _member_count, owed_text, *_rest = club.footer.left.text().split(" · ")
+        assert owed_text.startswith(owed)
 
 
 def test_the_export_names_household_and_guardian_and_has_no_company_column(club: MembersPage, tmp_path: Path) -> None:
@@ -369,6 +375,7 @@ def test_activities_and_a_mistyped_discount_survive_in_a_draft_and_are_saved(clu
     editor.submit()
     assert editor.form.invalid_keys() == ("discount",)
 
+    # The draft comes back, and one backspace turns 150 % into 15 %.
     editor.reject()
     editor = open_enrolment(club, "Zoé")
     discount = editor.form.fields["discount"].control
@@ -377,7 +384,8 @@ def test_activities_and_a_mistyped_discount_survive_in_a_draft_and_are_saved(clu
     editor.submit()
     wait(club)
     zoe = find_row(club, "Zoé")
-    assert (zoe.activities, zoe.discount) == ({piano: "Piano"}, Discount(percent=15))
+    assert zoe.activities == {piano: "Piano"}
+    assert zoe.discount == Discount(percent=15)
 
 
 def test_a_discount_given_elsewhere_during_an_edit_is_shown_as_a_conflict(club: MembersPage) -> None:
@@ -389,6 +397,7 @@ def test_a_discount_given_elsewhere_during_an_edit_is_shown_as_a_conflict(club: 
     wait(club)
     assert editor.problems.isVisible()
 
+    # The reopened draft names the other discount once, and a second submission replaces it.
     editor.reject()
     editor = open_enrolment(club, "Zoé")
     editor.submit()
@@ -444,7 +453,9 @@ def test_concurrent_edits_of_different_fields_ask_only_within_the_address(
         wait(club)
 
     saved = members.member(zoe.id)
-    assert (getattr(saved, key), saved.city, club.editing.is_open) == (typed, "Ailleurs", False)
+    assert getattr(saved, key) == typed
+    assert saved.city == "Ailleurs"
+    assert not club.editing.is_open
 
 
 def test_a_record_offers_its_certificate(club: MembersPage, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -44,6 +44,12 @@ from tests.helpers.ui.members_sample import app, open_page, page, settle  # noqa
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.windows import preview_shown
 
+# The positions in the page's two stacked widgets.
+LIST_VIEW = 0
+EMPTY_VIEW = 1
+FOOTER = 0
+BULK_BAR = 1
+
 
 def list_shown_names(page: MembersPage) -> list[str]:
     return [row.name for row in page.view.shown_rows()]
@@ -150,6 +156,7 @@ def test_the_default_list_leaves_out_only_former_members(page: MembersPage) -> N
 
 
 def test_an_active_filter_is_shown_on_its_chip_and_removed_from_it(page: MembersPage) -> None:
+    # The chip under the empty key stands for the filters that have no chip of their own.
     page.filtering.set_field_filter("channel", Channel.PAPER.value)
     assert page.toolbar.fields[""].text().startswith(_("Paper"))
     assert {row.channel for row in page.view.shown_rows()} == {Channel.PAPER}
@@ -161,7 +168,7 @@ def test_an_active_filter_is_shown_on_its_chip_and_removed_from_it(page: Members
 
 def test_nothing_found_offers_to_remove_the_filters_or_to_create(page: MembersPage, qtbot: Any) -> None:
     page.toolbar.search.setText("Zéphyr Quantique")
-    assert page.lists.currentIndex() == 1
+    assert page.lists.currentIndex() == EMPTY_VIEW
     create = page.empty.buttons.itemAt(2).widget()
     assert "Zéphyr Quantique" in create.text()
 
@@ -172,19 +179,20 @@ def test_nothing_found_offers_to_remove_the_filters_or_to_create(page: MembersPa
 
     page.editing.editor.discard_and_close()
     page.filtering.clear()
-    assert page.lists.currentIndex() == 0
+    assert page.lists.currentIndex() == LIST_VIEW
 
 
 @pytest.mark.parametrize(
     ("key", "value"),
     [
-        ("name", lambda row: row.sort_key),
-        ("headcount", lambda row: -1 if row.headcount is None else row.headcount),
-        ("number", lambda row: int(row.number)),
-        ("dues", lambda row: (row.balance, row.called)),
+        pytest.param("name", lambda row: row.sort_key, id="name"),
+        pytest.param("headcount", lambda row: -1 if row.headcount is None else row.headcount, id="headcount"),
+        pytest.param("number", lambda row: int(row.number), id="number"),
+        pytest.param("dues", lambda row: (row.balance, row.called), id="dues"),
     ],
 )
 def test_columns_sort_by_value_in_both_directions(page: MembersPage, key: str, value: Any) -> None:
+    # Members without a headcount, whose value is -1 here, are left out of the comparison.
     page.model.sort_by(key)
     values = [value(row) for row in page.view.shown_rows() if value(row) != -1]
     assert values == sorted(values)
@@ -195,10 +203,10 @@ def test_columns_sort_by_value_in_both_directions(page: MembersPage, key: str, v
 
 def test_selecting_several_rows_shows_the_bulk_bar_and_escape_hides_it(page: MembersPage) -> None:
     select(page, 1, 2, 4)
-    assert page.foot.currentIndex() == 1
+    assert page.foot.currentIndex() == BULK_BAR
     assert page.bulk.count.text().startswith("3")
     page.on_escape()
-    assert page.foot.currentIndex() == 0
+    assert page.foot.currentIndex() == FOOTER
     assert len(page.view.selected_rows()) == 1
 
 
@@ -305,7 +313,8 @@ def test_delete_acts_on_the_current_row_after_a_search_even_when_none_is_selecte
     assert page.view.selected_rows() == (target_row,)
 
     page.view.clearSelection()  # as after a search with several matches
-    assert (page.view.current_row(), page.view.selected_rows()) == (target_row, ())
+    assert page.view.current_row() == target_row
+    assert page.view.selected_rows() == ()
     archive_with_delete_key(page, qtbot)
     settle(page, qtbot)
     assert target_row.name not in list_shown_names(page)
@@ -334,7 +343,7 @@ def test_the_selection_is_copied_for_excel(page: MembersPage) -> None:
     lines = QGuiApplication.clipboard().text().split("\r\n")
     assert lines[0].split("\t")[:2] == [_("No."), "Organisation"]
     assert lines[1].split("\t")[1] == list_shown_names(page)[0]
-    assert len(lines) == 4
+    assert len(lines) == 4, "the headers, two members and what follows the last line break"
 
 
 def test_the_export_has_the_columns_the_order_and_the_rows_of_the_screen(
@@ -379,7 +388,7 @@ def test_exporting_a_text_too_long_for_excel_gives_a_notice_that_names_the_membe
     assert row.name in messages[-1]
 
 
-def test_the_list_is_printed_as_it_is_shown(page: MembersPage, tmp_path: Path, qtbot: Any) -> None:
+def test_the_list_is_previewed_for_printing_and_saved_as_a_pdf(page: MembersPage, tmp_path: Path, qtbot: Any) -> None:
     page.print_rows()
     settle(page, qtbot)
     preview = preview_shown()
@@ -424,7 +433,8 @@ def test_in_a_narrow_window_the_panel_shortens_the_list_until_escape(page: Membe
     assert [column.key for column in page.view.shown_columns()] == ["number", "name", "status"]
 
     page.on_escape()
-    assert (page.split.is_panel_shown, page.view.shown_columns()) == (False, columns)
+    assert not page.split.is_panel_shown
+    assert page.view.shown_columns() == columns
     qtbot.waitUntil(lambda: page.left.width() == 900)
 
 

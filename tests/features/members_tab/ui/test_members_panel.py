@@ -40,7 +40,8 @@ def test_the_panel_shows_notes_and_custom_fields_and_folds_long_notes(page: Memb
     fields = page.inspector.fields
 
     edit(page, qtbot, notes="Ne veut plus de courrier papier", extra={"Remarque du trésorier": "liquidation ?"})
-    assert (box.note.isVisible(), box.note.first.text()) == (True, "Ne veut plus de courrier papier")
+    assert box.note.isVisible()
+    assert box.note.first.text() == "Ne veut plus de courrier papier"
     shown = [label.whole_text() for label in fields.findChildren(ElidedLabel) if label.isVisible()]
     assert shown == ["Remarque du trésorier", "liquidation ?"]
     assert not box.expand_button.isVisible()

@@ -34,6 +34,7 @@ def test_a_departure_is_proposed_first_and_a_former_member_can_be_archived(
     member = next(row for row in app.overview.rows() if row.state is State.ACTIVE and not row.is_unpaid)
     assert list(open_removal(demo_window, user, member.id).choices) == list(Removal)
 
+    # Return takes the first choice, and Ctrl+Return confirms the departure.
     user.press("Return")
     user.wait()
     user.press("Ctrl+Return")
