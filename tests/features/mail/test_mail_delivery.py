@@ -131,10 +131,12 @@ def test_a_refused_recipient_blocks_nobody_and_alone_is_resent_once_corrected(
 
     assert app.deliver().sent == 5
     row = next(row for row in app.outbox.messages(mailing) if row.name == "cinq")
-    assert (str(row.state), row.reply, row.trouble, row.is_ready) == ("refused", refused, BounceReason.UNKNOWN, False)
+    assert (str(row.state), row.reply, row.trouble) == ("refused", refused, BounceReason.UNKNOWN)
+    assert not row.is_ready
     with pytest.raises(UserError):
         app.undo()  # five have left
 
+    # With a corrected address, that e-mail alone is resent, and only once.
     member = app.members.member(row.party_id)
     app.members.edit_member(EditMember(party_id=member.id, version=member.version, email="nouveau@asso.example"))
     rows = app.outbox.messages(mailing)
@@ -182,12 +184,14 @@ def test_a_resend_can_be_undone_only_while_it_is_held(app: Application, serve: S
     result = app.deliver()
     assert (result.sent, result.until) == (0, clock.now() + timedelta(seconds=20))
 
+    # Undone while it is held, the resend can be neither redone nor sent.
     app.undo()
     with pytest.raises(UserError):
         app.redo()
     clock.instant += timedelta(minutes=1)
     assert app.deliver() == DeliveryResult()
 
+    # Once sent, it cannot be undone.
     app.outbox.resend([refused.id])
     clock.instant += timedelta(seconds=20)
     assert app.deliver().sent == 1
@@ -262,7 +266,8 @@ def test_a_deferred_email_is_retried_for_five_days_then_refused(
         assert app.deliver().sent == 0
 
     assert waits == [timedelta(minutes=15), timedelta(hours=1), timedelta(hours=4), *[timedelta(days=1)] * 5]
-    assert (str(row.state), row.trouble, row.attempts, row.is_ready) == ("refused", BounceReason.FULL, 9, True)
+    assert (str(row.state), row.trouble, row.attempts) == ("refused", BounceReason.FULL, 9)
+    assert row.is_ready
     assert server.readers == ["deux@asso.example"]
 
 
@@ -319,13 +324,16 @@ def test_three_identical_refusals_halt_the_mailing_until_the_server_accepts_agai
     mailing = write_to(app, *SIX_NAMES)
 
     result = app.deliver()
-    assert (result.sent, result.halt, [email.name for email in result.undelivered]) == (1, halt, ["b", "c", "d"])
+    assert result.sent == 1
+    assert result.halt == halt
+    assert [email.name for email in result.undelivered] == ["b", "c", "d"]
     assert replies["d@asso.example"] in result.halt_detail
     assert list(states(app.outbox.messages(mailing)).values()) == ["accepted", *["later"] * 3, "waiting", "waiting"]
     assert app.outbox.bounced_addresses() == {}
 
     replies.clear()
-    assert (app.deliver().sent, len(set(server.readers)), len(server.readers)) == (5, 6, 6)
+    assert app.deliver().sent == 5
+    assert len(set(server.readers)) == len(server.readers) == 6
 
 
 def test_a_server_that_refuses_everybody_marks_no_address_as_bounced(
@@ -336,7 +344,8 @@ def test_a_server_that_refuses_everybody_marks_no_address_as_bounced(
     for _run in range(8):
         app.deliver()
         clock.instant += timedelta(minutes=15)
-    assert (set(states(app.outbox.messages(mailing)).values()), app.outbox.bounced_addresses()) == ({"later"}, {})
+    assert set(states(app.outbox.messages(mailing)).values()) == {"later"}
+    assert app.outbox.bounced_addresses() == {}
 
 
 def test_three_unknown_addresses_in_a_row_count_as_bounced_once_another_email_is_accepted(
@@ -347,7 +356,9 @@ def test_three_unknown_addresses_in_a_row_count_as_bounced_once_another_email_is
     mailing = write_to(app, *SIX_NAMES)
     assert app.deliver().sent == 0
     result = app.deliver()
-    assert (result.sent, result.halt, set(app.outbox.bounced_addresses())) == (3, None, set(dead))
+    assert result.sent == 3
+    assert result.halt is None
+    assert set(app.outbox.bounced_addresses()) == set(dead)
     assert list(states(app.outbox.messages(mailing)).values()) == ["refused"] * 3 + ["accepted"] * 3
 
 
@@ -367,13 +378,15 @@ def test_a_refusal_that_blames_the_sender_for_one_recipient_holds_nobody_back(
 ) -> None:
     serve(rcpt_replies=refuse("a", "554 5.7.1 Relay access denied"))
     mailing = write_to(app, *"ab")
-    assert (app.deliver().halt, states(app.outbox.messages(mailing))) == (None, {"a": "later", "b": "accepted"})
+    assert app.deliver().halt is None
+    assert states(app.outbox.messages(mailing)) == {"a": "later", "b": "accepted"}
 
     clock.instant += timedelta(minutes=15)
     write_to(app, "c")
     app.deliver()
     row = app.outbox.messages(mailing)[0]
-    assert (str(row.state), row.trouble, row.is_ready) == ("refused", BounceReason.SENDER, True)
+    assert (str(row.state), row.trouble) == ("refused", BounceReason.SENDER)
+    assert row.is_ready
 
 
 def test_a_refused_sender_halts_sending_and_shows_the_servers_reply(app: Application, serve: Serve) -> None:
@@ -400,7 +413,8 @@ def test_forgetting_the_refusals_of_a_mailing_brings_its_addresses_back_in_one_u
     app.deliver()
 
     assert app.outbox.forget_refusals(mailing) == 2
-    assert (app.outbox.bounced_addresses(), sum(row.is_ready for row in app.outbox.messages(mailing))) == ({}, 2)
+    assert app.outbox.bounced_addresses() == {}
+    assert sum(row.is_ready for row in app.outbox.messages(mailing)) == 2
     with pytest.raises(UserError):
         app.outbox.forget_refusals(mailing)
 
@@ -456,7 +470,8 @@ def test_nothing_is_sent_to_a_server_with_an_untrusted_certificate(
     result = app.deliver()
     assert (result.sent, result.halt) == (0, SendingHaltReason.SERVER)
     assert "identité" in result.halt_detail
-    assert (server.texts, states(app.outbox.messages(mailing))) == (0, {"un": "waiting"})
+    assert server.texts == 0
+    assert states(app.outbox.messages(mailing)) == {"un": "waiting"}
 
 
 def test_nothing_is_sent_to_a_server_without_tls(app: Application, serve: Serve) -> None:
@@ -537,7 +552,7 @@ def test_delivery_adds_no_history_entry_but_other_workstations_see_it(app: Appli
         app.deliver()
         other.store.poll()
         assert len(app.history()) == before
-        assert [set(changes.tables) for changes in published_changes if "message" in changes.tables] != []
+        assert any("message" in changes.tables for changes in published_changes)
         assert not any(changes.is_undoable for changes in published_changes)
         assert set(states(other.outbox.messages(mailing)).values()) == {"accepted"}
 
@@ -608,7 +623,8 @@ def test_an_email_waiting_in_a_copy_of_the_file_is_not_sent_a_second_time(
 def test_a_reply_that_only_quotes_the_sender_marks_no_address(app: Application, serve: Serve) -> None:
     serve(rcpt_replies=refuse("ab", f"550 5.1.1 <{USER.upper()}> User unknown"))
     mailing = write_to(app, *"ab")
-    assert (app.deliver().halt, app.outbox.bounced_addresses()) == (SendingHaltReason.SERVER, {})
+    assert app.deliver().halt == SendingHaltReason.SERVER
+    assert app.outbox.bounced_addresses() == {}
 
     write_to(app, "c")
     app.deliver()
@@ -628,4 +644,5 @@ def test_one_email_refused_among_accepted_ones_halts_nothing_and_is_given_up(
     for _day in range(11):
         assert app.deliver(RecordingProgress()).halt is None
         clock.instant += timedelta(days=1)
-    assert (states(app.outbox.messages(mailing))[refused], app.outbox.bounced_addresses()) == ("refused", {})
+    assert states(app.outbox.messages(mailing))[refused] == "refused"
+    assert app.outbox.bounced_addresses() == {}

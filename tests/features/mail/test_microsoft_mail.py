@@ -80,11 +80,15 @@ def verify(microsoft: FakeMicrosoft, account: MailAccount, user: str, **options:
     return details
 
 
-def test_tokens_are_encrypted_with_a_key_that_fits_the_keyring(microsoft: FakeMicrosoft) -> None:
+def test_stored_tokens_are_encrypted_and_useless_for_another_client_id_or_once_damaged(
+    microsoft: FakeMicrosoft,
+) -> None:
     verify(microsoft, WORK_ACCOUNT, USER)
     (file,) = sign_ins_folder().iterdir()
     assert microsoft.tokens[0].encode() not in file.read_bytes()
     assert USER.encode() not in file.read_bytes()
+
+    # The keyring holds only a short key.
     assert [len(secret) for secret in credentials._session_passwords.values()] == [32]
 
     assert WORK_ACCOUNT.has_credentials
@@ -136,7 +140,8 @@ def test_a_personal_account_must_be_the_typed_address(microsoft: FakeMicrosoft) 
     account = replace(WORK_ACCOUNT, address="chorale@hotmail.fr")
     with pytest.raises(MailAccountError, match=r"anne@hotmail\.fr.*chorale@hotmail\.fr"):
         verify(microsoft, account, "anne@hotmail.fr")
-    assert (account.has_credentials, microsoft.messages) == (False, [])
+    assert not account.has_credentials
+    assert microsoft.messages == []
 
     verify(microsoft, account, "Chorale@hotmail.fr")
     assert microsoft.readers == [account.address]
@@ -165,6 +170,7 @@ def test_mail_waits_for_a_new_sign_in_when_a_token_cannot_be_renewed_or_is_refus
     else:
         microsoft.replies = {1: EXPIRE_TOKEN, 2: EXPIRE_TOKEN}
 
+    # A second run must halt for the same reason.
     for _run in range(2):
         result = app.deliver(microsoft.time)
         assert (result.halt, result.halt_detail) == (SendingHaltReason.SIGN_IN, USER)
@@ -187,6 +193,8 @@ def test_a_long_retry_delay_halts_sending_until_it_has_passed(
     app: Application, clock: FixedClock, microsoft: FakeMicrosoft, mailing: int, reply: GraphReply, delay_s: int
 ) -> None:
     microsoft.replies = {2: reply}
+
+    # A second run within the delay must not call Microsoft again.
     for _run in range(2):
         result = app.deliver(microsoft.time)
         assert (result.halt, result.until) == (SendingHaltReason.LIMIT, clock.now() + timedelta(seconds=delay_s))
@@ -265,9 +273,13 @@ def test_the_command_explains_the_registration_then_signs_in(
     file = tmp_path / "amis.secretariat"
     run("new", file, "--name", "Amis")
     personal = run("--db", file, "mail", "account", "club@hotmail.fr")
-    assert (personal.code, "Hotmail" in personal.err, "--relay brevo" in personal.err) == (1, True, True)
+    assert personal.code == 1
+    assert "Hotmail" in personal.err
+    assert "--relay brevo" in personal.err
 
     monkeypatch.setattr(account_discovery, "detect_mail_provider", lambda _address: MICROSOFT_365)
+
+    # A work account gets the numbered steps of the registration, then needs a valid client id.
     assert "4. " in run("--db", file, "mail", "account", USER).err
     assert "36 caractères" in run("--db", file, "mail", "account", USER, "--client-id", "abc").err
 
@@ -294,7 +306,9 @@ def test_the_words_of_a_graph_error_are_not_read_as_those_of_a_mail_server(
     microsoft.replies = {1: GraphReply(400, code)}
     app.deliver(microsoft.time)
     row = app.outbox.messages(mailing)[0]
-    assert (str(row.state), row.trouble, app.outbox.bounced_addresses()) == ("refused", BounceReason.OTHER, {})
+    assert str(row.state) == "refused"
+    assert row.trouble == BounceReason.OTHER
+    assert app.outbox.bounced_addresses() == {}
 
 
 def test_a_lost_right_to_send_is_explained(app: Application, microsoft: FakeMicrosoft, mailing: int) -> None:
@@ -310,4 +324,6 @@ def test_a_mailing_too_heavy_for_microsoft_is_not_queued(app: Application) -> No
     with pytest.raises(UserError, match=r"Microsoft.*2\sMo"):
         queue_messages(app, email)
     assert app.outbox.mailings() == ()
+
+    # Another sender has no such limit.
     queue_messages(app, email, sender="autre@asso.example")

@@ -106,6 +106,8 @@ def _measure_stored_bytes(app: Application) -> int:
 def test_any_attachment_is_read_back_unchanged(app: Application, content: bytes) -> None:
     party_id = add_recipient(app, "Abeille", "abeille@asso.example")
     file = MailAttachment(name="a.bin", content=content, media_type="application/octet-stream")
+
+    # The second mailing finds the attachment already stored.
     for _index in range(2):
         mailing = queue_messages(app, build_email(party_id, "Abeille", "abeille@asso.example", files=[file, file]))
         (row,) = app.outbox.messages(mailing)
@@ -128,6 +130,7 @@ def test_thousands_of_messages_take_no_more_memory_than_hundreds(app: Applicatio
         tracemalloc.stop()
         return peak
 
+    # A first small run fills the caches, which would otherwise be measured.
     measure_peak_memory(10)
     assert measure_peak_memory(2_000) < measure_peak_memory(500) + 2_000_000
 
@@ -156,12 +159,15 @@ def test_an_invalid_address_or_oversized_file_refuses_only_its_own_message(app: 
         app.outbox.resend([rows["Lourd"].id])
 
 
-def test_a_mailing_with_nothing_that_can_be_sent_is_refused(app: Application) -> None:
+def test_a_mailing_whose_only_email_is_too_heavy_is_refused(app: Application) -> None:
     party_id = add_recipient(app, "Abeille", "abeille@asso.example")
     heavy = MailAttachment(name="Film.mp4", content=bytes(MAX_ATTACHMENT_SIZE + 1), media_type="video/mp4")
 
     with pytest.raises(UserError):
         queue_messages(app, build_email(party_id, "Lourd", "lourd@asso.example", files=[heavy]))
+
+
+def test_a_mailing_without_messages_is_refused(app: Application) -> None:
     with pytest.raises(UserError):
         queue_messages(app)
 
@@ -218,6 +224,7 @@ def test_a_letter_goes_from_printed_to_posted_and_only_then_can_be_returned(app:
     with pytest.raises(UserError):
         app.outbox.mark_sent(mailing)
 
+    # The posted letter is found by name, and its return is recorded, then undone.
     assert [row.id for row in app.outbox.search_posted_letters("abeille")] == [posted.id]
     app.outbox.record_return(posted.id, ReturnReason.GONE)
     (row,) = app.outbox.mailings("ABEILLE")
@@ -482,10 +489,12 @@ def test_an_unknown_address_is_excluded_from_later_mailings_or_replaced_by_paper
     (reader,) = (
         app.member_letters.build_letters([app.overview.rows()[0].id]).without_bounced_addresses(refused).addressees
     )
-    assert (reader.exclusion_reason is not None, reader.may_be_included) == (is_dead, True)
+    assert (reader.exclusion_reason is not None) == is_dead
+    assert reader.may_be_included
 
     (reader,) = app.member_letters.build_letters([_give_address(app)]).without_bounced_addresses(refused).addressees
-    assert (reader.exclusion_reason, reader.channel) == (None, Channel.PAPER if is_dead else Channel.EMAIL)
+    assert reader.exclusion_reason is None
+    assert reader.channel == (Channel.PAPER if is_dead else Channel.EMAIL)
 
 
 @pytest.mark.parametrize("reply", ["451 temporarily unavailable", "553 5.1.8 Sender address rejected", "550 no relay"])

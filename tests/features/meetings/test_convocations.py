@@ -66,8 +66,9 @@ def test_every_member_is_a_recipient_and_candidates_only_when_asked(app: Applica
     sample = prepare(app)
     names = [row.name for row in app.meetings.convocation_draft(sample.meeting_id).recipients]
     assert names == ["Abeille Data", "Atelier Brume", "Doyenne", "L’Amie du numérique", "Société Perdue", "Tramontane"]
-    assert "Bocage Logiciel" not in names
     assert app.meetings.recipient_count(sample.meeting_id) == len(names) == 6
+    assert "Bocage Logiciel" not in names
+
     with_candidates = app.meetings.convocation_draft(sample.meeting_id, with_candidates=True).recipients
     (candidate,) = [row for row in with_candidates if row.is_candidate]
     assert (candidate.name, candidate.may_vote) == ("Bocage Logiciel", False)
@@ -250,7 +251,7 @@ def test_undoing_convocations_marks_them_withdrawn_instead_of_deleting_them(app:
     app.undo()
     detail = app.meetings.detail(sample.meeting_id)
     assert (detail.state, detail.issued_count) == (MeetingState.DRAFT, 0)
-    assert all(row.state is MessageState.WITHDRAWN for row in list_convocations(app, sample.meeting_id))
+    assert {row.state for row in list_convocations(app, sample.meeting_id)} == {MessageState.WITHDRAWN}
 
 
 def test_undoing_a_second_batch_of_convocations_leaves_the_meeting_convened(app: Application, tmp_path: Path) -> None:
@@ -458,13 +459,17 @@ def test_invalid_template_is_refused_with_its_line_number(text: str, line: int, 
     assert word in str(refused.value)
 
 
-def test_section_markers_ignore_accents_and_case_and_names_cannot_inject_markup() -> None:
-    template_type = CONVOCATION
-    text = "{{ member }}\n[ORDRE DU JOUR]\n[encadre]\n[fin de l'encadré]\n**Fin.**"
-    check_template(template_type, text, {"member": "x"})
-    template = CompiledTemplate(template_type, text)
+LOOSELY_TYPED_TEMPLATE = "{{ member }}\n[ORDRE DU JOUR]\n[encadre]\n[fin de l'encadré]\n**Fin.**"
+
+
+def test_section_markers_ignore_accents_and_case() -> None:
+    check_template(CONVOCATION, LOOSELY_TYPED_TEMPLATE, {"member": "x"})
+    assert CompiledTemplate(CONVOCATION, LOOSELY_TYPED_TEMPLATE).render_part("closing", {}) == ("<b>Fin.</b>",)
+
+
+def test_a_name_cannot_inject_markup_into_a_template() -> None:
+    template = CompiledTemplate(CONVOCATION, LOOSELY_TYPED_TEMPLATE)
     assert template.render_part("opening", {"member": "<b>Ruse** {{ x }}"}) == ("Ruse {{ x }}",)
-    assert template.render_part("closing", {}) == ("<b>Fin.</b>",)
 
 
 def test_convocation_separates_available_documents_from_those_to_come(app: Application, tmp_path: Path) -> None:

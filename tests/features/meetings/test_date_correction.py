@@ -55,13 +55,17 @@ def test_corrected_date_updates_references_roll_mandates_votes_and_documents(app
     assert app.minute_book.verify() is None
 
 
-def test_a_date_in_the_future_or_before_the_convocation_is_refused(app: Application) -> None:
+def test_a_date_in_the_future_is_refused(app: Application) -> None:
+    meeting_id = type_up_assembly(app).id
+    with pytest.raises(ValidationError, match="futur"):
+        correct_date(app, meeting_id, app.today + timedelta(days=1))
+
+
+def test_a_date_before_the_convocation_is_refused(app: Application) -> None:
     meeting_id = type_up_assembly(app).id
     convocation = RecordExternalConvocation(meeting_id=meeting_id, sent_on=date(2026, 2, 1), channel=None)
     app.minutes.record_external_convocation(convocation)
 
-    with pytest.raises(ValidationError, match="futur"):
-        correct_date(app, meeting_id, app.today + timedelta(days=1))
     with pytest.raises(ValidationError, match="convocation"):
         correct_date(app, meeting_id, date(2026, 1, 31))
 
