@@ -106,17 +106,17 @@ def test_forty_cheques_are_entered_with_twelve_keys_each_then_put_on_one_slip(
     for keys in typed:
         assert len("".join(keys)) + len(keys) == 12
         enter(user, *keys)
-    assert (batch.total.field.message, batch.total.print_buttons[0].property("kind")) == (
-        "Le total est exact",
-        "primary",
-    )
+    assert batch.total.field.message == "Le total est exact"
+    assert batch.total.print_buttons[0].property("kind") == "primary"
 
     user.press_twice("Ctrl+P")
     assert preview_shown().preview.page_count == 4
     close_dialogs(window)
     dues = get_app(window).dues
     (deposit_slip,) = dues.deposit_slips()
-    assert (deposit_slip.number, deposit_slip.total, batch.lines()) == ("REM-2027-001", 12_000, [])
+    assert deposit_slip.number == "REM-2027-001"
+    assert deposit_slip.total == 12_000
+    assert batch.lines() == []
     assert [(line.name, line.cheque_number) for line in read_deposit_slip_lines(get_app(window), deposit_slip.id)] == [
         (name, number) for name, (_keys, number) in zip(names, typed, strict=True)
     ]
@@ -130,7 +130,8 @@ def test_double_clicks_and_doubled_keys_record_once(
 ) -> None:
     user.type("nac")
     user.press_twice("Return")
-    assert (list_payments(window), batch.row.number.hasFocus()) == ([], True)
+    assert list_payments(window) == []
+    assert batch.row.number.hasFocus()
 
     user.type("11")
     user.press_twice("Return")
@@ -139,7 +140,9 @@ def test_double_clicks_and_doubled_keys_record_once(
     user.type("12")
     user.double_click(batch.row.record)
     assert list_payments(window) == [("Nacelle", 1200, "11"), ("Atelier Brume", 600, "12")]
-    assert (batch.row.record.isEnabled(), batch.row.name.hasFocus(), batch.row.number.text()) == (False, True, "")
+    assert not batch.row.record.isEnabled()
+    assert batch.row.name.hasFocus()
+    assert batch.row.number.text() == ""
 
 
 def test_on_a_slow_computer_no_key_is_lost_and_the_slip_includes_the_last_cheque(
@@ -165,10 +168,13 @@ def test_a_cheque_just_entered_on_another_workstation_is_refused_and_stays_in_th
         other.dues.record_payment(cheque(NACELLE, "100", "77"))
     user.press("Return")
     assert list_payments(window) == [("Nacelle", 100, "77")]
-    assert ("déjà saisi" in batch.row.strip.text.text(), batch.row.number.text()) == (True, "77")
+    assert "déjà saisi" in batch.row.strip.text.text()
+    assert batch.row.number.text() == "77"
 
     enter(user, "cai")
-    assert (batch.row.number.text(), batch.row.bank.text(), batch.row.amount.value()) == ("", "", 300)
+    assert batch.row.number.text() == ""
+    assert batch.row.bank.text() == ""
+    assert batch.row.amount.value() == 300
 
 
 def test_tab_from_the_name_visits_the_amount(window: MainWindow, batch: PaymentBatchView, user: SimulatedUser) -> None:
@@ -192,15 +198,19 @@ def test_the_same_amount_again_is_recorded_by_one_more_key_but_not_by_a_doubled_
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     batch.row.method.set_value(PaymentMethod.CASH)
+
+    # The same payment is typed twice, each time with a doubled Enter: the second one waits for confirmation.
     for _twice in range(2):
         enter(user, "nac")
         user.press("Shift+Tab")
         enter(user, "100")
         user.press_twice("Return")
-    assert (len(list_payments(window)), batch.row.see_duplicate_link.isVisible()) == (1, True)
+    assert len(list_payments(window)) == 1
+    assert batch.row.see_duplicate_link.isVisible()
 
     user.press("Return")
-    assert (len(list_payments(window)), batch.row.method.value()) == (2, PaymentMethod.CASH)
+    assert len(list_payments(window)) == 2
+    assert batch.row.method.value() == PaymentMethod.CASH
 
 
 def test_a_payment_that_could_not_be_saved_returns_to_the_entry_row(
@@ -209,7 +219,8 @@ def test_a_payment_that_could_not_be_saved_returns_to_the_entry_row(
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Store, "write", Mock(side_effect=InfrastructureError("Disque plein")))
         enter(user, "nac", "11")
-    assert (list_payments(window), batch.row.number.text()) == ([], "11")
+    assert list_payments(window) == []
+    assert batch.row.number.text() == "11"
 
     user.press("Ctrl+Return")
     assert list_payments(window) == [("Nacelle", 1200, "11")]
@@ -221,7 +232,8 @@ def test_an_excess_pays_another_member_or_else_is_kept_as_credit(
     enter(user, "nac")
     user.press("Shift+Tab")
     enter(user, "1500", "11", "")
-    assert (list_payments(window), field_message(batch, batch.row.amount)) == ([], "300,00 € de trop")
+    assert list_payments(window) == []
+    assert field_message(batch, batch.row.amount) == "300,00 € de trop"
     assert_no_cut_text(batch, allow_elided=True)
     assert_accessible(batch)
 
@@ -249,7 +261,8 @@ def test_adding_another_member_raises_the_proposed_amount(batch: PaymentBatchVie
     enter(user, "nac")
     user.press("Alt+A")
     enter(user, "cai", "400")
-    assert (batch.lines(), batch.row.others[0].part_field.state) == ([], "error")
+    assert batch.lines() == []
+    assert batch.row.others[0].part_field.state == "error"
 
     enter(user, "300")
     assert [line.amount for line in batch.lines()] == [1500]
@@ -262,14 +275,17 @@ def test_a_held_cheque_counts_in_the_total_stays_off_the_slip_and_its_due_is_not
     user.type("12")
     user.press("Alt+P")
     enter(user, "30/6", "cai")
-    assert (batch.row.amount.value(), "déjà enregistré" in field_message(batch, batch.row.name)) == (None, True)
+    assert batch.row.amount.value() is None
+    assert "déjà enregistré" in field_message(batch, batch.row.name)
     assert [" ".join(widget.text().split()) for widget in (batch.total.entered_label, batch.total.to_bank)] == [
         "1 500,00 €",
         "1 200,00 €",
     ]
 
+    # No slip is printed until the entry row is cleared.
     user.press("Ctrl+P")
-    assert (get_app(window).dues.deposit_slips(), batch.row.strip.isVisible()) == ((), True), "a cheque is being typed"
+    assert get_app(window).dues.deposit_slips() == (), "a cheque is being typed"
+    assert batch.row.strip.isVisible(), "a cheque is being typed"
 
     user.press("Ctrl+N", "Backspace", "Ctrl+P")
     assert [deposit_slip.total for deposit_slip in get_app(window).dues.deposit_slips()] == [1200]
@@ -301,10 +317,11 @@ def test_a_wrong_control_total_and_a_missing_cheque_number_warn_but_do_not_block
     user.press("Ctrl+Return")
     assert "sans numéro" in batch.total.checks_label.text()
 
-    for answer in (False, True):
+    for answer, slip_count in ((False, 0), (True, 1)):
         window.context.ask = ask = Mock(return_value=answer)
         user.press("Ctrl+P")
-        assert ("200,00" in ask.call_args.args[2], len(get_app(window).dues.deposit_slips())) == (True, answer)
+        assert "200,00" in ask.call_args.args[2]
+        assert len(get_app(window).dues.deposit_slips()) == slip_count
 
 
 def test_a_line_of_the_batch_is_corrected_in_place_or_deleted(
@@ -312,13 +329,16 @@ def test_a_line_of_the_batch_is_corrected_in_place_or_deleted(
 ) -> None:
     enter(user, "cai", "11", "bru", "12")
     user.press("Down", "Down", "F2", "Return")
-    assert (field_message(batch, batch.row.amount), batch.row.number.text()) == ("Somme due", "11")
+    assert field_message(batch, batch.row.amount) == "Somme due"
+    assert batch.row.number.text() == "11"
 
     enter(user, "21")
     assert list_payments(window) == [("Caillou & Fils", 300, "21"), ("Atelier Brume", 600, "12")]
 
+    # Escape abandons a correction without leaving the batch.
     user.press("F2", "Esc")
-    assert (batch.isVisible(), batch.row.is_blank) == (True, True)
+    assert batch.isVisible()
+    assert batch.row.is_blank
 
     user.press("Down", "Del")
     assert [line.name for line in batch.lines()] == ["Caillou & Fils"]
@@ -328,7 +348,8 @@ def test_an_unknown_payer_is_recorded_by_name_and_a_misspelled_member_must_be_ch
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     enter(user, "SARL Untel", "25", "11", "nacelel")
-    assert (list_payments(window), batch.row.name.choice) == ([("SARL Untel", 25, "11")], None)
+    assert list_payments(window) == [("SARL Untel", 25, "11")]
+    assert batch.row.name.choice is None
 
     user.press("Down", "Return")
     assert batch.row.read_entry().party_id == NACELLE
@@ -360,7 +381,8 @@ def test_a_locked_day_is_refused_and_what_was_typed_stays(
     user.click(batch.row.paid_on)
     user.press("Ctrl+A")
     enter(user, "15/3", "nac", "11")
-    assert ("verrouillés" in batch.row.strip.text.text(), batch.row.paid_on.hasFocus()) == (True, True)
+    assert "verrouillés" in batch.row.strip.text.text()
+    assert batch.row.paid_on.hasFocus()
 
     enter(user, "1/4", "", "")
     assert list_payments(window) == [("Nacelle", 1200, "11")]
@@ -383,7 +405,9 @@ def test_undeposited_cheques_are_on_the_home_page_and_are_added_to_the_batch_fro
 
     user.press("Down", "Del")
     # Removing such a cheque from the batch does not cancel its payment.
-    assert (len(batch.lines()), len(list_payments(window)), batch.total.add_waiting_button.isVisible()) == (1, 2, True)
+    assert len(batch.lines()) == 1
+    assert len(list_payments(window)) == 2
+    assert batch.total.add_waiting_button.isVisible()
 
 
 def test_on_a_narrow_window_a_fraction_of_a_franc_is_refused_and_the_shortcuts_still_work(
@@ -394,15 +418,14 @@ def test_on_a_narrow_window_a_fraction_of_a_franc_is_refused_and_the_shortcuts_s
     enter(user, "nac", "11", "cai")
     user.press("Shift+Tab")
     enter(user, "10,5", "12")
-    assert (len(list_payments(window)), batch.row.fields[batch.row.amount].state) == (1, "error")
+    assert len(list_payments(window)) == 1
+    assert batch.row.fields[batch.row.amount].state == "error"
 
     enter(user, "10")
     user.press("Alt+P")
-    assert (batch.total.bar.isVisible(), batch.row.defer_link.isVisible(), batch.row.later.isVisible()) == (
-        True,
-        False,
-        True,
-    )
+    assert batch.total.bar.isVisible()
+    assert not batch.row.defer_link.isVisible()
+    assert batch.row.later.isVisible()
     assert window.size().toTuple() == (911, 500)
     assert_no_cut_text(batch, allow_elided=True)
 
@@ -479,9 +502,11 @@ def test_a_sale_is_offered_beside_the_dues_and_a_non_member_pays_his_own_sale(
     assert list_parts(batch) == [[("2027", 300), ("Formation", 25)], [("Concert", 12)]]
     assert get_app(window).dues.other_debts() == ()
 
+    # Correcting the number keeps what the cheque pays.
     user.press("F2", "Return")
     enter(user, "21")
-    assert (list_parts(batch)[1], batch.lines()[1].cheque_number) == ([("Concert", 12)], "21")
+    assert list_parts(batch)[1] == [("Concert", 12)]
+    assert batch.lines()[1].cheque_number == "21"
 
 
 def test_the_rest_or_the_whole_of_a_cheque_is_a_gift(batch: PaymentBatchView, user: SimulatedUser) -> None:
@@ -492,9 +517,11 @@ def test_the_rest_or_the_whole_of_a_cheque_is_a_gift(batch: PaymentBatchView, us
     assert_no_cut_text(batch, allow_elided=True)
     assert_accessible(batch)
 
+    # Alt+D makes the whole cheque of a non-member a gift.
     enter(user, "", "Zoé Untel", "200")
     user.press("Alt+D")
 
+    # For a member who owes dues, giving the whole cheque must be confirmed.
     enter(user, "12", "bru")
     user.press("Alt+D")
     enter(user, "13")
@@ -535,7 +562,9 @@ def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one
     user.press("Ctrl+Return")
     close_dialogs(window)
     (slip,) = app.dues.deposit_slips()
-    assert (slip.deposited_on, slip.total, app.dues.undeposited_cheques().ids) == (date(2027, 5, 12), 100, (later,))
+    assert slip.deposited_on == date(2027, 5, 12)
+    assert slip.total == 100
+    assert app.dues.undeposited_cheques().ids == (later,)
 
     window.go_to(BouncedPaymentRoute(first))
     settle(window)
