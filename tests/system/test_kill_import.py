@@ -107,7 +107,7 @@ def test_a_killed_import_of_a_statement_leaves_all_of_its_lines_or_none(
     content = _run_until_killed(SCRIPT.replace("app.imports", "app.service(BankService)"), file, statement, step)
 
     assert len(content["bank_line"]) == (5_000 if step == AFTER_COMMIT else 0)
-    assert len(content["bank_statement"]) == (step == AFTER_COMMIT)
+    assert len(content["bank_statement"]) == (1 if step == AFTER_COMMIT else 0)
     assert len(content["bank_account"]) == 3, "a first statement is of the bank account that every file has"
 
 

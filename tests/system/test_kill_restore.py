@@ -31,7 +31,8 @@ def _write_template(file: Path, text: str) -> None:
 
 def _read_template(file: Path) -> str:
     app = Application(Store.open(file))
-    assert (app.store.check_integrity(), app.store.is_altered) == ("ok", False)
+    assert app.store.check_integrity() == "ok"
+    assert not app.store.is_altered
     template = app.association.template("convocation")
     app.store.close()
     return template

@@ -317,7 +317,7 @@ def test_write_after_the_file_locks_were_lost_is_saved_and_restores_them(open_fi
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows does not let an open journal be removed")
 def test_write_is_saved_when_another_program_opens_the_unlocked_file_meanwhile(open_file: tuple[Store, Path]) -> None:
     store, file = open_file
-    with file.open("rb"):
+    with file.open("rb"):  # closing it releases the locks of the whole process
         pass
     with store.write("Added") as unit:
         unit.add(Category(name="Pendant"))
@@ -347,7 +347,7 @@ def test_older_copy_put_over_the_open_file_is_never_written_to_despite_retries(
     other.replace(file)
     before = file.read_bytes()
 
-    retried: tuple[Callable[[], object], ...] = (
+    steps_between_retries: tuple[Callable[[], object], ...] = (
         lambda: None,
         lambda: store.poll(),
         store.engine.dispose,  # its connections are opened anew
@@ -356,9 +356,9 @@ def test_older_copy_put_over_the_open_file_is_never_written_to_despite_retries(
         lambda: store.poll(),
     )
 
-    for between in retried:
+    for step in steps_between_retries:
         with suppress(InfrastructureError):
-            between()
+            step()
         with pytest.raises(InfrastructureError, match=r"a été remplacé"):
             _add_category(store, "Perdue")
 
@@ -383,6 +383,10 @@ def test_only_a_database_is_recognised_as_a_database(tmp_path: Path, open_file: 
 
     assert not is_database(tmp_path / "nowhere")
     assert is_database(file)
+
+
+def test_a_database_cannot_be_read_as_a_user_file(open_file: tuple[Store, Path]) -> None:
+    _store, file = open_file
     with pytest.raises(UserError):
         read_user_file(file, 1)
 

@@ -39,6 +39,7 @@ def test_only_personal_addresses_of_former_contacts_are_cleared(
             insert("party", id=id_, kind="organisation", email=email, extra="{}")
             insert("contact", id=id_, organisation_id=id_, person_id=9, email=email, until=until)
 
+        # The contact of the fourth organisation was deleted; that of the fifth was only added by mistake and undone.
         insert("party", id=4, kind="organisation", email="luc@d.fr", extra="{}")
         deleted = {"organisation_id": 4, "person_id": 9, "email": "luc@d.fr"}
         unit.row_changes.append(RowChange("contact", 4, 4, "delete", deleted, None))
