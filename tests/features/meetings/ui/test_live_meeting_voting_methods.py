@@ -42,6 +42,7 @@ def test_voting_method_is_chosen_with_m_and_a_digit_and_asks_before_discarding_a
     election = elect(driver, user, 2, "Basile", "Clémence")
     page = driver.page
 
+    # M opens the list of methods, and Escape closes it.
     user.type("m")
     user.wait(1000)
     assert page.method_actions.popup.isVisible()
@@ -49,6 +50,7 @@ def test_voting_method_is_chosen_with_m_and_a_digit_and_asks_before_discarding_a
     user.press("Esc")
     assert not page.method_actions.popup.isVisible()
 
+    # Choose one vote on the whole list, start counting it, then choose another method.
     choose_voting_method(user, 3)
     count_keys(user, "p9 cr")
     asked = answer(driver)
@@ -68,6 +70,8 @@ def test_approval_election_sorts_its_candidates_by_result_and_is_proclaimed(
     card = page.election.candidates
     ballot = list(card.order)
 
+    # Ballots, blank and null, then yes and no for each candidate; R takes the remainder. The order holds until the last
+    # box is filled.
     count_boxes(user, "r", 1, 0, 6, "r", 9, 5, 12, 3, 15)
     assert card.order == ballot
 
@@ -76,12 +80,9 @@ def test_approval_election_sorts_its_candidates_by_result_and_is_proclaimed(
     assert card.order == ballot[::-1]
     states = [plain(card.lines[candidate_id].state.text) for candidate_id in card.order]
     assert states == ["Élue", "Élu", "Classé 3e pour 2 postes", "Plus de non que de oui"]
-    assert [bool(card.lines[candidate_id].rule.property("strong")) for candidate_id in card.order] == [
-        False,
-        False,
-        True,
-        False,
-    ]
+    # A strong line separates the two elected from the others.
+    has_strong_rule = [bool(card.lines[candidate_id].rule.property("strong")) for candidate_id in card.order]
+    assert has_strong_rule == [False, False, True, False]
     assert read_result_strip(page)[::2] == ("2 élus pour 3 ans", "Proclamer l’élection")
 
     for size in ((1366, 720), (911, 485)):
@@ -132,10 +133,11 @@ def test_whole_list_is_elected_by_one_vote_and_can_be_split_on_request(
 
     user.press("Return")
     user.wait()
-    assert all(candidate.mandate_id for candidate in driver.app.voting.election(election).candidates)
+    candidates = driver.app.voting.election(election).candidates
+    assert [bool(candidate.mandate_id) for candidate in candidates] == [True, True, True]
 
 
-@pytest.mark.parametrize("is_by_enter", [False, True])
+@pytest.mark.parametrize("is_by_enter", [False, True], ids=["by choosing a method", "by Enter"])
 def test_first_election_creates_its_committee_and_is_secret_like_its_item(
     assembly: LiveMeetingDriver, user: SimulatedUser, is_by_enter: bool
 ) -> None:
@@ -175,9 +177,12 @@ def test_first_election_creates_its_committee_and_is_secret_like_its_item(
     user.wait()
 
     (election,) = app.voting.elections(assembly.meeting)
-    assert (election.body, election.term_months, len(election.candidates)) == ("Conseil d’administration", 24, 2)
-    kind = ElectionKind.SEVERAL if is_by_enter else ElectionKind.APPROVAL
-    assert (election.kind, election.is_secret, page.current_key) == (kind, True, f"election:{election.id}")
+    assert election.body == "Conseil d’administration"
+    assert election.term_months == 24
+    assert len(election.candidates) == 2
+    assert election.kind == (ElectionKind.SEVERAL if is_by_enter else ElectionKind.APPROVAL)
+    assert election.is_secret
+    assert page.current_key == f"election:{election.id}"
 
 
 def test_stale_load_does_not_erase_figures_being_saved(driver: LiveMeetingDriver, user: SimulatedUser) -> None:
@@ -192,6 +197,7 @@ def test_stale_load_does_not_erase_figures_being_saved(driver: LiveMeetingDriver
         page.setFocus()
         page.show_data(stale)
 
+    # The ballots of an election round.
     page.election.act()
     user.wait()
     QTest.keyClicks(page.election.ballots, "17")
@@ -199,6 +205,7 @@ def test_stale_load_does_not_erase_figures_being_saved(driver: LiveMeetingDriver
     assert page.election.ballots.text() == "17"
     user.wait()
 
+    # The count of a resolution, once that round is discarded.
     driver.app.voting.set_election_kind(election, ElectionKind.APPROVAL, starts_again=True)
     resolution = driver.app.voting.resolutions(driver.meeting)[0].id
     driver.app.voting.open_vote(resolution)

@@ -44,15 +44,18 @@ def test_live_meeting_hides_the_main_header_takes_its_shortcuts_and_is_left_with
     assert page.live is not None
     assert page.opening.isVisible()
 
+    # F3 starts a departure, and F2 returns to the arrivals.
     QTest.keyClick(page.presence.check_in.arrival.field, Qt.Key.Key_F3)
     assert page.presence.check_in.is_departing
     QTest.keyClick(page.presence.check_in.leaver.field, Qt.Key.Key_F2)
     assert not page.presence.check_in.is_departing
     assert demo_window.focusWidget() is page.presence.check_in.arrival.field
 
+    # Ctrl+N starts a note.
     QTest.keyClick(page.presence.check_in.arrival.field, Qt.Key.Key_N, Qt.KeyboardModifier.ControlModifier)
     assert demo_window.focusWidget() is page.agenda.notes.field
 
+    # The first Escape leaves the note, the second the meeting.
     QTest.keyClick(page.agenda.notes.field, Qt.Key.Key_Escape)
     QTest.keyClick(page.presence.check_in.arrival.field, Qt.Key.Key_Escape)
     settle(demo_window)
@@ -105,7 +108,9 @@ def test_quorum_failure_leads_to_a_second_meeting_with_the_same_agenda(window: M
     second = next(row for row in app.meetings.meetings() if row.id != sample.meeting_id)
     detail = app.meetings.detail(second.id)
     first = app.meetings.detail(sample.meeting_id)
-    assert (detail.rank, detail.first_meeting_id, detail.held_on) == (2, first.id, date(2027, 7, 3))
+    assert detail.rank == 2
+    assert detail.first_meeting_id == first.id
+    assert detail.held_on == date(2027, 7, 3)
     assert [item.title for item in detail.agenda] == [item.title for item in first.agenda]
     assert [row.title for row in app.voting.resolutions(second.id)] == [
         row.title for row in app.voting.resolutions(first.id)

@@ -50,6 +50,10 @@ from tests.helpers.ui.meetings import settle as settle
 from tests.helpers.ui.page_setup import Settle
 
 
+def read_rules_text(page: MeetingsPage) -> str:
+    return " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
+
+
 def test_tab_shows_the_meeting_and_cuts_no_text_at_any_step(page: MeetingsPage, settle: Settle) -> None:
     assert [row.reference for row in page.list.shown_rows()] == ["2027-AGO-01"]
     assert page.view.header.title.text() == "Assemblée générale ordinaire 2027"
@@ -92,22 +96,28 @@ def test_convene_step_shows_the_sending_deadline(app: Application, sample: Meeti
     assert [step.detail for step in build_meeting_steps(later) if step.key == "convene"] == ["jusqu’au 8\u00a0juin"]
 
 
-def test_skipped_step_is_not_shown_as_done(page: MeetingsPage, app: Application, sample: MeetingSample) -> None:
+def test_skipped_step_is_not_shown_as_done(app: Application, sample: MeetingSample) -> None:
     detail = replace(app.meetings.detail(sample.meeting_id), state=MeetingState.OPEN)
     steps = {step.key: step for step in build_meeting_steps(detail)}
     assert (steps["convene"].state, steps["convene"].detail) == ("later", "non enregistrée")
     assert steps["proxies"].state == "later"
     assert steps["attend"].state == "current"
 
+
+def test_open_meeting_shows_no_warning_about_its_convocation(
+    page: MeetingsPage, app: Application, sample: MeetingSample
+) -> None:
+    detail = replace(app.meetings.detail(sample.meeting_id), state=MeetingState.OPEN)
     page.view.rules.show_detail(detail)
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)  # the rows that were shown before
-    rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
+
+    rules_text = read_rules_text(page)
     assert "convocation" not in rules_text.lower(), "a past meeting raises no alarm"
     assert "À envoyer" not in rules_text
 
 
 def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> None:
-    rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
+    rules_text = read_rules_text(page)
     assert (
         "Le délai de convocation est de quinze jours francs avant le 17 juin."
         " La date limite d’envoi est le mardi 1er juin." in rules_text
@@ -193,14 +203,17 @@ def test_the_day_on_which_candidacies_close_is_recorded_as_typed(
 
 
 def test_items_are_moved_added_and_removed(page: MeetingsPage, app: Application, settle: Settle) -> None:
+    # Alt+Up moves the third item up.
     items = page.view.agenda.items
     items.setFocus()
     items.setCurrentRow(2)
     QTest.keyClick(items, Qt.Key.Key_Up, Qt.KeyboardModifier.AltModifier)
     settle()
-    meeting_id = page.view.detail.id if page.view.detail else 0
-    assert [item.title for item in app.meetings.detail(meeting_id).agenda][1].startswith("Élection")
+    assert page.view.detail is not None
+    meeting_id = page.view.detail.id
+    assert app.meetings.detail(meeting_id).agenda[1].title.startswith("Élection")
 
+    # A new item comes last.
     page.editing.edit_item(None)
     title = page.item_editor.form.fields["title"].control
     assert isinstance(title, QLineEdit)
@@ -209,6 +222,7 @@ def test_items_are_moved_added_and_removed(page: MeetingsPage, app: Application,
     settle()
     assert app.meetings.detail(meeting_id).agenda[-1].title == "Questions diverses"
 
+    # Delete removes the current item.
     items.setCurrentRow(0)
     QTest.keyClick(items, Qt.Key.Key_Delete)
     settle()
@@ -238,13 +252,13 @@ def test_empty_file_is_not_attached(
     assert not app.meetings.detail(page.view.detail.id).documents
 
 
-def test_the_roll_says_why_a_member_does_not_vote_and_freezes(
+def test_roll_lists_the_members_without_a_vote_and_is_frozen_by_its_button(
     page: MeetingsPage, app: Application, settle: Settle
 ) -> None:
     page.go_to_step("roll")
     page.roll.chips.choose("voteless")
     shown = [line.entry.name for line in page.roll.model.shown_rows()]
-    assert shown == ["Atelier Brume", "L’Amie du numérique"] or set(shown) == {"Atelier Brume", "L’Amie du numérique"}
+    assert set(shown) == {"Atelier Brume", "L’Amie du numérique"}
 
     page.roll.freeze_button.click()
     settle()
@@ -348,7 +362,8 @@ def test_meeting_whose_emails_are_being_sent_says_so_and_links_to_the_mailing(
     mailing = queue_mailing(app, text, chosen, enclosures=(), sender="bureau@asso.example")
     settle()
 
-    assert (page.view.pill.text, page.view.main.text()) == ("Envoi en cours", "Suivre l’envoi")
+    assert page.view.pill.text == "Envoi en cours"
+    assert page.view.main.text() == "Suivre l’envoi"
     (listed,) = [row for row in app.meetings.meetings() if row.is_sending]
     assert listed.id == sample.meeting_id
 
@@ -357,6 +372,7 @@ def test_meeting_whose_emails_are_being_sent_says_so_and_links_to_the_mailing(
     page.view.main.click()
     assert routes == [MailingRoute(mailing)]
 
+    # A paused mailing no longer counts as being sent.
     app.outbox.pause(mailing)
     settle()
     assert page.view.pill.text == "À envoyer à 5 adhérents"
@@ -370,7 +386,7 @@ def test_meeting_is_convened_once_its_mailing_is_marked_as_sent(
     settle()
 
     assert page.view.pill.text == "À envoyer à 5 adhérents"
-    rules = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
+    rules = read_rules_text(page)
     assert "0 adhérent sur 4 convoqué par e-mail, 1 adhérent à convoquer par courrier" in rules
     assert "Il reste des convocations à envoyer." in rules
 
@@ -384,6 +400,7 @@ def test_meeting_is_convened_once_its_mailing_is_marked_as_sent(
     settle()
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
 
+    # The menu still leads to the mailing afterwards.
     menu = page.record_menus.build_menu()
     (submenu,) = (child for child in menu.findChildren(QMenu) if child.title() == "Convocations envoyées")
     submenu.actions()[0].trigger()
@@ -396,12 +413,14 @@ def test_member_admitted_after_the_convocations_is_offered_a_convocation(
     convoke(app, sample.meeting_id)
     mark_convocations_sent(app, sample.meeting_id)
     settle()
-    assert (page.view.pill.text, page.view.detail and page.view.detail.unconvened) == ("Convoquée", ())
+    assert page.view.pill.text == "Convoquée"
+    assert page.view.detail is not None
+    assert page.view.detail.unconvened == ()
 
     app.members.change_state(ChangeState(party_id=sample.members["Bocage"], state=State.ACTIVE, since=date(2027, 6, 1)))
     settle()
     assert page.view.pill.text == "1 membre à convoquer"
-    assert "Bocage Logiciel" in " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
+    assert "Bocage Logiciel" in read_rules_text(page)
     row = next(meeting for meeting in app.meetings.meetings() if meeting.id == sample.meeting_id)
     pill = build_list_pill(row, NOON.date())
     assert pill is not None
@@ -413,18 +432,20 @@ def test_member_admitted_after_the_convocations_is_offered_a_convocation(
     page.view.main.click()
     assert routes == [SendConvocationRoute(sample.meeting_id)]
 
+    # If the meeting is cancelled, the same button warns those convened.
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
     settle()
     assert page.view.main.text() == "Prévenir les personnes convoquées"
     page.view.main.click()
     assert routes == [SendConvocationRoute(sample.meeting_id)] * 2
 
+    # Back on the convened meeting, the newcomer does not make the first convocation late.
     app.undo()
     settle()
     clock.instant += timedelta(days=3)  # too late for a newcomer, not for those who were convened
     page.view.rules.show_detail(app.meetings.detail(sample.meeting_id))
     settle()
-    rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
+    rules_text = read_rules_text(page)
     assert "Convoquée dans les délais" in rules_text
     assert "Si vous envoyez la convocation aujourd’hui" not in rules_text
 
@@ -504,5 +525,6 @@ def test_a_bounced_convocation_is_recorded_in_the_list_of_recipients(
     dialog.returned.click()
     settle()
     (row,) = list_convocations(app, sample.meeting_id)
-    assert (row.returned_on, dialog.returned.isEnabled()) == (date(2027, 6, 1), False)
+    assert row.returned_on == date(2027, 6, 1)
+    assert not dialog.returned.isEnabled()
     dialog.accept()

@@ -94,10 +94,12 @@ def test_the_form_is_short_and_proposes_the_last_place_of_the_same_body(club: Ma
     assert visible_keys(form) == ["kind", "held_on", "starts", "room"]
     assert (form.value("held_on"), form.value("starts")) == (None, None)
 
+    # Choosing the bureau proposes the time and place of its last meeting.
     form.kind.set_value(BUREAU)
     assert [form.value(key) for key in ("starts", "room", "city")] == [time(20), "Chez Anne", "Niort"]
     assert "city" in visible_keys(form)
 
+    # Choosing another body clears what was proposed, but keeps what was typed.
     form.fields["starts"].control.setText("19h")
     form.kind.set_value(AGO)
     assert [form.value(key) for key in ("starts", "room", "city")] == [time(19), "", ""]
@@ -153,7 +155,7 @@ def test_a_club_without_a_board_is_asked_about_its_bureau(club: MainWindow) -> N
     dialog.done(0)
 
 
-@pytest.mark.parametrize("is_convened", [False, True])
+@pytest.mark.parametrize("is_convened", [False, True], ids=["not convened", "convened"])
 def test_statutes_that_begin_after_a_meeting_are_applied_in_one_click(club: MainWindow, is_convened: bool) -> None:
     app = club.context.opened
     answer_interview(app, "quorum | 9 | la moitié au moins", since=app.today)
@@ -214,6 +216,7 @@ def test_an_assembly_offers_three_documents_and_the_minute_book_among_the_others
     assert others.text() == "Autres documents"
     assert not {"Décisions", "Registre"} & {tab.text() for tab in club.subtabs.buttons}
 
+    # The minute book has no sub-tab of its own, and the first one leads back to the meetings.
     next(action for action in others.menu().actions() if action.text().startswith("Registre")).trigger()
     settle(club)
     assert club.page_key == "minute_book"
@@ -258,7 +261,8 @@ def test_the_calendar_asks_only_a_coming_meeting_for_its_agenda(app: Application
     create_club(app)
     app.meetings.save_meeting(SaveMeeting(kind=BUREAU, held_on=app.today + timedelta(days=days)))
     entry = build_meeting_entry(app.meetings.meetings()[0], "Europe/Paris")
-    assert (entry.kind, entry.second) == ("Réunion", reminder)
+    assert entry.kind == "Réunion"
+    assert entry.second == reminder
 
 
 def test_an_agenda_item_opens_on_its_title(club: MainWindow) -> None:

@@ -60,17 +60,14 @@ def test_convocation_of_a_later_member_is_judged_late_by_its_own_sending_date(
     )
 
 
-@pytest.mark.parametrize("part", ["roll", "attendance", "proxies"])
-def test_each_step_exports_its_own_list_even_when_empty(page: MeetingsPage, settle: Settle, part: str) -> None:
-    meetings = page.get_exportable_list().title
-    steps = {
-        "roll": MeetingStep.ROLL,
-        "attendance": MeetingStep.ATTEND,
-        "proxies": MeetingStep.PROXIES,
-    }
-    page.go_to_step(steps[part])
+@pytest.mark.parametrize(
+    "step", [MeetingStep.ROLL, MeetingStep.ATTEND, MeetingStep.PROXIES], ids=["roll", "attendance", "proxies"]
+)
+def test_each_step_exports_its_own_list_even_when_empty(page: MeetingsPage, settle: Settle, step: MeetingStep) -> None:
+    meetings_title = page.get_exportable_list().title
+    page.go_to_step(step)
     settle()
-    assert page.get_exportable_list().title != meetings
+    assert page.get_exportable_list().title != meetings_title
 
 
 def test_the_subject_of_a_new_item_follows_its_title_and_brings_its_text(

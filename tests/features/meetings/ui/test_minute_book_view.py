@@ -106,8 +106,10 @@ def test_pdf_or_typed_fingerprint_is_compared_and_the_workstation_forgets_on_req
         settle()
         return view.result.text.text()
 
+    # A genuine PDF matches.
     assert "correspond au registre" in read_result_after(view.compare.click)
 
+    # A typed fingerprint matches, once it is long enough.
     view.fingerprint_field.setText("abc")
     assert "16 premiers caractères" in read_result_after(
         lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return)
@@ -117,12 +119,14 @@ def test_pdf_or_typed_fingerprint_is_compared_and_the_workstation_forgets_on_req
         lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return)
     )
 
+    # Both the PDF and what this workstation remembers expose a forgery.
     forge_minute_book(app, meeting)
     settle()
     assert "ne correspond à aucun document du registre" in read_result_after(view.compare.click)
     assert "depuis que cet ordinateur l’a vu dans le registre" in read_result_after(view.check.click)
     assert_no_cut_text(view, allow_elided=True)
 
+    # Once the workstation forgets, the forged file agrees with itself.
     assert "Aucune anomalie" in read_result_after(view.forget.click)
     assert not view.forget.isVisible()
 

@@ -94,6 +94,7 @@ def test_minutes_open_already_generated_and_typed_text_is_saved_after_a_pause(
     assert "au vote. Il s’excuse. [15 h 30] **Deuxième" in flat(read_rendered_minutes(app, meeting))
     assert view.outline.save_status.whole_text().startswith("Enregistré à ")
 
+    # A list item and bold text are saved too, when Escape leaves the editor.
     user.press("Return")
     user.type("- un")
     user.press("Return", "Ctrl+G")
@@ -155,11 +156,13 @@ def test_a_generated_sentence_is_reworded_by_typing_and_restored(
     user.wait(600)
     assert read_rendered_minutes(app, meeting) == generate_minutes(app, meeting)
 
+    # A sentence can also be deleted.
     scroll_to_text(view, HUGO)
     user.press("Home", "Backspace", "Shift+End", "Delete", "Delete", "Backspace")
     user.wait(600)
     assert "Delmas quitte" not in flat(read_rendered_minutes(app, meeting))
 
+    # Undo restores it, and so it does after deleting everything.
     user.press("Ctrl+Z", "Ctrl+A", "Delete", "Ctrl+Z")
     user.wait(600)
     assert read_rendered_minutes(app, meeting) == generate_minutes(app, meeting)
@@ -178,16 +181,19 @@ def test_reworded_fact_is_flagged_when_it_changes_and_stays_in_the_minutes_once_
     user.type(" Merci.")
     user.wait(600)
 
+    # Correcting the time of a reworded departure flags it.
     view.actions_.correct_current_fact()
     submit_fact_dialog(settle, at=time(15, 25))
     (flagged,) = [check for check in app.minutes.checks(meeting) if check.goal is MinutesFixTarget.REWORDING]
     assert "15 h 25" in flat(flagged.hint)
 
+    # Confirming the wording clears the flag.
     view.guide.go_to_item(view.guide.missing.index(flagged))
     user.press("Space")
     settle()
     assert flagged not in app.minutes.checks(meeting)
 
+    # The finished minutes and their extract keep the rewordings.
     sign_minutes(page, settle)
     assert "pris part au vote. Merci." in app.meetings.minutes(meeting).body
     extract = io.BytesIO()
@@ -207,6 +213,7 @@ def test_a_result_cannot_be_changed_in_the_text_alone(
     assert editor_text(view) == before
     assert [offer.text for offer in view.actions_.suggestions.list.suggestions] == ["Corriger ce résultat"]
 
+    # Text that gets in otherwise blocks the minutes, until the fix restores the result.
     view.text.insertPlainText("12 voix pour")
     user.wait(600)
     (check,) = [check for check in app.minutes.checks(meeting) if check.goal is MinutesFixTarget.ALTERED_RESULT]
@@ -249,6 +256,7 @@ def test_three_letters_suggest_a_speaker_and_say_whether_they_were_present(
         ("Hugo Delmas", "n’était pas en séance à cette heure")
     ]
 
+    # Escape closes the suggestions, not the editor.
     user.press("Esc")
     assert view.isVisible()
 
@@ -290,6 +298,7 @@ def test_slash_adds_a_fact_at_the_cursor_with_the_time_of_the_previous_fact(
     user.type("Après, et/ou 1/2.")
     scroll_to_text(view, "Avant.")
 
+    # « /s » adds a pause.
     user.type(" /s")
     pause_dialog = dialog(FactDialog)
     assert pause_dialog.form.value("from_at") == time(15, 20)
@@ -301,6 +310,7 @@ def test_slash_adds_a_fact_at_the_cursor_with_the_time_of_the_previous_fact(
     assert "15 h 30" in flat(visible_text(refused.error_strip))
     submit_fact_dialog(settle, to_at=time(15, 25))
 
+    # « /a » adds an annex, « /t » a standard sentence and « /o » a guest.
     file = tmp_path / "Plan_de_salle.pdf"
     file.write_bytes(b"%PDF")
     context.ask_open = lambda *_given: file
@@ -329,6 +339,7 @@ def test_facts_are_corrected_from_the_editor_and_later_votes_follow(
     bar = view.actions_.suggestions
     assert bar.correct.text() == "Modifier"
 
+    # A departure moved after a vote changes the votes present for it.
     user.click(bar.correct)
     submit_fact_dialog(settle, at=time(15, 35))
     text = editor_text(view)
@@ -336,12 +347,14 @@ def test_facts_are_corrected_from_the_editor_and_later_votes_follow(
     second = app.voting.resolutions(meeting)[1]
     assert "17 voix peuvent s’exprimer" in flat(" ".join(view.text.page.entries[f"vote {second.id}"].blocks))
 
+    # A resolution is amended.
     scroll_to_text(view, "Deuxième résolution")
     view.actions_.correct_current_fact()
     user.press("Down", "Return")
     submit_fact_dialog(settle, text="Budget : adopté sous réserve.", amended_by="guérin")
     assert "Texte présenté : Budget : adopté. Texte modifié en séance, proposé par Mme Guérin :" in editor_text(view)
 
+    # « /v » adds a vote.
     click_below(view, user, "Deuxième résolution")
     user.type("/v")
     submit_fact_dialog(settle, title="Motion", text="Le conseil remercie.", for_0=15, against_0=2)
@@ -379,25 +392,31 @@ def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
     assert view.missing.title.text() == "4 éléments manquants"
     assert view.outline.numbers["opening"] == (1, 2, 3)
 
+    # The convocation.
     write_below(view, user, HUGO, "Je m’arrête")
     user.press("F4", "Space")
     assert "Choisissez" in submit_fact_dialog(settle, sent_on=date(2027, 6, 1)).form.fields["way"].message
     submit_fact_dialog(settle, way="email")
     assert "Convocation de la présidente envoyée le 1er juin 2027 par e-mail." in editor_text(view)
 
+    # The agenda.
     user.press("F4")
     user.type("Ordre du jour : le budget.")
     user.wait(600)
 
+    # The secretary.
     user.press("F4", "Space")
     assert "prénom" in submit_fact_dialog(settle, secretary="personne").form.fields["secretary"].message
     submit_fact_dialog(settle, secretary="carlier")
 
+    # The text of the resolution.
     scroll_to_text(view, "Je m’arrête")
     user.press("F4", "Space")
     submit_fact_dialog(settle, text="Le conseil adopte.")
-    assert (view.missing.title.text(), app.minutes.missing_content(meeting)) == ("Il ne manque rien", ())
+    assert view.missing.title.text() == "Il ne manque rien"
+    assert app.minutes.missing_content(meeting) == ()
 
+    # Alt+Left returns to the line that was being typed.
     view.window().activateWindow()
     user.press("Alt+Left")
     user.type(" ici.")
@@ -465,8 +484,11 @@ def test_a_colleagues_change_keeps_the_typed_text_until_the_user_chooses(
 
         user.click(button)
         settle()
-        assert (typed_paragraphs(app, meeting), view.conflict_strip.isHidden()) == ([stays], True)
+        assert typed_paragraphs(app, meeting) == [stays]
+        assert view.conflict_strip.isHidden()
         assert stays in editor_text(view)
+
+    # The text that the user gave up is on the clipboard.
     assert "Un ici ici" in QApplication.clipboard().text()
 
 
@@ -484,7 +506,8 @@ def test_text_is_kept_as_a_local_draft_while_saving_fails(
 
     user.type(" mot")
     user.wait(600)
-    assert (typed_paragraphs(app, meeting), context.drafts.names()) == (["Un mot"], ())
+    assert typed_paragraphs(app, meeting) == ["Un mot"]
+    assert context.drafts.names() == ()
 
 
 def test_draft_without_fact_references_keeps_its_exact_text_and_can_be_linked_to_the_meeting(
@@ -516,7 +539,8 @@ def test_finished_minutes_are_read_only_plain_text_and_editable_again_in_a_corre
 
     sign_minutes(page, settle)
     assert "{{" not in app.meetings.minutes(meeting).body
-    assert (view.text.isReadOnly(), view.missing.isVisible()) == (True, False)
+    assert view.text.isReadOnly()
+    assert not view.missing.isVisible()
     assert re.fullmatch(rf"{re.escape(before)} Fait à Clermont-Ferrand, le \d+ juin 2027\.", editor_text(view))
 
     app.minute_book.correct(meeting)
@@ -537,12 +561,15 @@ def test_narrow_window_opens_the_outline_and_missing_items_on_demand(
 ) -> None:
     page.resize(911, 440)
     settle()
-    assert (view.outline.isVisible(), view.missing.isVisible(), page.width()) == (False, False, 911)
+    assert not view.outline.isVisible()
+    assert not view.missing.isVisible()
+    assert page.width() == 911
     assert view.side_button.text() == "3 éléments manquants"
 
     user.click(view.outline_button)
     user.press("End", "Return")
-    assert (view.text.hasFocus(), view.outline.isVisible()) == (True, False)
+    assert view.text.hasFocus()
+    assert not view.outline.isVisible()
     assert view.text.textCursor().block().text().startswith("La séance est levée")
 
     user.press("F4")
@@ -550,7 +577,8 @@ def test_narrow_window_opens_the_outline_and_missing_items_on_demand(
     assert_no_cut_text(view, allow_elided=True)
 
     user.press("Esc")
-    assert (view.isVisible(), view.missing.isVisible()) == (True, False)
+    assert view.isVisible()
+    assert not view.missing.isVisible()
 
 
 def test_slash_typed_on_a_fact_offers_what_can_be_added(view: MinutesView, user: SimulatedUser) -> None:

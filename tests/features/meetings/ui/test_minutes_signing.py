@@ -75,7 +75,9 @@ def test_minutes_are_finished_then_approved_if_the_statutes_ask(
     clock.instant = at(18, 0).replace(month=9, day=22)
 
     header, panel = show_minutes(page, settle, meeting)
-    assert (header.finish.isVisible(), header.correct.isVisible(), panel.isVisible()) == (True, False, False)
+    assert header.finish.isVisible()
+    assert not header.correct.isVisible()
+    assert not panel.isVisible()
 
     header.finish.click()
     settle()
@@ -84,20 +86,23 @@ def test_minutes_are_finished_then_approved_if_the_statutes_ask(
     assert_accessible(finish_dialog)
     assert_no_cut_text(finish_dialog)
 
+    # An unreadable date is refused.
     finish_dialog.on.setText("quand ?")
     finish_dialog.submit()
     assert finish_dialog.form.fields["on"].state == "error"
     finish_dialog.on.set_value(date(2027, 6, 24))
     finish_dialog.submit()
-    finish_dialog.submit()
+    finish_dialog.submit()  # Submitting twice must not finish the minutes twice.
     settle()
 
     assert len(app.minute_book.approval(meeting).documents) == 1
-    assert (header.finish.isVisible(), header.correct.isVisible()) == (False, True)
+    assert not header.finish.isVisible()
+    assert header.correct.isVisible()
     assert "l’approbation sera proposée à l’ordre du jour de la réunion du 14 sept." in visible_text(panel)
     assert_accessible(page.minutes)
     assert_no_cut_text(page.minutes, allow_elided=True)
 
+    # The approval proposes the next meeting and its date.
     panel.buttons["approve"].click()
     settle()
     approve = dialog(ApproveDialog)
@@ -124,7 +129,8 @@ def test_statutes_without_approval_show_no_such_step(
     save_complete_minutes(app, meeting)
     app.minute_book.finish(meeting)
     header, panel = show_minutes(page, settle, meeting)
-    assert (header.correct.isVisible(), "Approbation" in visible_text(panel)) == (True, False)
+    assert header.correct.isVisible()
+    assert "Approbation" not in visible_text(panel)
 
 
 def test_finish_dialog_only_offers_to_complete_minutes_that_lack_required_content(
@@ -218,6 +224,8 @@ def test_a_correction_is_discarded_or_becomes_the_next_version(
 ) -> None:
     app.minute_book.finish(meeting)
     header, panel = show_minutes(page, settle, meeting)
+
+    # Start a correction, discard it, and start another; only discarding asks for confirmation.
     for button, is_locked in ((header.correct, False), (header.discard, True), (header.correct, False)):
         assert button.isVisible()
         button.click()
