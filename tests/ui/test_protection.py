@@ -48,6 +48,11 @@ OTHER_PASSWORD = "un autre mot de passe"
 Script = Callable[[UnlockDialog], object]
 
 
+def read_key_identifier(file: Path) -> bytes:
+    """Return the start of an encrypted file, which identifies its key."""
+    return file.read_bytes()[:16]
+
+
 @pytest.fixture
 def unlock_scripts(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> list[Script]:
     """Return a list of what the user does in each of the next unlock dialogs; one dialog more fails the test."""
@@ -141,6 +146,7 @@ def test_no_file_holds_a_name_address_or_iban_after_encryption(
     demo_window.settings.save()
     type_new_member(demo_window, qtbot, "Brasserie du canal")
 
+    # Before encryption, the search finds the secrets in each kind of place.
     readable = find_readable_files(home, secrets)
     for place in (
         "demo.secretariat",
@@ -159,6 +165,7 @@ def test_no_file_holds_a_name_address_or_iban_after_encryption(
         [demo_window.context.drafts.get(name) for name in demo_window.context.drafts.names()]
     )
 
+    # What is written afterwards, and at closing, is unreadable too.
     type_new_member(demo_window, qtbot, "Fromagerie du port")
     assert list((home / "seat" / "drafts").iterdir())
     assert find_readable_files(home, secrets) == set()
@@ -227,7 +234,8 @@ def test_wrong_password_or_key_changes_nothing_and_the_recovery_key_replaces_a_f
     unlock_scripts.append(fail)
     demo_window.opening.open_at_startup(None)
     settle(demo_window)
-    assert (unlock_scripts, demo_window.context.app) == ([], None)
+    assert unlock_scripts == []
+    assert demo_window.context.app is None
     assert demo_window.stack.currentWidget() is demo_window._pages["welcome"]
     assert {path: path.read_bytes() for path in before} == before
 
@@ -240,7 +248,8 @@ def test_wrong_password_or_key_changes_nothing_and_the_recovery_key_replaces_a_f
         unlock_scripts.append(script)
         demo_window.open_target(str(file))
         settle(demo_window)
-        assert (unlock_scripts, demo_window.context.opened.store.key) == ([], key)
+        assert unlock_scripts == []
+        assert demo_window.context.opened.store.key == key
         close_association(demo_window, qtbot)
 
 
@@ -255,6 +264,8 @@ def test_another_computer_asks_for_the_recovery_key_and_encrypts_its_backups_wit
 
     key = protect(demo_window, qtbot)
     file = close_association(demo_window, qtbot)
+
+    # Another computer has no stored key, and its own backups are still plain.
     shutil.rmtree(keys_folder())
     backup.write_bytes(plain)
 
@@ -267,7 +278,10 @@ def test_another_computer_asks_for_the_recovery_key_and_encrypts_its_backups_wit
         demo_window.open_target(str(file))
         settle(demo_window)
         close_association(demo_window, qtbot)
-    assert (unlock_scripts, questions, backup.read_bytes()[:16]) == ([], [], key.identifier)
+
+    assert unlock_scripts == []
+    assert questions == []
+    assert read_key_identifier(backup) == key.identifier
 
 
 def test_backups_are_protected_although_the_first_opening_was_cut_short(window: MainWindow, home: Path) -> None:
@@ -279,7 +293,7 @@ def test_backups_are_protected_although_the_first_opening_was_cut_short(window: 
         settle(window)
     window.opening.reopen()
     settle(window)
-    assert backup.read_bytes()[:16] == key.identifier
+    assert read_key_identifier(backup) == key.identifier
 
 
 def test_after_a_new_key_one_password_opens_the_file_and_restores_an_older_backup(
@@ -295,7 +309,7 @@ def test_after_a_new_key_one_password_opens_the_file_and_restores_an_older_backu
     key = make_key(demo_window, qtbot, OTHER_PASSWORD)
     file = close_association(demo_window, qtbot)
     assert key != former
-    assert {backup.path.read_bytes()[:16] for backup in list_backups(file)} == {key.identifier}
+    assert {read_key_identifier(backup.path) for backup in list_backups(file)} == {key.identifier}
 
     unlock_scripts.append(lambda dialog: submit_step(dialog, qtbot, password=OTHER_PASSWORD))
     demo_window.open_target(str(file))
@@ -315,7 +329,8 @@ def test_colleague_types_each_new_recovery_key_once_and_then_only_a_password(
         unlock_scripts.extend(scripts)
         demo_window.open_target(str(shared_file))
         settle(demo_window)
-        assert (unlock_scripts, demo_window.context.opened.store.is_read_only) == ([], False)
+        assert unlock_scripts == []
+        assert not demo_window.context.opened.store.is_read_only
 
     def type_password(password: str) -> Script:
         return lambda dialog: submit_step(dialog, qtbot, password=password)
@@ -365,12 +380,16 @@ def test_a_plain_copy_in_the_folder_is_asked_about_and_nothing_stays_readable_af
     key = protect(window, qtbot)
     questions: list[ActionQuestion] = []
     window.context.choose = lambda _parent, question: bool(questions.append(question))
+
+    # Somebody removes the encryption from the shared copy.
     now = window.context.opened.clock.now()
     change_file_key(home / "shared" / "Club.secretariat", None, now=now, actor="Ève", workstation="Ève")
     window.opening.reopen()
     settle(window)
-    assert (len(questions), window.context.opened.store.key) == (1, key)
+    assert len(questions) == 1
+    assert window.context.opened.store.key == key
 
+    # Closing deletes the temporary copies of attachments.
     write_temporary_copy("certificat.txt", b"Durand")
     close_association(window, qtbot)
     assert find_readable_files(home, ["Durand"]) == set()
@@ -405,7 +424,8 @@ def test_a_locked_backup_asks_for_the_password_before_it_is_shown(
     demo_window.opening.open_read_only_copy(backup.path, "Copie")
     settle(demo_window)
     (viewer,) = demo_window.backup_viewers
-    assert (unlock_scripts, viewer.context.opened.store.is_read_only) == ([], True)
+    assert unlock_scripts == []
+    assert viewer.context.opened.store.is_read_only
     viewer.close()
     qtbot.waitUntil(lambda: not demo_window.backup_viewers)
 
@@ -414,6 +434,7 @@ def test_a_locked_backup_asks_for_the_password_before_it_is_shown(
 def test_a_read_only_user_changes_only_her_password_and_an_administrator_removes_the_protection(
     demo_window: MainWindow, qtbot: QtBot
 ) -> None:
+    # A read-only user cannot protect the file.
     demo_window.context.opened.store.read_only_error = ReadOnlyError(N_("Read only"))
     demo_window.show_protection()
     assert not demo_window.findChildren(NewKeyDialog)
@@ -421,16 +442,19 @@ def test_a_read_only_user_changes_only_her_password_and_an_administrator_removes
     demo_window.context.opened.store.read_only_error = None
     key = protect(demo_window, qtbot)
 
+    # Once it is protected, she can only change her password, by giving the current one.
     demo_window.context.opened.store.read_only_error = ReadOnlyError(N_("Read only"))
     demo_window.show_protection()
     dialog = find_dialog(demo_window, ProtectionDialog)
-    assert (dialog.new_key_button.isEnabled(), dialog.remove_button.isEnabled()) == (False, False)
+    assert not dialog.new_key_button.isEnabled()
+    assert not dialog.remove_button.isEnabled()
     dialog.password_button.click()
     submit_step(dialog, qtbot, current=OTHER_PASSWORD, password=OTHER_PASSWORD, again=OTHER_PASSWORD)
     assert dialog.problem.isVisible()
     submit_step(dialog, qtbot, current=PASSWORD)
     key_storage.unlock_with_password(key.identifier, OTHER_PASSWORD)
 
+    # With the right to write, the protection can be removed.
     demo_window.context.opened.store.read_only_error = None
     demo_window.show_protection()
     find_dialog(demo_window, ProtectionDialog).remove_button.click()

@@ -54,10 +54,10 @@ def test_a_loaded_text_is_read_back_unchanged(editor: RichTextEdit, parts: list[
 @pytest.mark.parametrize(
     ("keys", "markdown"),
     [
-        ("- a\n\tb\nc\n\nd\n\ne", "- a\n  - b\n  - c\n\n- d\n\ne"),
-        ("1. a\n\tb\n\bc", "1. a\n   1. b\n\n2. c"),
-        ("# 1. Titre\ntexte", "## 1\\. Titre\n\ntexte"),
-        ("- \ba", "a"),
+        pytest.param("- a\n\tb\nc\n\nd\n\ne", "- a\n  - b\n  - c\n\n- d\n\ne", id="Enter twice leaves a level"),
+        pytest.param("1. a\n\tb\n\bc", "1. a\n   1. b\n\n2. c", id="Backspace leaves a level"),
+        pytest.param("# 1. Titre\ntexte", "## 1\\. Titre\n\ntexte", id="a numbered heading is no list"),
+        pytest.param("- \ba", "a", id="Backspace removes the marker"),
     ],
 )
 def test_typed_markers_make_lists_and_headings(editor: RichTextEdit, keys: str, markdown: str) -> None:
@@ -104,14 +104,14 @@ def test_text_copied_in_the_editor_is_pasted_alike_and_undone_in_one_step(editor
 @pytest.mark.parametrize(
     ("before", "position", "text", "html", "after"),
     [
-        ("ab", 1, " x ", "<i> x </i>", "a *x* b"),
-        ("ab", 1, "- x", "", "a- xb"),
-        ("## ab", 2, "x", "<p>x</p>", "## abx"),
-        ("## ab", 2, "x\ny", "", "## ab\n\nx\n\ny"),
-        ("## ab", 0, "x\ny", "", "x\n\ny\n\n## ab"),
-        ("ab", 1, "- x\n- y", "", "a\n\n- x\n\n- y\n\nb"),
-        ("- a", 1, "x\ny", "", "- ax\n\ny"),
-        ("| a | b |\n|---|---|", 2, "x\ny", "", "| ax&#10;y | b |\n|---|---|"),
+        pytest.param("ab", 1, " x ", "<i> x </i>", "a *x* b", id="italics inside a line"),
+        pytest.param("ab", 1, "- x", "", "a- xb", id="one list item inside a line"),
+        pytest.param("## ab", 2, "x", "<p>x</p>", "## abx", id="one paragraph after a heading"),
+        pytest.param("## ab", 2, "x\ny", "", "## ab\n\nx\n\ny", id="two lines after a heading"),
+        pytest.param("## ab", 0, "x\ny", "", "x\n\ny\n\n## ab", id="two lines before a heading"),
+        pytest.param("ab", 1, "- x\n- y", "", "a\n\n- x\n\n- y\n\nb", id="a list inside a line"),
+        pytest.param("- a", 1, "x\ny", "", "- ax\n\ny", id="two lines after a list item"),
+        pytest.param("| a | b |\n|---|---|", 2, "x\ny", "", "| ax&#10;y | b |\n|---|---|", id="two lines in a cell"),
     ],
 )
 def test_pasting_into_a_paragraph_keeps_its_style(

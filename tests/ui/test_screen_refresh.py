@@ -204,6 +204,7 @@ def test_screen_shows_the_same_after_each_change_as_after_a_reload(
     app = get_app(demo_window)
     readings = {tuple(read_screen(screen))}
 
+    # Changes come in turn from the colleague and from this window, and the last one is undone.
     for index, change in enumerate((*ACTIONS, demo_window.undo)):
         if change == demo_window.undo:
             demo_window.undo()

@@ -72,7 +72,8 @@ def test_a_failed_move_reopens_the_file(demo_window: MainWindow, office: OfficeS
     file = demo_window.context.app.store.target
     dialog = connect(demo_window, office, "simple")
     assert "identifiant" in press(demo_window, dialog, dialog.move_button)
-    assert (demo_window.context.app.store.target, demo_window.context.app.store.is_read_only) == (file, False)
+    assert demo_window.context.app.store.target == file
+    assert not demo_window.context.app.store.is_read_only
     dialog.reject()
 
 
@@ -85,6 +86,7 @@ def test_a_file_moves_to_the_server_and_back(demo_window: MainWindow, office: Of
     assert [action.text() for action in window.menus.recent.actions()] == ["amis sur le serveur 127.1 (gestion)"]
     dialog.cancel_button.click()
 
+    # Add a user, whose password is never kept in a draft.
     settings = window.show_settings("users")
     settle(window)
     section = settings.section("users")
@@ -98,6 +100,7 @@ def test_a_file_moves_to_the_server_and_back(demo_window: MainWindow, office: Of
     assert ("paul", Role.READ_ONLY) in [(user.login, user.role) for user in window.context.app.users.users]
     settings.accept()
 
+    # The former file is read-only, and leads to the server.
     window.open_target(file)
     settle(window)
     assert "ancien fichier" in str(window.context.app.store.read_only_error)
@@ -105,6 +108,7 @@ def test_a_file_moves_to_the_server_and_back(demo_window: MainWindow, office: Of
     settle(window)
     assert window.context.app.store.is_server
 
+    # Copy the server back to a file.
     window.context.ask_save = lambda *_arguments: home / "retour.secretariat"
     dialog = open_dialog(window)
     dialog.copy_button.click()
@@ -115,9 +119,11 @@ def test_a_file_moves_to_the_server_and_back(demo_window: MainWindow, office: Of
     assert "Protéger par un mot de passe" in dialog.strip.detail.text()
     dialog.reject()
 
+    # The new user can connect, with his role.
     dialog = open_dialog(window)
     dialog.user.setText("paul")
     dialog.password.setText("mot-de-passe")
     dialog.main_button.click()
     settle(window)
-    assert (window.context.app.store.person, window.context.app.store.is_read_only) == ("Paul", True)
+    assert window.context.app.store.person == "Paul"
+    assert window.context.app.store.is_read_only

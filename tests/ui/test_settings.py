@@ -183,7 +183,9 @@ def test_only_the_changed_rules_are_saved_as_one_action(demo_window: MainWindow,
     settle(demo_window)
 
 
-@pytest.mark.parametrize("way", ["kind", "section", "close"])
+@pytest.mark.parametrize(
+    "way", ["kind", "section", "close"], ids=["other kind of meeting", "other section", "settings closed"]
+)
 def test_a_new_value_of_a_rule_comes_back_as_a_draft(demo_window: MainWindow, way: str) -> None:
     dialog = demo_window.show_settings("statutes")
     settle(demo_window)
@@ -191,7 +193,7 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(demo_window: MainWindow, wa
     assert demo_window.context.drafts.names() == ()
 
     _append_text(section, "documents_days:article", "9 bis")
-    _append_text(section, "documents_days", "0")
+    _append_text(section, "documents_days", "0")  # 15 becomes 150
 
     if way == "kind":
         section.kind.set_value(MeetingKind.EXTRAORDINARY)
@@ -209,6 +211,7 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(demo_window: MainWindow, wa
     assert _read_article(section).endswith(" bis")
     assert form.value("effective_on") is None
 
+    # The draft is saved once it has a date, and applies only from that day.
     form.restore_draft({"effective_on": f"{demo_window.context.today():%d/%m/%Y}"})
     days = form.value("documents_days")
     since = form.value("effective_on")
@@ -370,7 +373,8 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(demo_window: MainWindow, 
 
     section = _open_section(dialog, demo_window, "signatories")
     card = section.list.cards[-1]
-    assert (card.form.value("name"), card.default.isChecked()) == ("Paul Roux", True)
+    assert card.form.value("name") == "Paul Roux"
+    assert card.default.isChecked()
     assert not card.draft.isHidden()
 
     section = _open_section(dialog, demo_window, "categories")
@@ -378,8 +382,10 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(demo_window: MainWindow, 
     assert section.colleges.cards[0].form.value("weight").endswith("1/2")
     added = section.categories.cards[-1]
     assert isinstance(added, MemberCategoryCard)
-    assert (added.form.value("name"), added.is_honorary.isChecked()) == ("Bienfaiteurs", True)
+    assert added.form.value("name") == "Bienfaiteurs"
+    assert added.is_honorary.isChecked()
 
+    # Saving the cards drops their drafts.
     for edited_card in (added, section.categories.cards[0]):
         edited_card.save()
         settle(demo_window)
@@ -389,7 +395,7 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(demo_window: MainWindow, 
     names = [category.name for category in app.members.categories()]
     assert names[0].endswith(" bis")
     assert names[-1] == "Bienfaiteurs"
-    assert len([name for name in demo_window.context.drafts.names() if name.startswith("category")]) == 0
+    assert not [name for name in demo_window.context.drafts.names() if name.startswith("category")]
     dialog.close()
 
 

@@ -89,7 +89,7 @@ def test_the_file_menu_shares_through_a_folder_and_says_what_the_others_open(
     assert str(home / "Dossier") in dialogs[-1]
     assert (home / "Dossier" / "Club.secretariat").exists()
     assert not _get_banner(window).isVisible()
-    pay(window.context.opened, 1)
+    pay(window.context.opened, 1)  # raises unless the window may still write
 
 
 def test_second_volunteer_is_read_only_until_the_first_has_finished(
@@ -101,22 +101,26 @@ def test_second_volunteer_is_read_only_until_the_first_has_finished(
     _join(window, this_computer, home)
     banner = _get_banner(window)
     assert banner.text.text().startswith("Paul travaille dans ce fichier depuis")
-    assert (banner.take_over_button.isVisible(), banner.work_button.isVisible()) == (True, False)
+    assert banner.take_over_button.isVisible()
+    assert not banner.work_button.isVisible()
 
     composer = NoteComposer(window.context)
     composer.set_party(1)
     assert composer.text.placeholderText() == "Pour l’instant, vous pouvez seulement consulter."
     composer.deleteLater()
 
+    # What Paul publishes can be read while he is still working.
     paul.app.shared_folder.publish()
     _refresh(window, this_computer).update_button.click()
     settle(window)
     assert list_amounts(window.context.opened) == [1]
 
+    # Once he has closed the file, the window may write, and it is his turn to wait.
     pay(paul.app, 2)
     paul.close()
     banner = _refresh(window, this_computer)
-    assert (banner.take_over_button.isVisible(), banner.work_button.isVisible()) == (False, True)
+    assert not banner.take_over_button.isVisible()
+    assert banner.work_button.isVisible()
 
     banner.work_button.click()
     settle(window)

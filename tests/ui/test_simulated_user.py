@@ -11,6 +11,8 @@ from secretariat.ui.double_click_guard import allow_rapid_clicks
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 pytestmark = pytest.mark.leaves_home
+MIN_HIT_HEIGHT = 40
+MAX_VISIBLE_HITS = 10
 
 
 def test_global_search_shows_results_after_each_letter(demo_window: MainWindow, user: SimulatedUser) -> None:
@@ -25,10 +27,10 @@ def test_global_search_shows_results_after_each_letter(demo_window: MainWindow, 
         results = demo_window.search_palette.results_view
         assert results.isVisible()
         assert results.hits
-        assert results.height() >= 40 * min(10, len(results.hits))
+        assert results.height() >= MIN_HIT_HEIGHT * min(MAX_VISIBLE_HITS, len(results.hits))
 
     user.press("Backspace")
-    assert results.height() >= 40 * min(10, len(results.hits))
+    assert results.height() >= MIN_HIT_HEIGHT * min(MAX_VISIBLE_HITS, len(results.hits))
 
 
 def test_simulated_typing_keeps_accents_and_capitals(demo_window: MainWindow, user: SimulatedUser) -> None:
