@@ -78,6 +78,7 @@ def test_correcting_a_decision_keeps_the_changes_made_to_its_task(app: Applicati
         ("Charte signée", date(2027, 9, 1), meeting)
     ]
 
+    # A deleted task is not created again.
     app.notes.remove_task(task.id)
     decide(app, meeting, "Charte datée", due_on, decision_id=decision)
     assert app.notes.tasks() == ()

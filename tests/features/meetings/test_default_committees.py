@@ -24,6 +24,7 @@ def test_meeting_is_refused_while_another_kind_of_committee_has_its_default_name
     with pytest.raises(CommitteeNameTakenError, match=name):
         app.meetings.save_meeting(command)
 
+    # Once the club is renamed, the meeting creates its committee.
     app.committees.save_committee(SaveCommittee(name="Jeunes", kind=CommitteeKind.CLUB, body_id=body_id, version=1))
     app.meetings.save_meeting(command)
     assert {name, "Jeunes"} <= {row.name for row in app.committees.committees()}

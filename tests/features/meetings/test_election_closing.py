@@ -66,7 +66,8 @@ def test_a_seat_that_was_declined_is_offered_in_the_next_round(app: Application,
 
     assert_undoable(app, lambda: app.voting.withdraw_candidate(hugo))
     row = app.voting.election(election)
-    assert (row.vacant, row.needs_next) == (2, True)
+    assert row.vacant == 2
+    assert row.needs_next
     with app.store.read() as unit:
         names, seats, most = load_ballot_choices(unit.session, unit.get(Election, election))
     assert (names, seats, most) == (("Léa Guérin", "Noé Prigent"), 2, 2)
@@ -74,7 +75,9 @@ def test_a_seat_that_was_declined_is_offered_in_the_next_round(app: Application,
     hold_round(board, clock, election, {léa: 17, noé: 16})
     row = app.voting.election(election)
     assert row.round_rows[1].figures is not None
-    assert (row.round_rows[1].figures.seats, row.vacant, row.needs_next) == (2, 0, False)
+    assert row.round_rows[1].figures.seats == 2
+    assert row.vacant == 0
+    assert not row.needs_next
 
     app.voting.close_election(election)
     assert people_in_office(board, election) == {"Léa Guérin", "Noé Prigent"}
@@ -89,7 +92,8 @@ def test_seat_declined_after_all_seats_were_filled_needs_another_round(app: Appl
 
     app.voting.withdraw_candidate(hugo)
     row = app.voting.election(election)
-    assert (row.vacant, row.needs_next) == (1, True)
+    assert row.vacant == 1
+    assert row.needs_next
 
     hold_round(board, clock, election, {noé: 9})
     app.voting.close_election(election)
@@ -166,7 +170,8 @@ def test_an_election_ends_when_nobody_stands_for_the_seats_left(app: Application
     app.voting.withdraw_candidate(léa)
     app.voting.withdraw_candidate(noé)
     row = app.voting.election(election)
-    assert (row.vacant, row.needs_next) == (1, False)
+    assert row.vacant == 1
+    assert not row.needs_next
     with pytest.raises(VoteStateError):
         app.voting.open_round(election)
 
@@ -310,6 +315,8 @@ def test_minutes_ask_for_the_end_of_mandates_and_the_details_of_those_elected(
         return {check.reason[0] for check in app.minutes.checks(board.meeting) if not check.is_met}
 
     assert {"the end date of the mandates", "profession, address and nationality of those elected"} <= unmet_checks()
+
+    # The mandates cannot end on the day of the election.
     with pytest.raises(UserError):
         app.minutes.set_mandate_end(election, HELD_ON)
 
@@ -398,12 +405,12 @@ def test_round_keeps_the_voters_of_its_opening_despite_arrivals_and_departures(
 @pytest.mark.parametrize(
     ("since", "until", "advice"),
     [
-        (HELD_ON, None, "corrigez ses dates"),
-        (date(2027, 1, 1), None, ""),
-        (date(2027, 1, 1), HELD_ON + timedelta(days=9), ""),
+        pytest.param(HELD_ON, None, "corrigez ses dates", id="starts on the day"),
+        pytest.param(date(2027, 1, 1), None, "", id="earlier, without an end"),
+        pytest.param(date(2027, 1, 1), HELD_ON + timedelta(days=9), "", id="earlier, about to end"),
     ],
 )
-def test_conflicting_mandate_gives_a_warning_at_candidacy_and_an_error_at_closing(
+def test_only_a_conflicting_mandate_gives_a_warning_at_candidacy_and_an_error_at_closing(
     app: Application, clock: FixedClock, since: date, until: date | None, advice: str
 ) -> None:
     board = board_in_session(app, clock)
@@ -449,6 +456,8 @@ def test_undo_cannot_reopen_a_vote_in_a_closed_meeting(app: Application, clock: 
 
     with pytest.raises(UserError, match="séance est levée"):
         app.undo(proclaimed)
+
+    # Once the closing is undone, the result can be undone too.
     app.undo()
     app.undo(proclaimed)
 
@@ -464,6 +473,8 @@ def test_undo_cannot_reopen_a_round_in_a_closed_meeting(app: Application, clock:
 
     with pytest.raises(UserError):
         app.undo(counted)
+
+    # Once the closing is undone, the count can be undone too.
     app.undo()
     app.undo(counted)
 

@@ -48,7 +48,15 @@ def renew_board(app: Application, leaver: str = "Hugo") -> int:
     return meeting
 
 
-@pytest.mark.parametrize(("assembly_hours", "is_new"), [((), True), ((10,), True), ((18,), False), ((10, 18), True)])
+@pytest.mark.parametrize(
+    ("assembly_hours", "is_new"),
+    [
+        pytest.param((), True, id="no assembly"),
+        pytest.param((10,), True, id="assembly before"),
+        pytest.param((18,), False, id="assembly after"),
+        pytest.param((10, 18), True, id="assemblies before and after"),
+    ],
+)
 def test_roll_on_election_day_holds_either_the_former_or_the_new_board(
     app: Application, clock: FixedClock, assembly_hours: tuple[int, ...], is_new: bool
 ) -> None:

@@ -80,8 +80,11 @@ def test_the_second_round_elects_those_with_the_most_votes() -> None:
     assert not second.is_absolute
 
 
-def test_relative_majority_elects_in_a_single_round_or_without_an_absolute_majority_rule() -> None:
+def test_relative_majority_elects_in_a_single_round() -> None:
     assert elect({1: 3, 2: 2}, rounds=1).elected == (1, 2)
+
+
+def test_relative_majority_elects_without_an_absolute_majority_rule() -> None:
     assert elect({1: 3, 2: 2}, is_first_absolute=False).elected == (1, 2)
 
 
@@ -124,9 +127,12 @@ def test_tie_broken_by_lot_stays_open_until_the_lot_is_drawn() -> None:
     assert elect(votes, apply_drawn_ranks(ALL, (2, 1)), tie_break=TieBreak.LOT).elected == (3, 2)
 
 
-def test_tie_needs_a_lot_when_birth_dates_are_missing_or_equal() -> None:
+def test_tie_needs_a_lot_when_a_birth_date_is_missing() -> None:
     unknown = Contender(id=9, name="Zoé")
     assert elect({1: 50, 9: 50, 3: 60}, (ANNE, CHLOE, unknown)).tie == ElectionTie(contender_ids=(1, 9), seats=1)
+
+
+def test_tie_needs_a_lot_between_those_born_on_the_same_day() -> None:
 
     twin = Contender(id=8, name="Annie", born_on=ANNE.born_on)
     older = Contender(id=7, name="Gaston", born_on=date(1940, 1, 1))
@@ -135,20 +141,28 @@ def test_tie_needs_a_lot_when_birth_dates_are_missing_or_equal() -> None:
     assert outcome.tie == ElectionTie(contender_ids=(1, 8), seats=1)
 
 
+NORTH_LIST = [Contender(id=10 + rank, name=f"N{rank}", list_name="Nord", position=rank) for rank in (1, 2, 3)]
+SOUTH_LIST = [Contender(id=20 + rank, name=f"S{rank}", list_name="Sud", position=rank) for rank in (1, 2)]
+BOTH_LISTS = (*SOUTH_LIST, *NORTH_LIST)
+
+
 def test_the_list_elected_takes_the_seats_in_the_order_of_its_names() -> None:
-    north = [Contender(id=10 + rank, name=f"N{rank}", list_name="Nord", position=rank) for rank in (1, 2, 3)]
-    south = [Contender(id=20 + rank, name=f"S{rank}", list_name="Sud", position=rank) for rank in (1, 2)]
-    lists = (*south, *north)
-    won = elect({11: 50, 21: 40}, lists, kind=ElectionKind.LIST, seats=2)
+    won = elect({11: 50, 21: 40}, BOTH_LISTS, kind=ElectionKind.LIST, seats=2)
     assert won.elected == (11, 12)
     assert not won.needs_next
 
-    tied = elect({11: 45, 21: 45}, lists, kind=ElectionKind.LIST, seats=2)
+
+def test_tied_lists_need_another_round() -> None:
+    tied = elect({11: 45, 21: 45}, BOTH_LISTS, kind=ElectionKind.LIST, seats=2)
     assert tied.elected == ()
     assert tied.needs_next
 
-    short = elect({11: 20, 21: 60}, lists, kind=ElectionKind.LIST, seats=3)
-    assert (short.elected, short.vacant, short.needs_next) == ((21, 22), 1, False)
+
+def test_a_winning_list_that_is_too_short_leaves_a_seat_vacant() -> None:
+    short = elect({11: 20, 21: 60}, BOTH_LISTS, kind=ElectionKind.LIST, seats=3)
+    assert short.elected == (21, 22)
+    assert short.vacant == 1
+    assert not short.needs_next
 
 
 @pytest.mark.parametrize(
@@ -192,7 +206,7 @@ contender_lists = st.lists(
     st.sampled_from(TieBreak),
     st.integers(1, 2),
 )
-def test_nobody_is_elected_twice_and_never_more_than_seats(
+def test_a_round_elects_nobody_twice_within_its_seats_whatever_the_order_of_the_candidates(
     contenders: list[Contender], data: st.DataObject, kind: ElectionKind, seats: int, tie_break: TieBreak, number: int
 ) -> None:
     votes = {contender.id: data.draw(st.integers(0, 8)) for contender in contenders}
@@ -216,9 +230,11 @@ def test_nobody_is_elected_twice_and_never_more_than_seats(
     assert outcome.vacant == seats - len(outcome.elected)
     assert set(compute_outcome(contenders[::-1]).elected) == set(outcome.elected)
 
+    # A drawn lot ends any tie.
     if outcome.tie is not None:
         ordered = list(apply_drawn_ranks(contenders, outcome.tie.contender_ids))
         settled = compute_outcome(ordered)
         assert settled.tie is None
-        assert set(outcome.elected) <= set(settled.elected) or kind is ElectionKind.LIST
+        if kind is not ElectionKind.LIST:
+            assert set(outcome.elected) <= set(settled.elected)
     assert get_max_names_per_ballot(kind, seats) >= 1

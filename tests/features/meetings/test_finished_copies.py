@@ -107,7 +107,9 @@ def test_renaming_the_association_and_people_changes_no_copy_of_finished_minutes
     assert "Anne Mariée" in guide
 
 
-def test_an_unfinished_correction_changes_no_copy(app: Application, assembly: PaperAssembly) -> None:
+def test_an_unfinished_correction_changes_no_copy_and_blocks_the_filing_pack_once_facts_change(
+    app: Application, assembly: PaperAssembly
+) -> None:
     app.minute_book.finish(assembly.id)
     copies = (read_word_copy(app, assembly.id), read_extract(app, assembly.id, 1))
     pack = read_pack(app, assembly.id)

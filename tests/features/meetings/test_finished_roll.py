@@ -113,6 +113,7 @@ def test_minutes_finished_without_a_roll_get_one_when_the_file_is_opened(
     app.minute_book.correct(meeting.id)
     assert meeting.text() == text
 
+    # An updated roll must be undone before the correction can be discarded.
     app.meetings.update_roll(meeting.id)
     with pytest.raises(UserError, match="terminez la correction"):
         app.minute_book.discard_correction(meeting.id)

@@ -76,8 +76,11 @@ def compute_threshold(rules: Statutes, count: int) -> int | None:
     ).threshold
 
 
-def test_there_are_twenty_questions_and_no_rule_is_asked_twice() -> None:
+def test_there_are_twenty_questions() -> None:
     assert len(QUESTIONS) == 20
+
+
+def test_no_rule_is_asked_twice() -> None:
     assert len(INTERVIEW_RULE_KEYS) == sum(len(line.names) for question in QUESTIONS for line in question.lines)
 
 
@@ -114,13 +117,21 @@ def test_every_choice_of_every_blank_reads_back_as_it_was_chosen() -> None:
 def test_stated_rule_silent_statutes_and_unanswered_question_are_distinguished() -> None:
     quorum = QUESTIONS_BY_KEY["quorum"]
     stated, silent = (list(parse_answers(text)[5].iter_rule_commands()) for text in (TEXTS["S-01"], TEXTS["S-05"]))
-    read = [build_answer(quorum, rows, DAY, {}) for rows in (stated, silent, [])]
-    assert [(bool(answer.lines), answer.since) for answer in read] == [(True, SINCE), (False, SINCE), (False, None)]
-    assert [resolve_statutes(rows, AGO, DAY).specifies("quorum") for rows in (stated, silent, [])] == [
-        True,
-        False,
-        False,
-    ]
+
+    answer = build_answer(quorum, stated, DAY, {})
+    assert answer.lines
+    assert answer.since == SINCE
+    assert resolve_statutes(stated, AGO, DAY).specifies("quorum")
+
+    answer = build_answer(quorum, silent, DAY, {})
+    assert not answer.lines
+    assert answer.since == SINCE
+    assert not resolve_statutes(silent, AGO, DAY).specifies("quorum")
+
+    answer = build_answer(quorum, [], DAY, {})
+    assert not answer.lines
+    assert answer.since is None
+    assert not resolve_statutes([], AGO, DAY).specifies("quorum")
 
 
 def test_later_answer_that_the_statutes_are_silent_ends_an_earlier_rule() -> None:
@@ -139,7 +150,9 @@ def test_extraordinary_assembly_uses_the_ordinary_quorum_bounds_only_without_its
 
 def test_rules_stored_in_the_earlier_format_count_as_stated() -> None:
     stored = Statutes.from_json({"max_proxies": 2, "majority": "1/2", "articles": {}})
-    assert (stored.max_proxies, stored.specifies("majority"), stored.specifies("quorum_floor")) == (2, True, False)
+    assert stored.max_proxies == 2
+    assert stored.specifies("majority")
+    assert not stored.specifies("quorum_floor")
 
 
 @pytest.mark.parametrize(
@@ -163,7 +176,8 @@ def test_real_statutes_give_the_expected_quorum(
     text: str, kind: MeetingKind, members: int, expected: int, with_proxies: bool
 ) -> None:
     rules = rules_of(text, kind)
-    assert (compute_threshold(rules, members), rules.quorum_counts_represented) == (expected, with_proxies)
+    assert compute_threshold(rules, members) == expected
+    assert rules.quorum_counts_represented == with_proxies
 
 
 def test_real_statutes_give_the_quorum_of_a_dissolution_and_of_a_second_meeting() -> None:
@@ -208,15 +222,19 @@ def test_secret_ballot_threshold_follows_the_statutes() -> None:
 def test_a_bounded_quorum_stays_between_its_bounds(share: int, base: int, floor: int, more: int, halved: bool) -> None:
     threshold = clamp_quorum(share, base, floor, floor + more, halved)
     assert min(floor, (base + 1) // 2 if halved else floor) <= threshold <= floor + more
-    assert threshold == share or not floor <= share <= floor + more
+    if floor <= share <= floor + more:
+        assert threshold == share
 
 
-def test_delays_in_months_use_calendar_months() -> None:
+def test_a_notice_in_months_uses_calendar_months() -> None:
     rules = rules_of("notice | 9 | 1 mois ; en jours calendaires")
     last = [
         compute_convocation_deadline(day, rules, Territory.METROPOLE, DAY).raw_on for day in (DAY, date(2027, 3, 31))
     ]
     assert last == [date(2027, 5, 17), date(2027, 2, 28)]
+
+
+def test_the_reference_day_of_the_roll_is_counted_in_calendar_months() -> None:
     assert compute_roll_reference_date(
         rules_of("S-02"), held_on=DAY, convened_on=None, fixed_on=None, today=DAY
     ) == date(2027, 5, 16)
@@ -445,8 +463,13 @@ def test_the_board_and_the_bureau_have_their_own_quorum_proxies_and_casting_vote
     ).format(QUESTIONS_BY_KEY["tie"].main.blanks["decides"].format_value((True,)))
     board = rules_of(text, MeetingKind.BOARD)
     bureau = rules_of(text, MeetingKind.BUREAU)
-    assert (board.sets_quorum, board.sets_proxies, board.max_proxies, board.casting_vote) == (False, True, 2, True)
-    assert (bureau.sets_quorum, bureau.sets_proxies, bureau.casting_vote) == (True, False, False)
+    assert not board.sets_quorum
+    assert board.sets_proxies
+    assert board.max_proxies == 2
+    assert board.casting_vote
+    assert bureau.sets_quorum
+    assert not bureau.sets_proxies
+    assert not bureau.casting_vote
     assert rules_of(text, MeetingKind.COMMISSION).leaves_informal(MeetingKind.COMMISSION)
 
 
