@@ -16,8 +16,8 @@ from pytestqt.qtbot import QtBot
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import format_shortcut
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_view import ColumnChooser, RowTableView
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import list_page_keys, settle

@@ -22,8 +22,8 @@ from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import DoubleClickGuard
 from secretariat.ui.widgets.basic_controls import button, column, wrap_layout
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.text_list import TextList
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.simulated_user import SimulatedUser

@@ -22,10 +22,12 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.money import XPF
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.theme import Theme
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.commune_completer import CommuneCompleter
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow, SearchField
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit, ValueEdit

@@ -14,7 +14,7 @@ import secretariat.ui.widgets.autocomplete
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.autocomplete import make_completer
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from tests.helpers.discovery import (
     UI,
     find_modules,

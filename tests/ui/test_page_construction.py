@@ -14,8 +14,9 @@ from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.kit.side_panel_form import ListWithSidePanel
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.basic_controls import column, label, wrap_layout
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.layout_containers import EmptyState, Inspector
+from secretariat.ui.widgets.inspector_panel import Inspector
 from tests.helpers.ui.book_driver import show_book
 from tests.helpers.ui.windows import settle
 

@@ -15,7 +15,7 @@ from secretariat.ui import icons
 from secretariat.ui.design_tokens import high_contrast, load_design_tokens
 from secretariat.ui.theme import Theme, set_prop, with_tabular_figures
 from secretariat.ui.widgets.basic_controls import IconTile, ThemedIcon, button, icon_button
-from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.empty_state import EmptyState
 from tests.helpers.discovery import (
     UI,
     name_pattern,

@@ -19,7 +19,7 @@ from secretariat.features.members.commands import SaveCollege
 from secretariat.hookspecs.window import Tab
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.welcome_page import WelcomePage
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from tests.helpers.ui.colours import is_dark
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser

@@ -15,7 +15,7 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import FormSection
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 
 if TYPE_CHECKING:
     from secretariat.application import Application

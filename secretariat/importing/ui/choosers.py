@@ -15,7 +15,7 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.layout_containers import ScrollColumn
 
 CHOOSER_WIDTH = 310

@@ -14,7 +14,7 @@ from secretariat.startup.ui.association_summary_loader import OpenedAssociation
 from secretariat.startup.ui.database_recovery import adopt_backup
 from secretariat.startup.ui.window_geometry import encode_window_geometry, restore_window_geometry
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 
 class BackupViewerSettings(Settings):

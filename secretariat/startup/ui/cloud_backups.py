@@ -14,7 +14,7 @@ from secretariat.core.progress import Progress
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button, column
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 if TYPE_CHECKING:
     from secretariat.db.backup_discovery import DiscoveredBackup

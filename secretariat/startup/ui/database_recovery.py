@@ -17,7 +17,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 if TYPE_CHECKING:
     from secretariat.db.repair import RepairResult

@@ -22,7 +22,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.open_external import open_external_url
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, row
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.search_field import SearchField
 
 _SIZE = QSize(780, 680)
 _MIN_SIZE = QSize(480, 300)

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication
 from secretariat.core.i18n import _
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 if TYPE_CHECKING:
     from secretariat.db.missing_actions import MissingActionsReport

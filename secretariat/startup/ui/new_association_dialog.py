@@ -26,8 +26,9 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import button, column, label, row, with_accessible_name, wrap_layout
+from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.field_row import FieldMessage
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldMessage
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 

@@ -22,10 +22,10 @@ from secretariat.core.roles import Permission
 from secretariat.core.server_address import DEFAULT_PORT, OPTIONAL_TLS_MODES, ServerAddress, format_recent_target
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, wrap_layout
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 if TYPE_CHECKING:
     from secretariat.db.table_copy import CopyReport

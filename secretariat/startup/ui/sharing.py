@@ -20,8 +20,8 @@ from secretariat.ui.actions import act
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.field_row import FieldRow
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 REFRESH_INTERVAL_MS = 5_000
 _DIALOG_WIDTH = 600

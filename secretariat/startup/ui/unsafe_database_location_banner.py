@@ -12,7 +12,7 @@ from secretariat.core.i18n import _
 from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import documents_folder
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 
 def format_new_file_warning(file: PurePath) -> str:

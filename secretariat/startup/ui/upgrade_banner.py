@@ -7,7 +7,7 @@ from typing import Any
 
 from secretariat.core.i18n import _
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 
 def show_upgrade_banner(window: Any, sentences: Sequence[str]) -> ResultStrip:

@@ -28,7 +28,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.search_field import SearchField
 
 _MAX_NAME_WIDTH = 170
 

@@ -393,7 +393,7 @@ def _save_page_drafts(page: Page) -> None:
 
 def _holds_typed_input(page: Page) -> bool:
     """Return whether closing a page would interrupt the user: in a field, in a dialog, or in a page without tabs."""
-    from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+    from secretariat.ui.widgets.search_field import SearchField
 
     typed: list[QWidget] = [edit for edit in page.findChildren(QLineEdit) if edit.isModified() and edit.text()]
     typed += [edit for edit in page.findChildren(QTextEdit) if edit.document().isModified() and not edit.isReadOnly()]

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.i18n import _
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import fill_layout, label
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.field_row import FieldRow
 
 
 class PasswordDialog(ModalDialog):

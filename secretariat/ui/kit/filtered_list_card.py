@@ -13,10 +13,11 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button, make_stack, row
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, make_centred_panel
+from secretariat.ui.widgets.layout_containers import CardPanel, make_centred_panel
 from secretariat.ui.widgets.list_footer import StatusFooter
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel, find_updated_rows

@@ -15,8 +15,8 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
 from secretariat.ui.widgets.filter_chips import format_counted_label
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.page_header import PageHeader
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 if TYPE_CHECKING:

@@ -23,9 +23,9 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.page_header import PageHeader
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:

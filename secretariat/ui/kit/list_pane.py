@@ -13,8 +13,9 @@ from secretariat.core.i18n import _
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH, ListWithSidePanel
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.layout_containers import EmptyState, Inspector
+from secretariat.ui.widgets.inspector_panel import Inspector
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 C = TypeVar("C")

@@ -25,7 +25,8 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     wrap_layout,
 )
-from secretariat.ui.widgets.layout_containers import Inspector, Panel, SidePanelSection
+from secretariat.ui.widgets.inspector_panel import Inspector, SidePanelSection
+from secretariat.ui.widgets.layout_containers import Panel
 
 _MARGIN = 16
 

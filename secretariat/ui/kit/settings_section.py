@@ -23,9 +23,9 @@ from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import column, divider_line, fill_layout, label, row
 from secretariat.ui.widgets.form_footer import FormFooter
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:

@@ -7,8 +7,9 @@ from collections.abc import Callable
 from PySide6.QtWidgets import QWidget
 
 from secretariat.ui.widgets.basic_controls import add_page, make_stack, set_layout_spacing
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
 from secretariat.ui.widgets.table_view import RowTableView
 

@@ -1,4 +1,4 @@
-"""Provide the painted items of inspector panels: clickable facts, list entries and wrapping badges."""
+"""Provide the painted buttons of inspector panels: clickable facts and list entries."""
 
 from __future__ import annotations
 
@@ -119,7 +119,6 @@ class ListEntryButton(QAbstractButton):
         """Paint the entry's avatar or icon, its texts and as many badges as fit."""
         look = theme.current()
         entry = self._entry
-        ratio = self.devicePixelRatioF()
         painter = QPainter(self)
         _draw_focus_ring(painter, self)
         inset = 3 * _PADDING if self.hasFocus() else 0
@@ -134,20 +133,8 @@ class ListEntryButton(QAbstractButton):
         detail_width = QFontMetrics(look.font("small")).horizontalAdvance(entry.detail) + 8
         are_raised = bool(pills) and not entry.right and full_right - left - _measure_pills(pills) < detail_width
 
-        right = full_right
-        for pill in reversed(pills):
-            size = indicator_painting.pill_size(pill, small=True)
-            right -= size.width()
-            top = -(_PADDING // 2) if are_raised else (height - size.height()) // 2
-            painter.drawPixmap(QPoint(right, top), indicator_painting.pill_pixmap(pill, ratio, small=True))
-            right -= 4
-
-        if entry.right:
-            font = look.font("bodym")
-            width = QFontMetrics(font).horizontalAdvance(entry.right)
-            right -= width
-            draw_elided_text(painter, font, "text", entry.right, QRect(right, 0, width + 2, height))
-            right -= 8
+        pills_left = self._draw_pills(painter, pills, right=full_right, height=height, are_raised=are_raised)
+        right = self._draw_right_text(painter, right=pills_left, height=height)
 
         line_height = look.px(19)
         title_font = look.font("bodym" if entry.avatar or entry.detail else "body")
@@ -159,6 +146,37 @@ class ListEntryButton(QAbstractButton):
             detail_rect = QRect(left, line_height - 2, detail_right - left - 4, height - line_height + 2)
             draw_elided_text(painter, look.font("small"), "text2", entry.detail, detail_rect)
         painter.end()
+
+    def _draw_pills(
+        self,
+        painter: QPainter,
+        pills: Sequence[indicator_painting.PillSpec],
+        *,
+        right: int,
+        height: int,
+        are_raised: bool,
+    ) -> int:
+        """Draw the badges against ``right``, and return the right edge of the space that remains."""
+        ratio = self.devicePixelRatioF()
+        for pill in reversed(pills):
+            size = indicator_painting.pill_size(pill, small=True)
+            right -= size.width()
+            top = -(_PADDING // 2) if are_raised else (height - size.height()) // 2
+            painter.drawPixmap(QPoint(right, top), indicator_painting.pill_pixmap(pill, ratio, small=True))
+            right -= 4
+        return right
+
+    def _draw_right_text(self, painter: QPainter, *, right: int, height: int) -> int:
+        """Draw the entry's text at the right, if it has one, and return the right edge of the space that remains."""
+        text = self._entry.right
+        if not text:
+            return right
+
+        font = theme.current().font("bodym")
+        width = QFontMetrics(font).horizontalAdvance(text)
+        left = right - width
+        draw_elided_text(painter, font, "text", text, QRect(left, 0, width + 2, height))
+        return left - 8
 
     def _draw_picture(self, painter: QPainter, height: int) -> int:
         """Draw the entry's avatar or icon, if it has one, and return the left edge of the texts."""
@@ -270,57 +288,6 @@ class EntryList(QWidget):
     def lines(self) -> tuple[ListEntryButton, ...]:
         """Return all entry buttons created so far, including hidden ones, in order."""
         return tuple(self._lines)
-
-
-class PillFlow(QWidget):
-    """Show a row of badges that wraps onto further lines."""
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self._pills: tuple[indicator_painting.PillSpec, ...] = ()
-        policy = QSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
-        policy.setHeightForWidth(True)
-        self.setSizePolicy(policy)
-
-    def set_pills(self, pills: Sequence[indicator_painting.PillSpec]) -> None:
-        """Replace the badges shown. Hides the widget if there are none."""
-        self._pills = tuple(pill for pill in pills if pill.text)
-        self.setAccessibleName(", ".join(pill.text for pill in self._pills))
-        self.setVisible(bool(self._pills))
-        self.updateGeometry()
-        self.update()
-
-    def hasHeightForWidth(self) -> bool:
-        return True
-
-    def heightForWidth(self, width: int) -> int:
-        rects = self._compute_rects(width)
-        return rects[-1].bottom() + 1 if rects else 0
-
-    def sizeHint(self) -> QSize:
-        return QSize(200, self.heightForWidth(max(self.width(), 200)))
-
-    def minimumSizeHint(self) -> QSize:
-        return QSize(100, theme.current().px(22) if self._pills else 0)
-
-    def paintEvent(self, event: QPaintEvent) -> None:
-        painter = QPainter(self)
-        for pill, rect in zip(self._pills, self._compute_rects(self.width()), strict=True):
-            painter.drawPixmap(rect.topLeft(), indicator_painting.pill_pixmap(pill, self.devicePixelRatioF()))
-        painter.end()
-
-    def _compute_rects(self, width: int) -> list[QRect]:
-        rects: list[QRect] = []
-        x = 0
-        y = 0
-        for pill in self._pills:
-            size = indicator_painting.pill_size(pill)
-            if x and x + size.width() > width:
-                x = 0
-                y = y + size.height() + 6
-            rects.append(QRect(QPoint(x, y), size))
-            x += size.width() + 6
-        return rects
 
 
 def _measure_pills(pills: Sequence[indicator_painting.PillSpec]) -> int:

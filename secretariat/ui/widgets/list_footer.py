@@ -141,14 +141,17 @@ class ListFooterStack(QStackedWidget):
         super().__init__(parent)
         self.footer = footer
         self.bulk = bulk
-        holder = wrap_layout(row(bulk, margins=(8, 8)))
+        self._bulk_holder = wrap_layout(row(bulk, margins=(8, 8)))
         self.addWidget(footer)
-        self.addWidget(holder)
+        self.addWidget(self._bulk_holder)
         self.setFixedHeight(40)
 
     def set_selected(self, count: int, text: str) -> None:
         """Show the bar with ``text`` when two rows or more are selected, else the footer."""
-        self.setCurrentIndex(1 if count > 1 else 0)
-        self.setFixedHeight(64 if count > 1 else 40)
         if count > 1:
+            self.setCurrentWidget(self._bulk_holder)
+            self.setFixedHeight(64)
             self.bulk.set_count(text)
+        else:
+            self.setCurrentWidget(self.footer)
+            self.setFixedHeight(40)

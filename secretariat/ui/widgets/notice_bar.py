@@ -1,4 +1,4 @@
-"""Show the result of an action, as a notice or as an inline strip."""
+"""Show the result of an action as a notice, which may count down or offer to undo."""
 
 from __future__ import annotations
 
@@ -7,19 +7,17 @@ from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import QEvent, Qt, QTimer, Signal
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QSizePolicy, QWidget
+from PySide6.QtGui import QEnterEvent, QKeyEvent
+from PySide6.QtWidgets import QFrame, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.core.tones import Tone
-from secretariat.ui import indicator_painting
+from secretariat.ui.context import Notice, NoticeKind
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.screen_reader import announce
-from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     ThemedIcon,
     button,
-    column,
     icon_button,
     label,
     row,
@@ -29,7 +27,6 @@ from secretariat.ui.widgets.basic_controls import (
 
 NOTICE_MS = 10_000
 _WIDTH_STEP = 40  # pixels
-_SIGNS = {"ok": "checkcircle", "warn": "alert", "bad": "errorc", "info": "info", "neutral": "info"}
 
 
 class NoticeBar(QFrame):
@@ -79,14 +76,14 @@ class NoticeBar(QFrame):
         self._hide_timer = make_debounce_timer(self, NOTICE_MS, self._on_timeout)
         self._seconds = 0
         self._has_deadline = False
-        self._text_at = str  # formats the seconds that remain
-        self._newer: Any = None  # a notice that arrived during the countdown
+        self._text_at: Callable[[int], str] = str  # formats the seconds that remain
+        self._newer: Notice | None = None  # a notice that arrived during the countdown
         self._countdown_timer = QTimer(self)
         self._countdown_timer.setInterval(1000)
         self._countdown_timer.timeout.connect(self._count_down)
         self.hide()
 
-    def show_notice(self, notice: Any) -> None:
+    def show_notice(self, notice: Notice) -> None:
         """Replace the current notice, or show the new one above a running countdown."""
         is_superseded = notice.is_undoable and not self._has_deadline
         if self._countdown_timer.isActive() and notice.text_at is None and not is_superseded:
@@ -156,7 +153,7 @@ class NoticeBar(QFrame):
         self,
         text: str,
         *,
-        kind: str = "done",
+        kind: NoticeKind = "done",
         undo: bool = False,
         action: str = "",
         on_action: Callable[[], Any] | None = None,
@@ -199,7 +196,7 @@ class NoticeBar(QFrame):
         self.hide()
         self.closed.emit()
 
-    def enterEvent(self, event: Any) -> None:
+    def enterEvent(self, event: QEnterEvent) -> None:
         """Keep the notice visible while the pointer is over it."""
         self._hide_timer.stop()
         super().enterEvent(event)
@@ -210,7 +207,7 @@ class NoticeBar(QFrame):
             self._hide_timer.start()
         super().leaveEvent(event)
 
-    def keyPressEvent(self, event: Any) -> None:
+    def keyPressEvent(self, event: QKeyEvent) -> None:
         """Dismiss the notice on Escape."""
         if event.key() == Qt.Key.Key_Escape:
             self.dismiss()
@@ -240,38 +237,3 @@ class NoticeBar(QFrame):
             self._hide_timer.start()
         else:
             self.dismiss()
-
-
-class ResultStrip(QFrame):
-    """Show an inline message with an icon and a detail line."""
-
-    def __init__(self, tone: Tone = "info", text: str = "", detail: str = "", parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self._sign = ThemedIcon("info", "info", 18)
-        self.text = label("", "strong", wrap=True)
-        self.detail = label("", "small", wrap=True)
-        self.setLayout(
-            row(
-                (self._sign, Qt.AlignmentFlag.AlignVCenter),
-                (column(self.text, self.detail, spacing=1), 1),
-                spacing=12,
-                margins=(14, 8, 10, 8),
-            )
-        )
-        self.set_result(tone, text, detail)
-
-    def set_result(self, tone: Tone, text: str, detail: str = "") -> None:
-        """Set the strip's tone, message and detail. An empty message hides the strip."""
-        set_prop(self, strip=tone)
-        self._sign.set_picture(_SIGNS.get(tone, "info"), indicator_painting.get_tone_text_token(tone))
-        self.text.setText(text)
-        set_prop(self.text, tone=tone)
-        self.detail.setText(detail)
-        self.detail.setVisible(bool(detail))
-        set_shown(self, bool(text))
-
-    def add_action(self, widget: QWidget) -> None:
-        """Put a link or a button at the right."""
-        layout = self.layout()
-        assert isinstance(layout, QHBoxLayout)
-        layout.addWidget(widget)

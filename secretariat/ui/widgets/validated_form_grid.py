@@ -28,10 +28,11 @@ from secretariat.core.postcode_lookup import find_communes
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import column, divider_line, label, set_layout_spacing
+from secretariat.ui.widgets.combo_field import ComboField, EnumField
 from secretariat.ui.widgets.commune_completer import CommuneCompleter
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField, FieldRow
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.name_picker import NamePicker
 
 FieldCheck = Callable[[Any], tuple[str, str] | None]

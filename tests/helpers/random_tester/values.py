@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QComboBox, QLineEdit, QWidget
 
 from secretariat.core.clock import read_system_date
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.name_picker import NamePicker
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit, SelectOnFocusEdit
 from tests.helpers.random_tester.controls import TEXT_FIELDS, Controls

@@ -15,11 +15,13 @@ from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, label, row
 from secretariat.ui.widgets.charts import Gauge, StackBar
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.filter_chips import Chip
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow, SearchField
-from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 from secretariat.ui.widgets.notice_bar import NoticeBar
 from secretariat.ui.widgets.progress_stepper import ProgressStep, ProgressStepper
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 

@@ -51,7 +51,8 @@ from secretariat.ui.widgets.basic_controls import (
     label,
     make_stack,
 )
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, make_centred_panel
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 from secretariat.ui.widgets.validated_form_grid import FormWidget

@@ -45,7 +45,7 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.layout_containers import ScrollColumn
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.validated_form_grid import FormWidget

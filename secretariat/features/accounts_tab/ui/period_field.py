@@ -17,8 +17,8 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

@@ -19,7 +19,7 @@ from secretariat.features.ledger.rows.book import ReceivableRow, TransactionRow
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKind, PaymentMethod, ReceivableKind
 from secretariat.features.ledger.ui.shared.pickers import CategoryComboBox
 from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 
 _EXTRA_CATEGORY_COUNT = 5
 _METHODS = {AccountKind.CHEQUES: PaymentMethod.CHEQUE, AccountKind.CASH: PaymentMethod.CASH}

@@ -58,10 +58,10 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.flow_layout import FlowLayout
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Panel
-from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
+from secretariat.ui.widgets.result_strip import ResultStrip
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 L = TypeVar("L", bound=BookList[Any])

@@ -29,7 +29,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import FormSection
 from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.combo_field import ComboField, EnumField
 from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 from secretariat.ui.widgets.value_edits import CountEdit

@@ -16,7 +16,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_card import CardList, RecordEditCard
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.widgets.basic_controls import button, column, label
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -32,7 +32,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.form_footer import FormFooter
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 

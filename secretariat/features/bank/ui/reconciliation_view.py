@@ -54,8 +54,9 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     wrap_layout,
 )
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.subtabs import SubTabs
 

@@ -32,7 +32,7 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     with_accessible_name,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 

@@ -16,7 +16,7 @@ from secretariat.features.charters.text import format_lobbying_status
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import column, icon_button, label, row
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.layout_containers import SidePanelSection
+from secretariat.ui.widgets.inspector_panel import SidePanelSection
 from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

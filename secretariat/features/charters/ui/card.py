@@ -35,7 +35,7 @@ from secretariat.ui.widgets.card_figure import CardFigure
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 if TYPE_CHECKING:
     pass

@@ -20,9 +20,9 @@ from secretariat.features.charters.rows import CharterRow, SignatoryLine, Signat
 from secretariat.features.charters.rules import CharterKind, SigningMethod
 from secretariat.features.charters.text import format_edition
 from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.combo_field import ComboField, EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MAX_LISTED_NAMES = 4

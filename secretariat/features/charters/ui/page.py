@@ -60,11 +60,12 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     with_accessible_name,
 )
+from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState
 from secretariat.ui.widgets.list_footer import BulkActionBar
 from secretariat.ui.widgets.page_header import PageHeader
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 
 if TYPE_CHECKING:

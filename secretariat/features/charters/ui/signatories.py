@@ -35,7 +35,8 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.inspector_items import ListEntry
-from secretariat.ui.widgets.layout_containers import Inspector, Panel, SidePanelSection
+from secretariat.ui.widgets.inspector_panel import Inspector, SidePanelSection
+from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.table_column import checkbox_column
 
 SIGNATURE_STATUS_STYLES: dict[SignatureStatus, tuple[Tone, str]] = {

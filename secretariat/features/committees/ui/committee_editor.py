@@ -14,8 +14,8 @@ from secretariat.features.committees.rows import CommitteeRow
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS, CommitteeKind
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import icon_button
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit
 

@@ -32,9 +32,9 @@ from secretariat.features.committees.ui.shared.person_choices import (
     describe_person,
 )
 from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.combo_field import ComboField, EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.name_picker import Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit

@@ -41,8 +41,9 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     wrap_layout,
 )
-from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 _MAX_NAMES = 8
 

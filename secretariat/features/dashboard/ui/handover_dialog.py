@@ -19,7 +19,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.file_chooser import ask_folder
 from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

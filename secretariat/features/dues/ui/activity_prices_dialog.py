@@ -19,7 +19,7 @@ from secretariat.ui.widgets.basic_controls import (
     fill_layout,
 )
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 
 @needs(Permission.MONEY)

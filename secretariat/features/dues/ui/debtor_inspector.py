@@ -59,7 +59,8 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.layout_containers import Inspector, Panel, SidePanelSection
+from secretariat.ui.widgets.inspector_panel import Inspector, SidePanelSection
+from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.timeline import TimelineItem, TimelineWidget
 
 _MAX_NOTES = 10  # in the tooltip

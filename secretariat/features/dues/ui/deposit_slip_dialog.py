@@ -18,9 +18,9 @@ from secretariat.features.dues.ui.payment_batch_summary import sum_batch_lines
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import fill_layout, label
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_frame import FormFrame
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _LONGEST_USUAL_WAIT = timedelta(days=60)  # older cheques were probably deposited long before they were entered

@@ -30,7 +30,7 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     wrap_layout,
 )
-from secretariat.ui.widgets.layout_containers import SidePanel, SidePanelSection
+from secretariat.ui.widgets.inspector_panel import SidePanel, SidePanelSection
 
 if TYPE_CHECKING:
     pass

@@ -56,7 +56,8 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import CardPanel
 
 if TYPE_CHECKING:
     from secretariat.importing.proposal import ColumnProposal

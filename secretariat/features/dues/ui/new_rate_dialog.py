@@ -14,8 +14,8 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import (
     fill_layout,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_frame import FormFrame
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit
 

@@ -20,7 +20,7 @@ from secretariat.ui.widgets.basic_controls import (
     label,
 )
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 
 def name_season(season: SeasonDraft) -> str:

@@ -37,7 +37,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import add_page, column
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.search_field import SearchField
 
 _ListView = DebtsView | SeasonView | PaymentsView | HeadcountsView
 _SubView = _ListView | ScaleView | RatesView | PaymentBatchView

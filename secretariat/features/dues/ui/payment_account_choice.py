@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.core.i18n import _
 from secretariat.features.dues.rows.payment_entry import PaymentDestinations
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 
 
 class PaymentAccountComboBox(ComboField):

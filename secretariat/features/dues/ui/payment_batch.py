@@ -31,7 +31,8 @@ from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import column, divider_line, icon_button, label, make_stack, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, make_centred_panel
 from secretariat.ui.widgets.list_footer import StatusFooter
 from secretariat.ui.widgets.list_panel_splitter import NARROW
 from secretariat.ui.widgets.table_model import RowTableModel

@@ -51,8 +51,9 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
-from secretariat.ui.widgets.layout_containers import Panel, SidePanel, SidePanelSection
+from secretariat.ui.widgets.field_row import FieldRow
+from secretariat.ui.widgets.inspector_panel import SidePanel, SidePanelSection
+from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _MAX_HELD_CHEQUES = 5

@@ -72,10 +72,10 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 from secretariat.ui.widgets.value_edits import MoneyEdit, SelectOnFocusEdit
 

@@ -21,7 +21,7 @@ from secretariat.features.dues.ui.payment_form_lines import (
 )
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 FieldCheck = tuple[FieldRow, str]

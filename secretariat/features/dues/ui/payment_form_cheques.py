@@ -25,7 +25,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.value_edits import MoneyEdit, SelectOnFocusEdit
 
 

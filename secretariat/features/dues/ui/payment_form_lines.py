@@ -26,8 +26,9 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     wrap_layout,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 ALIGN_TOP = Qt.AlignmentFlag.AlignTop

@@ -24,7 +24,8 @@ from secretariat.ui.widgets.basic_controls import (
     label,
     row,
 )
-from secretariat.ui.widgets.layout_containers import Panel, SidePanel
+from secretariat.ui.widgets.inspector_panel import SidePanel
+from secretariat.ui.widgets.layout_containers import Panel
 
 
 class PaymentInspector(SidePanel):

@@ -23,9 +23,9 @@ from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS, format_payment_reversal
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
 from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit

@@ -24,8 +24,8 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     with_accessible_name,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
 from secretariat.ui.widgets.page_header import PageHeader
 

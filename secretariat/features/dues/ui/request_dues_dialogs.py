@@ -34,12 +34,12 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     wrap_layout,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import show_field_errors
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DEBOUNCE_MS = 200

@@ -34,8 +34,8 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     with_accessible_name,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.value_edits import CountEdit
 

@@ -30,9 +30,10 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.field_row import FieldRow
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.value_edits import CountEdit
 
 _NOTHING_SHOWN = StartSeason(year=0, rates=())  # until ``set_season`` is called

@@ -73,11 +73,11 @@ from secretariat.ui.widgets.basic_controls import (
     column,
     with_accessible_name,
 )
+from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import EmptyState
-from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 if TYPE_CHECKING:
     from secretariat.application import Application

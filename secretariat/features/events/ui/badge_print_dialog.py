@@ -24,7 +24,7 @@ from secretariat.features.members.ui.shared.label_printing_dialog_base import (
 )
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit
 

@@ -47,7 +47,8 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.file_drop import FileDropFilter
-from secretariat.ui.widgets.layout_containers import Panel, SidePanel
+from secretariat.ui.widgets.inspector_panel import SidePanel
+from secretariat.ui.widgets.layout_containers import Panel
 
 WIDTH = 392
 _OVERVIEW_WIDTH = 320

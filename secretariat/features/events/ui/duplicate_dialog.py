@@ -21,8 +21,8 @@ from secretariat.features.events.ui.dates_summary import DatesSummary
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

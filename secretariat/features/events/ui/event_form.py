@@ -31,8 +31,8 @@ from secretariat.features.events.ui.dates_summary import DatesSummary
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry_id
 from secretariat.features.events.ui.venue_autofill import VenueAutofill
+from secretariat.ui.widgets.combo_field import ComboField, EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 

@@ -47,8 +47,8 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import column, make_stack
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
+from secretariat.ui.widgets.search_field import SearchField
 
 # The keys of the sub-tabs.
 _CALENDAR = "events"

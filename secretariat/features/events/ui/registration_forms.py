@@ -26,8 +26,8 @@ from secretariat.features.events.rules.participant_import.directory_index import
 from secretariat.features.events.rules.tickets import YES, ZERO, TicketType, is_affirmative_answer
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 from secretariat.ui.widgets.value_edits import MoneyEdit
 

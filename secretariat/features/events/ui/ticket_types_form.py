@@ -21,7 +21,7 @@ from secretariat.features.events.rules.tickets import (
 from secretariat.features.events.ui.registration_forms import compute_dialog_size
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit
 

@@ -19,8 +19,8 @@ from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, icon_button, label
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.page_header import PageHeader
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 ALL_GROUPS = ""

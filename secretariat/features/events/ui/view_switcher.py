@@ -16,7 +16,8 @@ from secretariat.features.events.ui.shared import event_text
 from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
 from secretariat.ui.widgets.table_model import GroupFunction, RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 

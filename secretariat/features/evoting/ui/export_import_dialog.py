@@ -62,11 +62,12 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.file_drop import FileDropFilter
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 PREPARE_TAB = "prepare"

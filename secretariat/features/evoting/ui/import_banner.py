@@ -20,7 +20,7 @@ from secretariat.features.meetings.ui.shared.vote_text import (
 from secretariat.ui.widgets.basic_controls import (
     button,
 )
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 _MAX_MAPPINGS_SHOWN = 8
 

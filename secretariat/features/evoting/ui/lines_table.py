@@ -31,8 +31,8 @@ from secretariat.ui.widgets.basic_controls import (
     divider_line,
     label,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 from secretariat.ui.widgets.table_column import TableColumn

@@ -20,8 +20,8 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     show_added_widgets,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 

@@ -52,11 +52,12 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, make_centred_panel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.layout_containers import CardPanel, make_centred_panel
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 
 class VoteImportView(EvotingSplitView):

@@ -42,9 +42,9 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, set_shown, wrap_layout
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 if TYPE_CHECKING:
     from secretariat.application import Application

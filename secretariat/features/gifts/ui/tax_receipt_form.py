@@ -23,8 +23,8 @@ from secretariat.features.gifts.rows import (
 from secretariat.features.gifts.ui.dependent_fields import show_fields_for
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

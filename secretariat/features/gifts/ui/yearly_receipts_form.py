@@ -13,8 +13,8 @@ from secretariat.features.gifts.rows import (
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MAX_LISTED_NAMES = 8

@@ -42,10 +42,11 @@ from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, make_stack, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.file_drop import FileDropOverlay
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.pdf_preview import PdfPreview
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column

@@ -34,9 +34,9 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import button, label, with_accessible_name
 from secretariat.ui.widgets.basic_controls import row as layout_row
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel

@@ -16,7 +16,7 @@ from secretariat.features.grants.service import GrantsService
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 
 def attach_grant_files(

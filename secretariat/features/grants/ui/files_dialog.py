@@ -25,7 +25,7 @@ from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, label
 from secretariat.ui.widgets.file_drop import FileDropOverlay
 from secretariat.ui.widgets.layout_containers import wrap_in_card
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -17,9 +17,10 @@ from secretariat.features.grants.rows import GrantRow, GrantsOverview
 from secretariat.features.grants.rules import GrantStatus
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, label, make_stack, row
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.inspector_items import draw_elided_text
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -66,11 +66,12 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.file_drop import FileDropOverlay
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, make_centred_panel
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.progress_stepper import ProgressStepper
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 _LIST_WIDTH = 272
 _NARROW_WIDTH = 1240

@@ -11,8 +11,8 @@ from secretariat.features.invoices.commands import CreditInvoice
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

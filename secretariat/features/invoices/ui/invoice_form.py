@@ -19,8 +19,8 @@ from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button, label
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

@@ -73,7 +73,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator, set_control_value

@@ -34,7 +34,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 _TOP = Qt.AlignmentFlag.AlignTop
 

@@ -44,7 +44,8 @@ from secretariat.ui.widgets.draft_autosave_badge import FormDraft
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.form_footer import FormFooter
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
-from secretariat.ui.widgets.layout_containers import SectionTitle, SidePanelSection
+from secretariat.ui.widgets.inspector_panel import SidePanelSection
+from secretariat.ui.widgets.layout_containers import SectionTitle
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 
 if TYPE_CHECKING:

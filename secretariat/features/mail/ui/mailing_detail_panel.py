@@ -51,7 +51,8 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.inspector_items import EntryList, ListEntry
-from secretariat.ui.widgets.layout_containers import Panel, SidePanel, SidePanelSection
+from secretariat.ui.widgets.inspector_panel import SidePanel, SidePanelSection
+from secretariat.ui.widgets.layout_containers import Panel
 
 WIDTH = 392
 _MAX_LISTED = 8

@@ -22,8 +22,9 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import row
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow, SearchField
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_column import checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -32,11 +32,12 @@ from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
 from secretariat.ui.widgets.basic_controls import row as layout_row
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
 from secretariat.ui.widgets.page_header import PageHeader
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 

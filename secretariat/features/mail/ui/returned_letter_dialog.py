@@ -21,8 +21,9 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow, SearchField
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel

@@ -35,7 +35,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 _SECOND_MS = 1_000
 _NO_MAILING_ID = 0

@@ -21,7 +21,7 @@ from secretariat.features.meetings.voting.rules.for_against_majority import Majo
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
-from secretariat.ui.widgets.labelled_search_combo_fields import EnumField
+from secretariat.ui.widgets.combo_field import EnumField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

@@ -58,10 +58,10 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.flow_layout import FlowLayout
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.name_picker import NamePicker, PersonNameEdit
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_model import RowTableModel
 
 _EXPECTED_CHIP = "all"

@@ -26,8 +26,8 @@ from secretariat.ui.list_export import build_exportable_list, export_list_to_fil
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import Pill, button, fill_layout, label, row
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

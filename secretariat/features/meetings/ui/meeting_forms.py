@@ -21,9 +21,9 @@ from secretariat.features.meetings.ui.meeting_labels import list_meeting_kinds
 from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _COMMITTEE_KINDS = {

@@ -24,9 +24,10 @@ from secretariat.features.meetings.ui.meeting_list_model import (
 )
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, make_stack, row
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel
+from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.search_field import SearchField
 
 NARROW_WIDTH = 240
 

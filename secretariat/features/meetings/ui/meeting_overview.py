@@ -49,8 +49,8 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
 )
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.progress_stepper import ProgressStepper
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 RIGHT_WIDTH = 352
 SIDE_WIDTH = 440

@@ -31,9 +31,10 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_output import find_parent_window, preview_print, show_pdf
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, fill_layout, make_placeholder_edit, make_stack, row
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.result_strip import ResultStrip
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

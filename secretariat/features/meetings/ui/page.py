@@ -55,11 +55,12 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, make_stack, row
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.file_drop import FileDropFilter
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
+from secretariat.ui.widgets.layout_containers import make_centred_panel
 from secretariat.ui.widgets.page_header import PageHeader
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_view import RowTableView
 
 if TYPE_CHECKING:

@@ -21,8 +21,8 @@ from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rows import ResolutionRow
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

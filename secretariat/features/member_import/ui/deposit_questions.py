@@ -17,8 +17,8 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     wrap_layout,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 
 class ImportDepositQuestions(QuestionRowsPanel):

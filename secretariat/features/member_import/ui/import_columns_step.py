@@ -26,8 +26,8 @@ from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.fields import ColumnMatch
 from secretariat.importing.ui.column_review import ColumnReview, FieldChoice
 from secretariat.ui.widgets.basic_controls import column, fill_layout, label, row
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 _SAMPLE_ROWS = 50
 _KEYS_BY_ROLE = {role: f"role:{role}" for role in ColumnRole}

@@ -8,7 +8,8 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import button, column, row
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import Panel
 
 
 class MemberImportFileStep(QWidget):

@@ -28,7 +28,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 _MAX_EVIDENCE = 4
 

@@ -15,7 +15,7 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     show_added_widgets,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 
 _MARGINS = (14, 8, 14, 8)

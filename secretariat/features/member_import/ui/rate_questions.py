@@ -22,8 +22,8 @@ from secretariat.ui.widgets.basic_controls import (
     label,
     row,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _NEW_RATE = ""  # the choice « Nouveau tarif », among the names of the existing ones

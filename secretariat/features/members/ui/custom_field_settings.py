@@ -20,7 +20,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_card import CardList, RecordEditCard
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.combo_field import ComboField, EnumField
 from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.value_edits import CountEdit
 

@@ -15,7 +15,7 @@ from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DEBOUNCE_MS = 250

@@ -22,8 +22,8 @@ from secretariat.features.members_tab.ui.bulk_command_dialog import BulkCommandD
 from secretariat.features.members_tab.ui.name_choices import describe_member
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.widgets.basic_controls import fill_layout
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget

@@ -19,7 +19,7 @@ from secretariat.ui.widgets.basic_controls import (
     row,
 )
 from secretariat.ui.widgets.inspector_items import FactButton
-from secretariat.ui.widgets.layout_containers import SidePanelSection
+from secretariat.ui.widgets.inspector_panel import SidePanelSection
 
 
 class ContactDetailsSection(SidePanelSection):

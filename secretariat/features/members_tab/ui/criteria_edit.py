@@ -52,7 +52,7 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     with_accessible_name,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 
 _COUNT_MS = 150
 

@@ -38,8 +38,8 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 
 _MAIN_ADDRESS_PREFIX = ""
 _DUPLICATE_DEBOUNCE_MS = 350

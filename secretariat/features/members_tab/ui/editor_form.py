@@ -46,8 +46,8 @@ from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.editor_data import MemberEditorData
 from secretariat.features.members_tab.ui.family_fields import HouseholdAndGuardianFields
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import COLUMNS, FormWidget, make_field_validator

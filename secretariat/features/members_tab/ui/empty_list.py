@@ -11,7 +11,7 @@ from secretariat.features.members_tab.ui.editor_controller import MemberEditorCo
 from secretariat.features.members_tab.ui.filter_controller import MemberFilterController
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.empty_state import EmptyState
 
 _MAX_SUGGESTED_NAME_LENGTH = 30
 

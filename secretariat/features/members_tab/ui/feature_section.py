@@ -18,7 +18,7 @@ from secretariat.ui.widgets.basic_controls import (
     divider_line,
 )
 from secretariat.ui.widgets.inspector_items import EntryList, ListEntry
-from secretariat.ui.widgets.layout_containers import SidePanelSection
+from secretariat.ui.widgets.inspector_panel import SidePanelSection
 
 
 class FeatureSection(QWidget):

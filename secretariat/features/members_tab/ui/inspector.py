@@ -58,8 +58,9 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.inspector_items import EntryList, PillFlow
-from secretariat.ui.widgets.layout_containers import Inspector, SidePanelSection
+from secretariat.ui.widgets.inspector_items import EntryList
+from secretariat.ui.widgets.inspector_panel import Inspector, SidePanelSection
+from secretariat.ui.widgets.pill_flow import PillFlow
 
 WIDTH = 376
 WIDE_WIDTH = 440

@@ -32,8 +32,9 @@ from secretariat.ui.widgets.basic_controls import (
     row,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.inspector_items import FactButton, PillFlow
+from secretariat.ui.widgets.inspector_items import FactButton
 from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.pill_flow import PillFlow
 
 
 class MemberHeader(Panel):

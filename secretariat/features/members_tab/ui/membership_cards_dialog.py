@@ -28,7 +28,7 @@ from secretariat.features.members_tab.member_display_status import MemberStatus
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.permissions import restrict
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _EXPIRY_WARNING_DELAY = timedelta(days=60)

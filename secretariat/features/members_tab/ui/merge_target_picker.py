@@ -16,8 +16,8 @@ from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.form_frame import FormErrorSummary
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

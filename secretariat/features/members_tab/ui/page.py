@@ -59,8 +59,9 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import SearchInput
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, label, make_stack, with_accessible_name
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
+from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import make_centred_panel
 from secretariat.ui.widgets.list_footer import BulkActionBar, ListFooterStack, StatusFooter
 
 _RECORD_LOAD_DELAY_MS = 80

@@ -14,7 +14,7 @@ from secretariat.features.members_tab.member_display_status import is_state_offe
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 DoneCallback = Callable[[], object] | None

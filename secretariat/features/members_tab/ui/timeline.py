@@ -15,9 +15,10 @@ from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.features.members_tab.rows import MemberTimelineEntry, MemberTimelineTopic
 from secretariat.features.members_tab.ui.timeline_view import MemberTimelineView
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, make_stack, row
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.layout_containers import ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.search_field import SearchField
 
 _ALL = "all"
 

@@ -29,7 +29,7 @@ from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, row
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.search_field import SearchField
 
 _DEDICATED_CHIPS = (ACTIVITY, "departement", "college")
 _OTHER_FILTERS = ""  # key of the « Filtres » chip, whose menu holds all filters without a chip

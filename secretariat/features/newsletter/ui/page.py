@@ -54,7 +54,8 @@ from secretariat.ui.widgets.basic_controls import (
     row,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
 
 _BLOCKS_WIDTH = 488
 _CARD_WIDTH = 640

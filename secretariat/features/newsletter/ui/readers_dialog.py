@@ -14,8 +14,8 @@ from secretariat.features.mail.ui.shared.recipients import ComposerRecipient, bu
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -22,8 +22,8 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.combo_field import EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import EnumField
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 

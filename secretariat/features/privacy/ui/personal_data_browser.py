@@ -31,7 +31,7 @@ from secretariat.ui.widgets.basic_controls import (
     fill_layout,
     label,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 

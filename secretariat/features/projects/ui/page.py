@@ -44,9 +44,10 @@ from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, make_stack
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
 from secretariat.ui.widgets.page_header import PageHeader
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 

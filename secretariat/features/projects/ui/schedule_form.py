@@ -15,8 +15,8 @@ from secretariat.features.committees.rules import JOINABLE_KINDS
 from secretariat.features.committees.ui.shared.person_choices import build_person_picker
 from secretariat.features.projects.commands import ScheduleProjectReview
 from secretariat.features.projects.rows import CommitteeMeetingChoice, ProjectRow
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import Outsiders
 from secretariat.ui.widgets.tags_edit import NamesEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget

@@ -45,8 +45,8 @@ from secretariat.features.projects.ui.schedule_form import ProjectScheduleForm, 
 from secretariat.ui.kit.master_detail_page import MasterDetailPage, build_identity_kwargs
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.combo_field import ComboField, EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.tags_edit import NamesEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget

@@ -35,7 +35,8 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, label, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -28,7 +28,8 @@ from secretariat.features.reports.ui.sentence_box import ReportSentenceBox
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button, column, label, row, set_layout_spacing, set_shown
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
 
 ALL_FIGURES_PREFIX = "all:"
 """Prefix that, followed by a card, forms the key of the list of all its figures."""

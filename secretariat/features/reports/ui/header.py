@@ -19,8 +19,8 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.segmented_control import SegmentedControl

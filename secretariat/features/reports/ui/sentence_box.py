@@ -30,7 +30,7 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
 )
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldMessage
+from secretariat.ui.widgets.field_row import FieldMessage
 
 
 class ReportSentenceField(QWidget):

@@ -37,10 +37,11 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.layout_containers import make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.name_picker import Outsiders
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

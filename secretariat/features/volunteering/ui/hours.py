@@ -30,7 +30,7 @@ from secretariat.features.volunteering.ui.documents_menu import build_hours_docu
 from secretariat.features.volunteering.ui.suggestion_strip import HoursSuggestionStrip
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button, column, label, row, with_accessible_name
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel

@@ -21,9 +21,9 @@ from secretariat.features.volunteering.rows import HoursRow
 from secretariat.features.volunteering.rules import parse_duration_minutes
 from secretariat.features.volunteering.text import get_time_title
 from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

@@ -15,7 +15,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 _LENGTHS = (*range(30, 240, 30), *range(240, 481, 60))  # minutes
 

@@ -24,8 +24,8 @@ from secretariat.ui.kit.menus import build_grouped_menu, popup_under_button
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
-from secretariat.ui.widgets.layout_containers import EmptyState
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -16,7 +16,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, fill_layout
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

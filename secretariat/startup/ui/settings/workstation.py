@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit
 from secretariat.core.i18n import N_, _, get_language, list_languages
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 THEMES = (("system", N_("As the system")), ("light", N_("Light")), ("dark", N_("Dark")))

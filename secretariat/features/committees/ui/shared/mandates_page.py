@@ -40,10 +40,12 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     with_accessible_name,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -23,9 +23,9 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import fill_layout, label, row, set_shown, with_accessible_name, wrap_layout
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel

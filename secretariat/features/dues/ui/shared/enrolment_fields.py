@@ -30,8 +30,8 @@ from secretariat.features.members.ui.shared.discount_field import DiscountField
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit
 

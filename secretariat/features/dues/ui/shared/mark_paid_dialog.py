@@ -28,7 +28,7 @@ from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, clear_layout, column, fill_layout, label, set_shown
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

@@ -38,8 +38,8 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import row
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _SIZE = QSize(880, 460)

@@ -26,8 +26,8 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit
 

@@ -27,7 +27,8 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     with_accessible_name,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldMessage
+from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.field_row import FieldMessage
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 

@@ -41,9 +41,10 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 _NEW_ACTIONS = ADDING_ACTIONS | {
     ParticipantImportAction.CHOOSE,

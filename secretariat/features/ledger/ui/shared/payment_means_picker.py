@@ -17,8 +17,8 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, row
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

@@ -10,7 +10,7 @@ from PySide6.QtCore import QIdentityProxyModel, QModelIndex, QPersistentModelInd
 from secretariat.core.text_normalization import normalize
 from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, CategoryKind
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 
 
 class AccountComboBox(ComboField):

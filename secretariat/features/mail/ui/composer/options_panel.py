@@ -28,7 +28,8 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
+from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, SectionTitle
 
 OPTIONS_WIDTH = 304

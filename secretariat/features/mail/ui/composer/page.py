@@ -61,7 +61,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, row
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.search_field import SearchField
 
 _SIGNERS = "signers"
 

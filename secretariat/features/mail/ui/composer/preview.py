@@ -39,9 +39,10 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import make_centred_panel
 from secretariat.ui.widgets.pdf_preview import PdfPreview
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 PAUSE_MS = 150
 PREVIEW_HEADER_HEIGHT = 49  # pixels

@@ -40,8 +40,8 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.name_picker import NamePicker
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_delegate import PADDING

@@ -32,9 +32,9 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
+from secretariat.ui.widgets.search_field import SearchField
 
 _DEBOUNCE_MS = 400
 _FIELDS_WIDTH = 236

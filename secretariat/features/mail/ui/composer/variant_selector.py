@@ -15,7 +15,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     with_accessible_name,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 _MAX_SEGMENTS = 3

@@ -26,7 +26,7 @@ from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.pdf_output import save_pdf, send_to_printer
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import add_page, divider_line, make_stack, row, with_accessible_name
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 

@@ -21,7 +21,7 @@ from secretariat.features.meetings.ui.shared.voter_search_index import VoterSear
 from secretariat.ui.screen_reader import announce
 from secretariat.ui.widgets.basic_controls import KeyCap, button, label, row
 from secretariat.ui.widgets.layout_containers import Panel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 _NO_ENTRY = 0  # in place of the id of a journal entry, when there is nothing to undo

@@ -56,7 +56,7 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, label, row
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 AUTOSAVE_DELAY_MS = 700

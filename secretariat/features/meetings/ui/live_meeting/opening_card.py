@@ -29,10 +29,10 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.name_picker import PersonNameEdit
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 
 class OpeningCard(CardPanel):

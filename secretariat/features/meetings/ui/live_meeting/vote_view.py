@@ -35,7 +35,7 @@ from secretariat.features.meetings.ui.shared.vote_text import MAIN_CHOICES
 from secretariat.features.meetings.voting.rows import ElectionRow, VoteDetail
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_placeholder_edit, row, wrap_layout
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 
 _BALLOT_METHODS = (VoteProcedure.PAPER, VoteProcedure.SECRET, VoteProcedure.ELECTRONIC)

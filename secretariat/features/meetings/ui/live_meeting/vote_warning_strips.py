@@ -15,7 +15,7 @@ from secretariat.ui.widgets.basic_controls import (
     column,
     wrap_layout,
 )
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 
 class NoCandidatesStrip(ResultStrip):

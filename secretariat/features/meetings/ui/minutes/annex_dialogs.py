@@ -16,7 +16,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import AnnexFact
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.minutes_location import MinutesLocation
 from secretariat.ui.actions import act
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 
 
 def open_annex_dialog(location: MinutesLocation) -> FactDialog | None:

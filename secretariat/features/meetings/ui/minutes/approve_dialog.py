@@ -14,8 +14,8 @@ from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.minutes.step_dialog import MinutesStepDialog
 from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 
 def find_later_meetings(detail: MeetingDetail, meetings: Sequence[MeetingRow]) -> tuple[MeetingRow, ...]:

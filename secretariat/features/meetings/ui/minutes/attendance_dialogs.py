@@ -16,7 +16,7 @@ from secretariat.features.meetings.rules.presence import MovementKind, Participa
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.minutes_location import MinutesLocation
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker
 
 _ARRIVES_IN_ROOM = ParticipationMode.ROOM.value

@@ -21,8 +21,8 @@ from secretariat.features.meetings.ui.minutes.minutes_location import MinutesLoc
 from secretariat.features.meetings.ui.minutes.postponement_fields import PostponementFields
 from secretariat.features.members.rules.members import Channel
 from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 
 def open_convocation_dialog(context: UiContext, parent: QWidget, meeting: MeetingDetail) -> FactDialog:

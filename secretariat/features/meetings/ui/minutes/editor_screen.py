@@ -58,8 +58,9 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 _OUTLINE_WIDTH = 220
 _SIDE_WIDTH = 304

@@ -20,7 +20,7 @@ from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 # Size of the list of missing items.
 _MAX_VISIBLE_ITEMS = 5

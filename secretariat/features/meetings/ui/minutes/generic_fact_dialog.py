@@ -20,7 +20,7 @@ from secretariat.ui.widgets.basic_controls import button, column
 from secretariat.ui.widgets.form_frame import format_edit_conflict_message
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import SelectOnFocusEdit
 

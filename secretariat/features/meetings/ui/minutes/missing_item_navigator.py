@@ -31,7 +31,7 @@ from secretariat.ui.widgets.basic_controls import (
     button,
     icon_button,
 )
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 _GOALS_IN_TEXT = (MinutesFixTarget.TEXT, MinutesFixTarget.REWORDING, MinutesFixTarget.ALTERED_RESULT)
 

@@ -19,7 +19,7 @@ from secretariat.features.meetings.ui.minutes.vote_dialog_parts import (
     read_vote_result,
 )
 from secretariat.features.meetings.ui.shared.vote_text import MAIN_CHOICES
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 
 
 def open_roll_call_dialog(location: MinutesLocation, fact: ResolutionFact) -> FactDialog:

@@ -10,7 +10,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.minutes_location import MinutesLocation
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 
 _MOVEMENTS = (  # the label of each choice, and its sentence
     (N_("Arrives"), N_("{name} arrives during the meeting.")),

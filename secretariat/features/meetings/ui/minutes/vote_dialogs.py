@@ -43,7 +43,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _OUTCOMES = (ResolutionState.ADOPTED, ResolutionState.REJECTED, ResolutionState.WITHDRAWN, ResolutionState.NOT_PUT)

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QApplication, QTextEdit
 from secretariat.core.i18n import _
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 
 class TextConflictStrip(ResultStrip):

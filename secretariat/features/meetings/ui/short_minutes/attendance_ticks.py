@@ -16,8 +16,8 @@ from secretariat.features.meetings.short_minutes.documents import format_office
 from secretariat.features.meetings.short_minutes.rows import ListedPerson
 from secretariat.features.meetings.ui.short_minutes.tick_boxes import make_tick_box, make_tick_heading
 from secretariat.ui.widgets.basic_controls import button, row, with_accessible_name
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.flow_layout import FlowLayout
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 
 

@@ -57,11 +57,11 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.rich_text_edit import RichTextToolbar
 
 _COMMITTEE_KINDS = {MeetingKind.BUREAU: CommitteeKind.BUREAU, MeetingKind.BOARD: CommitteeKind.BOARD}

@@ -21,8 +21,8 @@ from secretariat.ui.widgets.basic_controls import (
     label,
     show_added_widgets,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.flow_layout import FlowLayout
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 _ALT = Qt.KeyboardModifier.AltModifier
 

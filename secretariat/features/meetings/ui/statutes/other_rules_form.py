@@ -39,9 +39,9 @@ from secretariat.ui.widgets.basic_controls import (
     icon_button,
     row,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.draft_autosave_badge import FormDraft
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _ADVANCE_VOTE_RULES = ("quorum_counts_advance", "advance_for_elections_only", "advance_vote_prevails")

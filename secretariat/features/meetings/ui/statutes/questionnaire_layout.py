@@ -39,9 +39,9 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import ScrollColumn
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
+from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.tab_key_navigation import TabKeyWatcher, focus_next_tab_stop
 
 _SIZE = QSize(1224, 720)

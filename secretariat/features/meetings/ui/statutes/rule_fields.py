@@ -8,7 +8,7 @@ from typing import Any
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_fraction
 from secretariat.features.association.rules import ParameterType, StatuteParameterSpec
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.value_edits import WholeNumberEdit
 
 NO_LIMIT = "none"

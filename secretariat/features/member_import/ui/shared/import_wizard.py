@@ -32,7 +32,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import button, divider_line, fill_layout, label
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
-from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.result_strip import ResultStrip
 
 FILE, COLUMNS, REVIEW = range(3)  # the pages of ``MemberImportWizard.steps``
 _SIZE = QSize(1224, 720)

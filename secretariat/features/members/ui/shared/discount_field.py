@@ -15,7 +15,7 @@ from secretariat.features.association.rules.statutory_dates import MembershipPer
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.text import format_discount, format_only_season
 from secretariat.ui.widgets.basic_controls import row, with_accessible_name
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 
 _PERCENT = "percent"
 

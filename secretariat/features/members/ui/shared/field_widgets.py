@@ -16,8 +16,8 @@ from secretariat.core.name_matching import NameChoice
 from secretariat.core.phone_validation import check_phone
 from secretariat.features.association.rules import Territory
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind, format_extra_value
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.value_edits import CountEdit
 

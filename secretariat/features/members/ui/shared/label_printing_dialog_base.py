@@ -29,7 +29,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.pdf_output import PrintResult, send_to_printer
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 from secretariat.ui.widgets.validated_form_grid import FormWidget

@@ -47,9 +47,9 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 

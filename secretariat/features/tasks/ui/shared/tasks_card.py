@@ -26,8 +26,9 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.layout_containers import EmptyState, Panel
+from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.empty_state import EmptyState
+from secretariat.ui.widgets.layout_containers import Panel
 
 if TYPE_CHECKING:
     from secretariat.application import Application
