@@ -12,11 +12,15 @@ import traceback
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Any, NoReturn, TextIO
+from typing import TYPE_CHECKING, NoReturn, TextIO, TypedDict
 
 from secretariat import __version__
 from secretariat.application.integrity_checks import build_integrity_report
 from secretariat.core.clock import read_system_time
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+    from secretariat.ui.context import UiContext
 
 PASSED = 0
 FAILED = 1
@@ -27,9 +31,17 @@ OLDEST_SQLITE = (3, 51, 3)  # earlier ones can corrupt a file that is written du
 _NO_ERROR_DIALOGS = 0x8007  # Windows error mode: no dialog for a missing disk, library or file, or for a crash
 _DEMO_MEMBER_COUNT = 184
 
-Check = Callable[[dict[str, Any]], str]
-"""A check returns a summary, or raises. Its argument is shared by all checks, and holds the temporary ``folder``, then
-the ``app`` of the demonstration and the ``context`` of the window once their checks have run."""
+
+class SelfTestState(TypedDict, total=False):
+    """Hold what the checks share. The ``app`` and the ``context`` are there once their checks have run."""
+
+    folder: Path  # temporary
+    app: Application  # the demonstration
+    context: UiContext  # the window's
+
+
+Check = Callable[[SelfTestState], str]
+"""A check returns a summary, or raises."""
 
 
 def main(report: str) -> NoReturn:
@@ -82,7 +94,7 @@ def _run(file: TextIO, checks: tuple[tuple[str, Check], ...], uncaught: list[str
     failures = 0
     echo(f"Secrétariat {__version__}, Python {sys.version.split()[0]}, {sys.platform}")
     with _use_temporary_home() as folder:
-        state: dict[str, Any] = {"folder": folder}
+        state: SelfTestState = {"folder": folder}
         for name, check in (*checks, ("closing", _check_closing)):
             try:
                 summary = check(state)
@@ -170,7 +182,7 @@ def _expects_sqlcipher() -> bool:
     return getattr(sys, "frozen", False) or is_encryption_available()
 
 
-def _check_versions(_state: dict[str, Any]) -> str:
+def _check_versions(_state: SelfTestState) -> str:
     """Check the Python and the SQLite that the Windows program ships; elsewhere they are the system's."""
     import sqlite3
 
@@ -191,7 +203,7 @@ def _check_versions(_state: dict[str, Any]) -> str:
     return summary
 
 
-def _check_resources(_state: dict[str, Any]) -> str:
+def _check_resources(_state: SelfTestState) -> str:
     from secretariat.core.i18n import _, set_language
     from secretariat.core.postcode_lookup import find_communes
     from secretariat.core.resources import resource_path
@@ -207,7 +219,7 @@ def _check_resources(_state: dict[str, Any]) -> str:
     return f"schema {list_revisions()[-1]}, French, fonts, communes, guide"
 
 
-def _check_libraries(_state: dict[str, Any]) -> str:
+def _check_libraries(_state: SelfTestState) -> str:
     """Exercise the lazily imported libraries, whose absence would otherwise show only on first use."""
     import ssl
     from datetime import date
@@ -245,7 +257,7 @@ def _check_libraries(_state: dict[str, Any]) -> str:
     return f"accounts, addresses, holidays, zones, {ssl.OPENSSL_VERSION}, libpq {psycopg.pq.version()}"
 
 
-def _check_migration(state: dict[str, Any]) -> str:
+def _check_migration(state: SelfTestState) -> str:
     """Check that a file with the first schema is upgraded on opening."""
     import shutil
 
@@ -276,7 +288,7 @@ def _check_migration(state: dict[str, Any]) -> str:
     return f"{revisions[0]} to {revisions[-1]}"
 
 
-def _check_encryption(state: dict[str, Any]) -> str:
+def _check_encryption(state: SelfTestState) -> str:
     """Encrypt the file of the migration check, then open and copy it; this loads SQLCipher and ``cryptography``."""
 
     from secretariat.core.encryption import ENCRYPTION_UNAVAILABLE, EncryptionKey, decrypt_bytes, encrypt_bytes
@@ -307,7 +319,7 @@ def _check_encryption(state: dict[str, Any]) -> str:
     return f"a file encrypted, opened and copied, SQLCipher {version}"
 
 
-def _check_demo(state: dict[str, Any]) -> str:
+def _check_demo(state: SelfTestState) -> str:
     from secretariat.bootstrap import new_association, open_association
     from secretariat.core.workstation_settings import load_settings
     from secretariat.startup.demo.build import build_demo
@@ -325,7 +337,7 @@ def _check_demo(state: dict[str, Any]) -> str:
     return f"{report['members']} members, {report['jobs_represented']} jobs"
 
 
-def _check_import_and_undo(state: dict[str, Any]) -> str:
+def _check_import_and_undo(state: SelfTestState) -> str:
     source = state["folder"] / "liste.csv"
     source.write_bytes(
         "Raison sociale;CP;Commune;Courriel\r\nÉpicerie d’essai;79000;Niort;e@essai.example\r\n".encode("cp1252")
@@ -338,7 +350,7 @@ def _check_import_and_undo(state: dict[str, Any]) -> str:
     return "1 member imported and undone"
 
 
-def _check_member_exports(state: dict[str, Any]) -> str:
+def _check_member_exports(state: SelfTestState) -> str:
     """Export the members in every format and read each file back."""
     from secretariat.core import sandbox
 
@@ -354,7 +366,7 @@ def _check_member_exports(state: dict[str, Any]) -> str:
     return ", ".join(results)
 
 
-def _check_documents(state: dict[str, Any]) -> str:
+def _check_documents(state: SelfTestState) -> str:
     import pypdfium2
 
     from secretariat.features.meetings.convocation_printing import print_convocations
@@ -376,7 +388,7 @@ def _check_documents(state: dict[str, Any]) -> str:
     return f"{cards.cards} cards, {letters.count} convocations, a DOCX"
 
 
-def _check_window(state: dict[str, Any]) -> str:
+def _check_window(state: SelfTestState) -> str:
     if not os.environ.get("DISPLAY") and sys.platform.startswith("linux"):
         os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
     from secretariat.bootstrap import new_association, open_association
@@ -406,7 +418,7 @@ def _check_window(state: dict[str, Any]) -> str:
     return f"{title}, on “{qt.platformName()}”"
 
 
-def _check_guide(state: dict[str, Any]) -> str:
+def _check_guide(state: SelfTestState) -> str:
     """Show each page in the help's reader, and check that its text is laid out and its pictures are decoded."""
     from PySide6.QtCore import QUrl
     from PySide6.QtGui import QTextDocument
@@ -432,7 +444,7 @@ def _check_guide(state: dict[str, Any]) -> str:
     return f"{len(pages)} pages shown, {count} pictures"
 
 
-def _check_closing(state: dict[str, Any]) -> str:
+def _check_closing(state: SelfTestState) -> str:
     app = state.pop("app", None)
     if app is not None:
         app.close()

@@ -8,12 +8,11 @@ import sys
 import threading
 from pathlib import Path
 from types import SimpleNamespace
-from typing import Any
 
 import pytest
 
 from secretariat.startup import selftest
-from secretariat.startup.selftest import FAILED, PASSED, UNWRITABLE, run_self_test
+from secretariat.startup.selftest import FAILED, PASSED, UNWRITABLE, SelfTestState, run_self_test
 
 pytestmark = pytest.mark.release  # scenarios across features
 
@@ -26,7 +25,7 @@ def _run_python(*arguments: str, **environment: str) -> int:
     ).returncode
 
 
-def _passing_check(_state: dict[str, Any]) -> str:
+def _passing_check(_state: SelfTestState) -> str:
     return "as it should be"
 
 
@@ -41,7 +40,7 @@ def test_program_passes_its_self_test(tmp_path: Path) -> None:
 
 
 def test_a_check_that_fails_is_reported_and_the_others_still_run(tmp_path: Path) -> None:
-    def broken(_state: dict[str, Any]) -> str:
+    def broken(_state: SelfTestState) -> str:
         raise LookupError("nothing there")
 
     report = tmp_path / "report.txt"
@@ -56,7 +55,7 @@ def test_a_check_that_fails_is_reported_and_the_others_still_run(tmp_path: Path)
 
 @pytest.mark.parametrize("error", [SystemExit, KeyboardInterrupt, GeneratorExit])
 def test_check_cannot_end_the_self_test_early(tmp_path: Path, error: type[BaseException]) -> None:
-    def raising_step(_state: dict[str, Any]) -> str:
+    def raising_step(_state: SelfTestState) -> str:
         raise error
 
     report = tmp_path / "report.txt"
@@ -65,7 +64,7 @@ def test_check_cannot_end_the_self_test_early(tmp_path: Path, error: type[BaseEx
 
 
 def test_an_error_in_a_thread_that_nobody_catches_is_a_failure(tmp_path: Path) -> None:
-    def raise_in_thread(_state: dict[str, Any]) -> str:
+    def raise_in_thread(_state: SelfTestState) -> str:
         thread = threading.Thread(target=lambda: 1 // 0)
         thread.start()
         thread.join()
@@ -108,7 +107,7 @@ def test_a_report_that_cannot_be_written_ends_with_a_code_of_its_own(tmp_path: P
 def test_self_test_does_not_touch_the_settings_of_the_workstation(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def save_settings(_state: dict[str, Any]) -> str:
+    def save_settings(_state: SelfTestState) -> str:
         from secretariat.core.workstation_settings import load_settings
 
         load_settings().save()

@@ -18,7 +18,7 @@ _BIT = {group: 1 << index for index, group in enumerate(SearchGroup)}
 _TITLE_SHIFT = len(_BIT)
 _WHOLE_SHIFT = 2 * len(_BIT)
 _GROUP_BITS = (1 << len(_BIT)) - 1
-_EVERYWHERE = -1
+_EVERYWHERE = -1  # all bits set
 _VAGUE_WEIGHT = 0.1
 _MAX_PREFIX_SCAN = 24  # a prefix of more words than this is assumed to occur everywhere
 
@@ -42,9 +42,12 @@ class SearchVocabulary:
 
     def sort(self) -> None:
         """Sort newly added words for prefix lookup; until then any prefix is assumed to occur everywhere."""
-        if len(self._sorted_words) < len(self._masks):
+        if self._has_unsorted_words():
             new_words = list(self._masks)[len(self._sorted_words) :]
             self._sorted_words = sorted(self._sorted_words + new_words)
+
+    def _has_unsorted_words(self) -> bool:
+        return len(self._sorted_words) < len(self._masks)
 
     def compute_coverage(self, query: SearchQuery) -> QueryCoverage:
         """Estimate which groups contain the query's terms, as prefixes, inflections or synonyms."""
@@ -94,11 +97,11 @@ class SearchVocabulary:
 
     def _compute_prefix_mask(self, word: str) -> int:
         """Return the locations of the longer words that start with a word."""
-        if len(self._sorted_words) < len(self._masks):
+        if self._has_unsorted_words():
             return _EVERYWHERE
 
         mask = 0
-        index = bisect_left(self._sorted_words, word + " ")
+        index = bisect_left(self._sorted_words, word + " ")  # the space skips the word itself
         for candidate in self._sorted_words[index : index + _MAX_PREFIX_SCAN]:
             if not candidate.startswith(word):
                 return mask

@@ -31,6 +31,10 @@ if TYPE_CHECKING:
 
 logger = logging.getLogger(__name__)
 
+UNEXPECTED_ERROR_MESSAGE = N_(
+    "An unexpected error occurred. Nothing was changed. The details are in the program’s log file."
+)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CommandResult:
@@ -222,8 +226,3 @@ def _close(context: CommandContext) -> None:
             echo_error(str(error))
         else:
             echo_error(_("No backup could be made on closing. {reason}", reason=error))
-
-
-UNEXPECTED_ERROR_MESSAGE = N_(
-    "An unexpected error occurred. Nothing was changed. The details are in the program’s log file."
-)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from datetime import date
 from pathlib import Path
 from random import Random
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, document_language
@@ -29,6 +29,11 @@ class NotADemonstrationError(UserError):
     """Raised when the file to replace holds real data."""
 
 
+class _FileFacts(NamedTuple):
+    is_replaceable: bool
+    last_meeting_day: str  # in ISO format; empty if there is no meeting
+
+
 def remove_old_demo(file: Path) -> None:
     """Delete an existing demonstration file. Raises ``UserError``, deleting nothing, for a real association."""
     if not file.exists():
@@ -36,8 +41,7 @@ def remove_old_demo(file: Path) -> None:
     from secretariat.db.backup import delete_backups
     from secretariat.db.file_checks import check_file_not_open
 
-    is_demonstration, _last_meeting = _inspect_file(file)
-    if not is_demonstration:
+    if not _inspect_file(file).is_replaceable:
         raise NotADemonstrationError(
             N_("“{name}” holds a real association: the demonstration will not replace it. Choose another name."),
             name=file.name,
@@ -65,12 +69,12 @@ def is_demo_reusable(file: Path, today: date) -> bool:
     """Return whether the file holds a finished demonstration with a meeting still to come."""
     if not file.exists():
         return False
-    is_demonstration, last_meeting = _inspect_file(file)
-    return is_demonstration and last_meeting >= today.isoformat()
+    facts = _inspect_file(file)
+    return facts.is_replaceable and facts.last_meeting_day >= today.isoformat()
 
 
-def _inspect_file(file: Path) -> tuple[bool, str]:
-    """Return whether the file may be replaced, and the ISO date of its last meeting (or "").
+def _inspect_file(file: Path) -> _FileFacts:
+    """Read whether the file may be replaced, as a demonstration may, and the day of its last meeting.
 
     A file without an association is the remnant of an interrupted build, and may be replaced.
     """
@@ -80,14 +84,14 @@ def _inspect_file(file: Path) -> tuple[bool, str]:
     check_database_file(file)
     with raw_connection(file) as connection:
         if connection.execute("SELECT 1 FROM sqlite_schema WHERE name = 'association'").fetchone() is None:
-            return True, ""
+            return _FileFacts(is_replaceable=True, last_meeting_day="")
         association = connection.execute("SELECT is_demonstration FROM association").fetchone()
         (last_meeting,) = connection.execute("SELECT max(held_on) FROM meeting").fetchone()
 
     if association is None:
-        return True, last_meeting or ""
+        return _FileFacts(is_replaceable=True, last_meeting_day=last_meeting or "")
     (is_demonstration,) = association
-    return bool(is_demonstration), last_meeting or ""
+    return _FileFacts(is_replaceable=bool(is_demonstration), last_meeting_day=last_meeting or "")
 
 
 @document_language()

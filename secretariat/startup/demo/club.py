@@ -116,6 +116,8 @@ _BUREAU_NOTES = (
     "## 2. Repas de fin de saison\n\nDeux formules sont possibles\u00a0:\n\n- un pique-nique\n- un traiteur\n\n"
     "**→ À faire\u00a0:** Camille demande un devis au traiteur, avant le {due}.",
 )
+_EXCUSED_WEEKS_AGO = 5  # the bureau meeting from which one officer was excused
+_DRAFT_WEEKS_AGO = 1  # the bureau meeting whose notes are not finished
 _LONE_CHILD = _Person("M.", "Samuel", "Vasseur")  # his guardian is no member
 _LONE_CHILD_AGE = 15
 _SINGLE_COUNT = 38
@@ -467,7 +469,7 @@ class _ClubBuilder:
         meeting.check_in(list(dict.fromkeys([*officer_ids, *voter_ids[::2]])), meeting.time_at(18, 45))
 
         president = f"{_PRESIDENT.first_name} {_PRESIDENT.last_name}"
-        president_id = next(iter(self.members))
+        president_id = self._list_officer_ids()[0]  # ``_OFFICERS`` starts with the president
         chair_id = president_id if president_id in officer_ids else None
         opening = meeting.time_at(19, 5)
         app.live_meeting.open_meeting(
@@ -503,11 +505,11 @@ class _ClubBuilder:
     def add_bureau_meetings(self) -> None:
         """Write the notes of the last three monthly meetings; the latest is still a draft."""
         service = self.app.short_minutes
-        for weeks, text in zip((9, 5, 1), _BUREAU_NOTES, strict=True):
-            day = self.today - timedelta(weeks=weeks, days=(self.today.weekday() - 1) % 7)
+        for weeks_ago, text in zip((9, _EXCUSED_WEEKS_AGO, _DRAFT_WEEKS_AGO), _BUREAU_NOTES, strict=True):
+            day = self.today - timedelta(weeks=weeks_ago, days=(self.today.weekday() - 1) % 7)  # a Tuesday
             proposed = service.propose(on=day).content
             people = list(proposed.people)
-            if weeks == 5:
+            if weeks_ago == _EXCUSED_WEEKS_AGO:
                 people[1] = replace(people[1], presence=AttendanceStatus.EXCUSED)
 
             content = replace(
@@ -520,7 +522,7 @@ class _ClubBuilder:
             )
 
             meeting_id = service.save(None, proposed, content).meeting_id
-            if meeting_id is not None and weeks > 1:
+            if meeting_id is not None and weeks_ago != _DRAFT_WEEKS_AGO:
                 service.finish(meeting_id)
 
     def add_tasks(self) -> None:

@@ -44,12 +44,18 @@ def make_application(arguments: list[str] | None = None) -> QApplication:
     return app
 
 
-def make_window(settings: Settings, **openers: Callable[..., Any]) -> MainWindow:
-    """Build the main window on its welcome page, without showing it."""
-    theme = Theme(settings.theme, settings.text_size)
+def _create_empty_window(settings: Settings, theme: Theme, **openers: Callable[..., Application]) -> MainWindow:
+    """Create the main window and its input guards, without building its content."""
     window = MainWindow(settings, theme, **openers)
     DoubleClickGuard(window)
     FocusScroller(window)
+    return window
+
+
+def make_window(settings: Settings, **openers: Callable[..., Application]) -> MainWindow:
+    """Build the main window on its welcome page, without showing it."""
+    theme = Theme(settings.theme, settings.text_size)
+    window = _create_empty_window(settings, theme, **openers)
     _apply_appearance(theme)
     window.build()
     window.show_welcome()
@@ -60,7 +66,7 @@ def run_window(
     settings: Settings,
     target: str | None,
     fill: Callable[[Application, Progress], None] | None = None,
-    **openers: Callable[..., Any],
+    **openers: Callable[..., Application],
 ) -> int:
     """Show the main window, run the event loop and return the exit code.
 
@@ -87,9 +93,7 @@ def run_window(
     if initial_target:
         theme = Theme(settings.theme, settings.text_size)
         theme.apply_minimal()
-        window = MainWindow(settings, theme, **openers)
-        DoubleClickGuard(window)
-        FocusScroller(window)
+        window = _create_empty_window(settings, theme, **openers)
 
         def on_first_paint() -> None:
             # Use two event loop iterations, so that the window stays responsive.
