@@ -19,10 +19,13 @@ from tests.helpers.services.meetings_sample import COMPANIES, convoke, mark_conv
 from tests.helpers.tables import assert_undoable
 
 
-def test_the_preview_lists_only_later_registrations_and_a_paid_place_stays_with_the_firm(app: Application) -> None:
+def test_the_preview_lists_the_successor_the_later_registrations_and_the_board_seat(app: Application) -> None:
     sample = marc(app)
     preview = app.merge.preview_departure(sample.contact, JUNE_10, sample.members["Brume"])
-    assert (preview.is_representative, preview.colleagues[0].name) == (True, "Lucas Perrin")
+    assert preview.is_representative
+    assert preview.colleagues[0].name == "Lucas Perrin"
+
+    # The paid place stays with the firm.
     assert [(registration.title, registration.follows) for registration in preview.registrations] == [
         ("Formation, 24 juin", False),
         ("Visite, 1er juillet", True),
@@ -32,7 +35,10 @@ def test_the_preview_lists_only_later_registrations_and_a_paid_place_stays_with_
 
 def test_the_preview_is_empty_for_an_alternate_without_commitments(app: Application) -> None:
     preview = app.merge.preview_departure(marc(app).alternate)
-    assert not any((preview.is_representative, preview.registrations, preview.clubs, preview.seats))
+    assert not preview.is_representative
+    assert not preview.registrations
+    assert not preview.clubs
+    assert not preview.seats
 
 
 def test_a_future_change_takes_effect_on_its_day_and_the_past_stays_with_the_first_firm(app: Application) -> None:
@@ -142,8 +148,10 @@ def test_a_member_in_person_becomes_the_contact_of_a_firm_and_may_resign(app: Ap
     command = BecomeContact(person_id=person, organisation_id=firm, since=app.today, function="DSI", resigns=True)
     assert_undoable(app, lambda: app.merge.become_contact(command))
     detail = app.members.member(person)
-    assert (detail.memberships[0].state, detail.represents[0].function) == (State.RESIGNED, "DSI")
+    assert detail.memberships[0].state == State.RESIGNED
+    assert detail.represents[0].function == "DSI"
 
+    # A firm cannot become a contact.
     with pytest.raises(ContactChangeError, match="Seule une personne"):
         app.merge.become_contact(BecomeContact(person_id=firm, organisation_id=firm, since=app.today))
 
@@ -172,10 +180,13 @@ def test_the_journal_of_the_former_firm_shows_the_departure_and_one_creation(app
     assert titles.count("Fiche créée") == 1
 
 
-def test_a_future_change_is_shown_with_its_date_and_search_lists_the_current_firm_first(app: Application) -> None:
-    sample = marc(app)
-    move(app, sample)
+def test_a_future_change_is_shown_with_its_date_in_the_history(app: Application) -> None:
+    move(app, marc(app))
     assert app.history(limit=1)[0].label == "Marc Fontanel quittera Abeille Data pour Atelier Brume le 10/06/2027"
+
+
+def test_the_search_lists_the_current_firm_before_the_future_one(app: Application) -> None:
+    move(app, marc(app))
     answers = app.search.find("fontanel marc").sections[0].results
     now, later = (" ".join(answer.entry.detail.split()) for answer in answers)
     assert now.endswith("Abeille Data · jusqu’au 9 juin")

@@ -17,18 +17,23 @@ def test_two_records_are_compared_merged_and_separated_by_their_numbers(run: Run
     merge_command = ("merge", kept["number"], absorbed["number"])
 
     assert "Rien n’a été enregistré" in run("--db", demo, *merge_command, "--dry-run").out
+    # An unknown field is refused with the list of the known ones.
     wrong = run("--db", demo, *merge_command, "--take", "couleur")
-    assert (wrong.code, "name" in wrong.err) == (1, True)
+    assert wrong.code == 1
+    assert "name" in wrong.err
 
     assert run_json(*merge_command, "--take", "name")["fields"][0]["chosen"] == absorbed["name"]
     assert [(row["number"], row["kept"]) for row in run_json("merge", "--done")] == [
         (absorbed["number"], absorbed["name"])
     ]
 
+    # A merge is separated by the number of the absorbed record only.
     assert run("--db", demo, "merge", "--separate", kept["number"]).code == 1
     assert "séparée" in run("--db", demo, "merge", "--separate", absorbed["number"]).out
     assert run_json("members", "list") == before
     assert run_json("merge") == []
+
+    # One number is not enough for a merge.
     assert run("--db", demo, "merge", kept["number"]).code == 1
 
 
@@ -39,8 +44,13 @@ def test_criteria_are_saved_as_a_list_that_is_then_used_by_name(run: Run, demo: 
     assert json.loads(run(*listing, "--list", "grandes").out) == large
     assert json.loads(run("--db", demo, "members", "lists", "--json").out)[0]["count"] == len(large)
 
-    assert "at_least" in run(*listing, "--where", "headcount over 100").err
-    assert run(*listing, "--list", "Petites").code == 1
+
+def test_an_unknown_operator_is_answered_with_the_known_ones(run: Run, demo: Path) -> None:
+    assert "at_least" in run("--db", demo, "members", "list", "--json", "--where", "headcount over 100").err
+
+
+def test_an_unknown_saved_list_is_refused(run: Run, demo: Path) -> None:
+    assert run("--db", demo, "members", "list", "--json", "--list", "Petites").code == 1
 
 
 def test_conflicting_missing_or_invalid_options_are_explained_in_french(run: Run, demo: Path) -> None:
@@ -51,4 +61,5 @@ def test_conflicting_missing_or_invalid_options_are_explained_in_french(run: Run
         ("badges 1 a.pdf --blank 100", "de 0 à 99"),
     ):
         result = run("--db", demo, *typed.split())
-        assert (result.code > 0, message in result.err) == (True, True), result.err
+        assert result.code > 0, typed
+        assert message in result.err

@@ -116,13 +116,15 @@ def test_random_merges_keep_the_minute_book_and_locked_figures_and_are_fully_sep
 @pytest.mark.parametrize(
     ("one", "other", "is_same"),
     [
-        ("Élodie|Lambert|", "ELODIE|LAMBERT|e@t.fr", True),
-        ("Élodie|Lambert|", "Lambert|Élodie|", True),
-        ("Élodie|Lambert|e@t.fr", "É.|Lambert|E@t.fr", True),
-        ("Élodie|Lambert|e@t.fr", "Élodie|Martin|e@t.fr", True),
-        ("Élodie|Lambert|", "Élodie|Martin|", False),
-        ("Élodie|Lambert|accueil@t.fr", "Marc|Lambert|accueil@t.fr", False),
-        ("Élodie|Lambert|accueil@t.fr", "|Fontanel|accueil@t.fr", False),
+        pytest.param("Élodie|Lambert|", "ELODIE|LAMBERT|e@t.fr", True, id="other case and accents"),
+        pytest.param("Élodie|Lambert|", "Lambert|Élodie|", True, id="names swapped"),
+        pytest.param("Élodie|Lambert|e@t.fr", "É.|Lambert|E@t.fr", True, id="initial and same email"),
+        pytest.param("Élodie|Lambert|e@t.fr", "Élodie|Martin|e@t.fr", True, id="other last name and same email"),
+        pytest.param("Élodie|Lambert|", "Élodie|Martin|", False, id="other last name"),
+        pytest.param("Élodie|Lambert|accueil@t.fr", "Marc|Lambert|accueil@t.fr", False, id="shared mailbox"),
+        pytest.param(
+            "Élodie|Lambert|accueil@t.fr", "|Fontanel|accueil@t.fr", False, id="shared mailbox and no first name"
+        ),
     ],
 )
 def test_two_contacts_are_recognised_as_one_person_by_name_or_email(one: str, other: str, is_same: bool) -> None:

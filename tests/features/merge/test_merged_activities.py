@@ -56,18 +56,19 @@ def school(app: Application) -> School:
     return School(app)
 
 
-@pytest.mark.parametrize("side", [0, 1])
+@pytest.mark.parametrize("side", [0, 1], ids=["unpaid due kept", "paid due kept"])
 def test_paid_lessons_stay_paid_whichever_due_is_kept(app: Application, school: School, side: int) -> None:
     old = school.add_max()
     new = school.add_max("Piano")
     school.pay(new)
     (duplicate,) = app.merge.compare(old, new).duplicate_dues
     chosen = duplicate.calls[side]
-    assert (duplicate.staying, chosen.amount + chosen.added) == (duplicate.calls[1].id, 190)
+    assert duplicate.staying == duplicate.calls[1].id
+    assert chosen.amount + chosen.added == 190
 
     app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new, staying=frozenset({chosen.id})))
 
-    assert school.read(old) == ({"Piano"}, [40, 150], 0, 0)
+    assert school.read(old) == Enrolment({"Piano"}, [40, 150], balance=0, credit=0)
 
 
 def test_the_comparison_shows_both_enrolments(app: Application, school: School) -> None:
@@ -107,8 +108,8 @@ def test_separating_leaves_as_credit_what_was_paid_since_for_the_other_record(ap
 
     app.merge.unmerge(merge_id)
 
-    assert school.read(old) == ({"Danse"}, [40, 90], 0, 150)
-    assert school.read(new) == ({"Piano"}, [40, 150], 190, 0)
+    assert school.read(old) == Enrolment({"Danse"}, [40, 90], balance=0, credit=150)
+    assert school.read(new) == Enrolment({"Piano"}, [40, 150], balance=190, credit=0)
 
 
 def test_a_households_due_takes_the_activity_of_a_duplicate(app: Application, school: School) -> None:
@@ -119,7 +120,7 @@ def test_a_households_due_takes_the_activity_of_a_duplicate(app: Application, sc
     before = (school.read(old), school.read(new))
 
     merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
-    assert school.read(old) == ({"Danse", "Piano"}, [65, 90, 150], 0, 40)
+    assert school.read(old) == Enrolment({"Danse", "Piano"}, [65, 90, 150], balance=0, credit=40)
 
     app.merge.unmerge(merge_id)
     assert (school.read(old), school.read(new)) == before
@@ -134,7 +135,7 @@ def test_an_activity_and_its_payment_move_between_the_dues_of_two_housemates(app
     before = (school.read(old), school.read(new))
 
     merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
-    assert school.read(old) == ({"Danse", "Piano"}, [65, 90, 150], 0, 0)
+    assert school.read(old) == Enrolment({"Danse", "Piano"}, [65, 90, 150], balance=0, credit=0)
     assert sum(school.read(ida).lines) == 65
 
     app.merge.unmerge(merge_id)

@@ -39,7 +39,10 @@ SPRING = AccountingPeriod(date(2027, 1, 1), date(2027, 3, 31))
 def test_the_comparison_keeps_the_older_record_and_proposes_a_source_for_each_difference(app: Application) -> None:
     duplicates = prepare_duplicates(app)
     preview = app.merge.compare(duplicates.new, duplicates.old)
-    assert (preview.kept.id, preview.signs, preview.doubt, preview.obstacle) == (duplicates.old, ("SIRET",), "", "")
+    assert preview.kept.id == duplicates.old
+    assert preview.signs == ("SIRET",)
+    assert preview.doubt == ""
+    assert preview.obstacle == ""
     assert {point.key: point.source for point in preview.differences} == {
         "name": duplicates.new,
         "headcount": duplicates.new,
@@ -62,7 +65,9 @@ def test_a_merge_leaves_one_record_with_the_chosen_values_all_contacts_and_one_d
 
     kept = app.members.member(duplicates.old)
     assert (kept.name, kept.street, kept.channel) == ("Tramontane IA", "5, rue des Tisserands", Channel.PAPER)
-    assert (kept.headcounts[0].count, kept.notes, kept.memberships[0].joined_on.year) == (38, "Vu au salon", 2020)
+    assert kept.headcounts[0].count == 38
+    assert kept.notes == "Vu au salon"
+    assert kept.memberships[0].joined_on.year == 2020
     assert [(contact.name, contact.roles, contact.mobile) for contact in kept.contacts] == [
         ("Karim Khelifi", (ContactRoleKind.REPRESENTATIVE, ContactRoleKind.INVOICING), "+33612345678"),
         ("Élodie Lambert", (ContactRoleKind.ALTERNATE,), ""),
@@ -131,9 +136,11 @@ def test_cancelling_an_invoiced_due_issues_a_credit_note_that_undo_keeps(app: Ap
     app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(calls[1].id,), taxation=Taxation.OUTSIDE))
     assert app.merge.compare(duplicates.old, duplicates.new).duplicate_dues[0].staying == calls[1].id
 
+    # By default the invoiced due stays, so the merge can be undone entirely.
     assert_undoable(app, lambda: merge(app, duplicates.old, duplicates.new))
     app.undo()
 
+    # Keeping the other due cancels the invoiced one.
     merge_id = merge(app, duplicates.old, duplicates.new, staying=frozenset({calls[0].id}))
     assert "AV-2027-0001" in app.merge.preview_unmerge(merge_id).stays[0].title
 
@@ -199,7 +206,9 @@ def test_a_frozen_roll_keeps_both_lines_with_one_vote_and_a_proxy_follows_the_me
     merge_id = merge(app, duplicates.new, duplicates.old)
     after = app.meetings.roll(duplicates.meeting_id)
     votes = {entry.party_id: entry.votes for entry in after.entries}
-    assert (len(after.entries), votes[duplicates.old], votes[duplicates.new]) == (len(before.entries), 0, 1)
+    assert len(after.entries) == len(before.entries)
+    assert votes[duplicates.old] == 0
+    assert votes[duplicates.new] == 1
     assert after.quorum.base == before.quorum.base - 1
 
     app.merge.unmerge(merge_id)
@@ -258,11 +267,8 @@ def test_a_former_member_entered_anew_is_readmitted_under_the_old_number(app: Ap
     assert dump_tables(app.store) == before
 
 
-def test_a_future_resignation_and_a_refused_consent_of_the_absorbed_record_are_kept(
-    app: Application, clock: FixedClock
-) -> None:
+def test_a_refused_consent_of_the_absorbed_record_is_kept(app: Application) -> None:
     duplicates = prepare_duplicates(app)
-    app.members.change_state(ChangeState(party_id=duplicates.new, state=State.RESIGNED, since=date(2027, 12, 31)))
     for party_id in (duplicates.old, duplicates.new):
         app.members.add_consent(AddConsent(party_id=party_id, purpose=Purpose.NEWSLETTER, given_on=SPRING.first_on))
     app.members.add_consent(
@@ -273,6 +279,12 @@ def test_a_future_resignation_and_a_refused_consent_of_the_absorbed_record_are_k
     consents = app.members.member(duplicates.old).consents
     assert consents
     assert all(consent.withdrawn_on for consent in consents)
+
+
+def test_a_future_resignation_of_the_absorbed_record_is_kept(app: Application, clock: FixedClock) -> None:
+    duplicates = prepare_duplicates(app)
+    app.members.change_state(ChangeState(party_id=duplicates.new, state=State.RESIGNED, since=date(2027, 12, 31)))
+    merge(app, duplicates.old, duplicates.new)
 
     set_clock_date(clock, date(2028, 1, 2))
     assert app.members.apply_scheduled_states() == 1
@@ -294,10 +306,15 @@ def test_changes_made_after_a_merge_stay_with_the_kept_record_as_the_preview_say
     assert_undoable(app, lambda: app.merge.unmerge(merge_id))
     old = app.members.member(duplicates.old)
     new = app.members.member(duplicates.new)
-    assert (old.name, old.street, len(old.contacts)) == ("Tramontane I.A.", "9, rue Neuve", 1)
-    assert (new.is_archived, new.memberships[0].state, len(new.contacts)) == (False, State.ACTIVE, 2)
+    assert old.name == "Tramontane I.A."
+    assert old.street == "9, rue Neuve"
+    assert len(old.contacts) == 1
+    assert not new.is_archived
+    assert new.memberships[0].state == State.ACTIVE
+    assert len(new.contacts) == 2
     assert len(app.dues.payments_for(duplicates.old)) == 2
 
+    # A merge is separated only once.
     with pytest.raises(NotFoundError, match="déjà séparées"):
         app.merge.unmerge(merge_id)
 
@@ -317,14 +334,23 @@ def test_chained_merges_are_separated_latest_first(app: Application) -> None:
     assert dump_tables(app.store) == before
 
 
-def test_a_merge_of_different_kinds_of_one_record_or_of_a_member_into_a_contact_is_refused(app: Application) -> None:
+def test_a_merge_of_a_firm_with_a_person_is_refused(app: Application) -> None:
+    duplicates = prepare_duplicates(app)
+    person = app.members.add_member(AddMember(kind=PartyKind.PERSON, last_name="Khelifi", category_id=COMPANIES))
+    with pytest.raises(PartyKindMismatchError):
+        merge(app, duplicates.old, person)
+
+
+def test_a_merge_of_a_record_with_itself_is_refused(app: Application) -> None:
+    duplicates = prepare_duplicates(app)
+    with pytest.raises(CannotMergeError, match="deux fois la même fiche"):
+        merge(app, duplicates.old, duplicates.old)
+
+
+def test_a_merge_of_a_member_into_a_contact_is_refused(app: Application) -> None:
     duplicates = prepare_duplicates(app)
     person = app.members.add_member(AddMember(kind=PartyKind.PERSON, last_name="Khelifi", category_id=COMPANIES))
     contact = app.members.member(duplicates.old).contacts[0].person_id
-    with pytest.raises(PartyKindMismatchError):
-        merge(app, duplicates.old, person)
-    with pytest.raises(CannotMergeError, match="deux fois la même fiche"):
-        merge(app, duplicates.old, duplicates.old)
     with pytest.raises(CannotMergeError, match="Conservez cette fiche"):
         merge(app, contact, person)
 
@@ -380,4 +406,10 @@ def test_the_journal_shows_a_merge_once_and_none_of_the_moved_rows(app: Applicat
     (line,) = (entry for entry in record.journal if entry.title.startswith("Fusion avec"))
     assert line.hour is not None
     assert not [text for text in record.overview.history[0].details if text.startswith(("Effectif", "Domaines"))]
-    assert app.merge.preview_unmerge(app.merge.merges()[0].id).sections[0][0].endswith(app.merge.merges()[0].number)
+
+
+def test_the_preview_of_a_separation_names_the_number_of_the_absorbed_record(app: Application) -> None:
+    duplicates = prepare_duplicates(app)
+    merge(app, duplicates.old, duplicates.new)
+    merge_row = app.merge.merges()[0]
+    assert app.merge.preview_unmerge(merge_row.id).sections[0][0].endswith(merge_row.number)

@@ -72,6 +72,7 @@ def test_a_phone_receives_the_names_but_no_email_or_note(
     assert [person["name"] for person in response["people"]] == ["Zoé Aubert"]
     assert not any(private in json.dumps(response) for private in ("quai.example", "Allergique"))
 
+    # The list is sent again only once it has changed.
     assert "people" not in exchange(check_in_server, revision=response["revision"])
     app.events.check_in(load_zoe(app, event_id).id)
     assert exchange(check_in_server, revision=response["revision"])["people"][0]["here"]
@@ -84,7 +85,8 @@ def test_a_check_in_is_dated_when_it_was_tapped_and_is_not_on_the_computers_undo
     send_action(check_in_server, gesture("in", person=load_zoe(app, event_id).id, age=600))
     arrived_at = load_zoe(app, event_id).arrived_at
     assert arrived_at is not None
-    assert (arrived_at.time(), app.history(limit=1)[0].actor) == (time(8, 10), "Téléphone 1")
+    assert arrived_at.time() == time(8, 10)
+    assert app.history(limit=1)[0].actor == "Téléphone 1"
     assert app.undo_log.next_undo() == last
 
 
@@ -153,8 +155,10 @@ def test_a_members_contact_typed_as_a_guest_counts_for_the_member(
     (row,) = (row for row in app.events.registrations(event_id) if row.name == "Karim Gacem")
     assert (row.person_id, row.organisation_id) == ids
 
+    # A guest whose firm only resembles a member's name gives a warning.
     doubt = send_action(check_in_server, gesture("guest", text="Théo Bonnet", organisation="Fibralis"))
-    assert (doubt["tone"], "Travaille chez Fibralis Réseaux" in doubt["detail"]) == ("warn", True)
+    assert doubt["tone"] == "warn"
+    assert "Travaille chez Fibralis Réseaux" in doubt["detail"]
 
 
 def test_a_guest_is_added_once_with_a_cleaned_name_and_a_number_is_no_name(
@@ -183,14 +187,12 @@ def test_an_unpaid_ticket_is_shown_in_the_list_and_at_check_in(app: Application,
     with closing(MobileCheckInServer(app, dinner, "127.0.0.1", port=0)) as check_in_server:
         (listed,) = exchange(check_in_server)["people"]
         response = send_action(check_in_server, gesture("in", person=listed["id"]))
-    assert (listed["remark"].split(), response["detail"], response["tone"]) == (
-        ["15,00", "€", "à", "payer"],
-        listed["remark"],
-        "warn",
-    )
+    assert listed["remark"].split() == ["15,00", "€", "à", "payer"]
+    assert response["detail"] == listed["remark"]
+    assert response["tone"] == "warn"
 
 
-def test_scanning_refuses_invalid_codes_and_accepts_a_card_and_a_badge(
+def test_scanning_an_invalid_code_is_refused_with_its_reason(
     app: Application, event_id: int, check_in_server: MobileCheckInServer, person: tuple[int, int]
 ) -> None:
     key = app.association.detail().card_key
@@ -204,19 +206,27 @@ def test_scanning_refuses_invalid_codes_and_accepts_a_card_and_a_badge(
     }
     for code, why in refused.items():
         response = send_action(check_in_server, gesture("scan", text=code))
-        assert (response["verdict"], why in response["text"]) == ("Code QR refusé", True), response
+        assert response["verdict"] == "Code QR refusé", response
+        assert why in response["text"]
+    assert app.events.detail(event_id).row.counts.present == 0
+
+
+def test_a_scanned_card_checks_in_once_confirmed_and_a_badge_at_once(
+    app: Application, event_id: int, check_in_server: MobileCheckInServer, person: tuple[int, int]
+) -> None:
+    key = app.association.detail().card_key
+    number = app.cards.draft().cards[0].number
 
     card = build_card_code(key, number, date(2027, 12, 31))
     response = send_action(check_in_server, gesture("scan", text=card))
-    assert (response["verdict"], response["may_add"], app.events.detail(event_id).row.counts.present) == (
-        "Code QR valide",
-        True,
-        0,
-    )
+    assert response["verdict"] == "Code QR valide"
+    assert response["may_add"]
+    assert app.events.detail(event_id).row.counts.present == 0
     assert send_action(check_in_server, gesture("bearer", text=card))["tone"] == "ok"
 
     badge = build_badge_code(key, event_id, str(load_zoe(app, event_id).id))
-    assert [send_action(check_in_server, gesture("scan", text=badge))["tone"] for _twice in range(2)] == ["ok", "warn"]
+    assert send_action(check_in_server, gesture("scan", text=badge))["tone"] == "ok"
+    assert send_action(check_in_server, gesture("scan", text=badge))["tone"] == "warn", "it is already checked in"
     assert app.events.detail(event_id).row.counts.present == 2
 
 
@@ -270,11 +280,12 @@ def test_the_server_stops_an_hour_after_the_end_of_the_event(
         request(check_in_server)
 
 
-def test_the_server_does_not_start_for_a_read_only_file_or_a_cancelled_event(
-    app: Application, event_id: int, target: str
-) -> None:
+def test_the_server_does_not_start_for_a_read_only_file(event_id: int, target: str) -> None:
     with closing(Store.open(target, read_only=True)) as store, pytest.raises(CheckInUnavailableError):
         MobileCheckInServer(Application(store), event_id, "127.0.0.1", port=0)
+
+
+def test_the_server_does_not_start_for_a_cancelled_event(app: Application, event_id: int) -> None:
     app.events.cancel_event(event_id)
     with pytest.raises(CheckInUnavailableError):
         MobileCheckInServer(app, event_id, "127.0.0.1", port=0)

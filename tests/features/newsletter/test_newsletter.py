@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-from dataclasses import replace
 from datetime import date, time, timedelta
 from email import message_from_bytes
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -140,14 +139,23 @@ def test_an_unsubscribe_reply_stops_the_tenders_or_the_whole_newsletter(
     assert opt_out.withdrawn_on == date(2027, 5, 30)
 
 
-def test_a_reply_from_an_unknown_sender_or_with_another_subject_unsubscribes_nobody(
-    app: Application, reader_ids: dict[str, int]
-) -> None:
-    newsletter = app.service(NewsletterService)
+@pytest.mark.usefixtures("reader_ids")
+def test_an_unsubscribe_reply_from_an_unknown_sender_is_refused(app: Application) -> None:
+    reply = build_reply("ami@ailleurs.example", "Ne plus recevoir la lettre")
     with pytest.raises(UnknownReaderError, match="ami@ailleurs"):
-        newsletter.process_unsubscribe_reply(build_reply("ami@ailleurs.example", "Ne plus recevoir la lettre"))
-    assert newsletter.process_unsubscribe_reply(build_reply("claire@abeille.example", "Merci pour la lettre")) is None
-    assert newsletter.process_unsubscribe_reply(build_reply("", "Ne plus recevoir la lettre")) is None
+        app.service(NewsletterService).process_unsubscribe_reply(reply)
+
+
+@pytest.mark.usefixtures("reader_ids")
+@pytest.mark.parametrize(
+    ("sender", "subject"),
+    [("claire@abeille.example", "Merci pour la lettre"), ("", "Ne plus recevoir la lettre")],
+    ids=["another subject", "no sender"],
+)
+def test_a_reply_with_another_subject_or_no_sender_unsubscribes_nobody(
+    app: Application, sender: str, subject: str
+) -> None:
+    assert app.service(NewsletterService).process_unsubscribe_reply(build_reply(sender, subject)) is None
 
 
 def test_a_contact_who_consents_gets_his_own_copy_besides_his_company(
@@ -171,8 +179,11 @@ def test_a_cancelled_event_is_dropped_from_the_issue(app: Application, reader_id
 
     app.events.cancel_event(workshop)
     issue = newsletter.issue()
-    assert (issue.dates, issue.dropped, issue.next_on) == ((), ("Atelier Export",), None)
+    assert issue.dates == ()
+    assert issue.dropped == ("Atelier Export",)
+    assert issue.next_on is None
 
+    # With no event in the issue, the date of the next one is given.
     event(app, "La rentrée", date(2027, 9, 7))
     assert newsletter.issue().next_on == date(2027, 9, 7)
 
@@ -327,6 +338,7 @@ def test_an_issue_is_sent_once_unless_its_mailing_is_withdrawn(app: Application,
     assert newsletter.issue().state is IssueState.DRAFT
     again = send(app, newsletter.letters())
 
+    # The next issue can be prepared early, and that can be undone.
     clock.instant += timedelta(days=3)
     assert newsletter.issue().mailing_id == again
     assert newsletter.prepare_next() == WEEK + timedelta(weeks=1)
@@ -342,6 +354,8 @@ def test_an_unsent_issue_is_pending_from_friday_unless_skipped(app: Application,
     assert newsletter.find_unsent_issue() is None  # nobody ever sent one
 
     send(app, newsletter.letters())
+
+    # The Thursday of the next week, then its Friday.
     clock.instant += timedelta(days=6)
     assert newsletter.find_unsent_issue() is None
 
@@ -384,11 +398,10 @@ def test_a_picture_is_embedded_in_the_letter_and_a_document_is_attached(
     postal_reader = find_reader(letters, PAPER)
     assert "Le nouveau local Pièce jointe : Plan.pdf" in newsletter_text(letters, WOMAN)
     names = [file.name for file in letters.attached_files]
-    assert (
-        [file.name for file in letters.build_attachments(woman, names)],
-        letters.build_attachments(postal_reader, names),
-    ) == (names, ())
+    assert [file.name for file in letters.build_attachments(woman, names)] == names
+    assert letters.build_attachments(postal_reader, names) == ()
 
+    # In the e-mail, the picture is shown in the page and only the document is an attachment.
     page = render_letter_html(letters.build_letter(woman, by_email=True))
     files = tuple(
         Attachment(name=file.name, content=file.content, kind=file.media_type) for file in letters.attached_files
@@ -400,9 +413,17 @@ def test_a_picture_is_embedded_in_the_letter_and_a_document_is_attached(
     assert f"cid:{shown['Content-ID'].strip('<>')}" in page
     assert [part.get_filename() for part in sent.walk() if part.get_content_disposition() == "attachment"] == names[1:]
 
+    # The letter can be printed too.
     letters.write_pages(io.BytesIO(), [postal_reader], ())
+
+
+@pytest.mark.usefixtures("reader_ids")
+def test_a_picture_in_an_unsupported_format_is_refused(app: Application) -> None:
+    newsletter = app.service(NewsletterService)
     with pytest.raises(UserError, match="PNG"):
-        newsletter.add_block(replace(picture, content=b"GIF89a"))
+        newsletter.add_block(
+            AddBlock(week=WEEK, kind=BlockKind.IMAGE, text="Le nouveau local", file_name="local.png", content=b"GIF89a")
+        )
 
 
 def test_a_pasted_address_proposes_title_deadline_and_domains(app: Application, reader_ids: dict[str, int]) -> None:
@@ -431,6 +452,7 @@ def test_a_pasted_address_proposes_title_deadline_and_domains(app: Application, 
         (WEB,),
     )
 
+    # Neither the server, now closed, nor a local file gives a suggestion.
     for nowhere in (link, "file:///etc/hostname"):
         assert newsletter.suggest_tender_from_link(nowhere) == TenderRow(id=0, title="", link=nowhere)
 

@@ -61,6 +61,8 @@ def test_duplicates_are_reviewed_with_the_keyboard_and_a_double_keypress_merges_
     dialog = wait_for_dialog(user)
     assert_no_cut_text(dialog, allow_elided=True)
     assert [*dialog.field_chooser.value_buttons][:2] == ["name", "address"]
+
+    # Choose the kept record's name, then the duplicate's address.
     user.press("Left", "Return", "Left", "Right")
     user.press_twice("Ctrl+Return")
     (merge,) = page.app.merge.merges()
@@ -85,6 +87,8 @@ def test_duplicates_are_reviewed_with_the_keyboard_and_a_double_keypress_merges_
 
 def test_the_due_to_keep_follows_the_kept_record_until_the_user_chooses_one(page: MembersPage, qtbot: Any) -> None:
     app = page.app
+
+    # Find two firms whose latest dues differ in amount.
     latest = [due for row in list_up_to_date_firms(page)[:20] for due in app.overview.detail(row.id).dues[:1]]
     by_amount = {due.called: due for due in latest if due.year == max(other_due.year for other_due in latest)}
     calls = {due.party_id: due for due in [*by_amount.values()][:2]}
@@ -160,7 +164,8 @@ def test_active_filters_are_saved_as_a_list_that_follows_later_changes(page: Mem
     user.type("Petits retards")
     user.press("Return")
     user.wait(200)
-    assert (page.toolbar.fields[""].text().strip(), page.view.shown_rows()) == ("Petits retards", shown)
+    assert page.toolbar.fields[""].text().strip() == "Petits retards"
+    assert page.view.shown_rows() == shown
     assert page.toolbar.build_chip_menu("").actions()[0].text() == f"Petits retards ({len(shown)})"
 
     page.app.members.archive_members([shown[0].id])
@@ -201,7 +206,8 @@ def test_with_several_matching_firms_return_keeps_the_list_open_until_one_is_cho
     assert firm_field.control.completer().popup().isVisible()
 
     user.press("Down", "Return")
-    assert (firm_field.state, form.fields["since"].y()) == ("ok", top)
+    assert firm_field.state == "ok"
+    assert form.fields["since"].y() == top
     wait_for_dialog(user).reject()
 
 
