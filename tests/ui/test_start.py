@@ -177,4 +177,5 @@ runner.close()
 def test_garbage_is_collected_in_the_gui_thread_between_events(home: Path) -> None:
     """Freeing widgets in another thread, or while Qt iterates over them, crashes the program."""
     process = subprocess.run([sys.executable, "-c", _GARBAGE_SCRIPT], capture_output=True, text=True, timeout=60)
-    assert (process.stdout, process.returncode) == ("after the work\nfreed in MainThread\n", 0), process.stderr
+    assert process.returncode == 0, process.stderr
+    assert process.stdout == "after the work\nfreed in MainThread\n", process.stderr

@@ -73,6 +73,11 @@ def list_names(model: RowTableModel) -> list[str]:
     return [row.name for row in model.shown_rows()]
 
 
+def find_checkbox(view: RowTableView, line: int) -> QPoint:
+    """Return a point in the checkbox of a line, which is 36 pixels high."""
+    return QPoint(20, view.rowViewportPosition(line) + 18)
+
+
 @pytest.fixture
 def view(qtbot: QtBot, app_theme: Theme) -> RowTableView:
     model = RowTableModel(COLUMNS)
@@ -95,17 +100,27 @@ def test_a_search_ignores_accents_case_ligatures_and_the_order_of_words(app_them
     assert len(list_names(model)) == 4
 
 
-def test_names_sort_in_french_order_and_amounts_by_value_with_empty_ones_last(app_theme: Theme) -> None:
+def test_names_sort_in_french_order(app_theme: Theme) -> None:
     model = RowTableModel(COLUMNS)
     model.replace(ROWS)
     model.sort_by("name")
     assert list_names(model) == ["atelier Brume", "Cœur d’Auvergne", "Épure", "Zénith"]
 
+
+def test_amounts_sort_by_value_with_empty_ones_last(app_theme: Theme) -> None:
+    model = RowTableModel(COLUMNS)
+    model.replace(ROWS)
     model.sort_by("owed")
     assert [row.owed for row in model.shown_rows()] == [Decimal("9.00"), Decimal("90.00"), Decimal("600.00"), None]
 
     model.sort_by("owed", True)
     assert [row.owed for row in model.shown_rows()] == [Decimal("600.00"), Decimal("90.00"), Decimal("9.00"), None]
+
+
+def test_removing_the_sort_restores_the_original_order(app_theme: Theme) -> None:
+    model = RowTableModel(COLUMNS)
+    model.replace(ROWS)
+    model.sort_by("owed", True)
 
     model.sort_by(None)
     assert model.shown_rows() == ROWS
@@ -196,8 +211,7 @@ def test_ctrl_a_space_a_click_on_a_box_and_escape_change_the_selection(view: Row
     qtbot.keyClick(view, Qt.Key.Key_Space)
     assert {row.id for row in view.selected_rows()} == {2, 3, 4}
 
-    box = QPoint(20, view.rowViewportPosition(0) + 18)
-    qtbot.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=box)
+    qtbot.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=find_checkbox(view, 0))
     assert len(view.selected_rows()) == 4
 
     qtbot.keyClick(view, Qt.Key.Key_Escape)
@@ -206,8 +220,7 @@ def test_ctrl_a_space_a_click_on_a_box_and_escape_change_the_selection(view: Row
 
 def test_first_tick_drops_the_current_row_from_the_selection(view: RowTableView, qtbot: QtBot) -> None:
     def tick(line: int) -> set[int]:
-        box = QPoint(20, view.rowViewportPosition(line) + 18)
-        qtbot.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=box)
+        qtbot.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=find_checkbox(view, line))
         return {row.id for row in view.selected_rows()}
 
     current, first, second = (view.rows_model().id_at(line) for line in range(3))
@@ -248,7 +261,7 @@ def test_a_copy_pastes_into_excel_as_a_table(view: RowTableView, qtbot: QtBot) -
     lines = QGuiApplication.clipboard().text().split("\r\n")
     assert lines[0] == "Organisation\tVille\tReste"
     assert lines[1] == "Épure\tIssaudre\t90.00"
-    assert len(lines) == 6
+    assert len(lines) == 6  # the titles, four rows and the empty end
 
 
 def test_columns_are_hidden_moved_kept_and_restored(view: RowTableView, qtbot: QtBot, app_theme: Theme) -> None:
@@ -280,7 +293,7 @@ def test_the_stretching_column_takes_the_room_left(view: RowTableView, qapp: QAp
 
 def test_a_click_on_a_title_sorts_then_reverses(view: RowTableView, qtbot: QtBot) -> None:
     header = view.horizontalHeader()
-    point = QPoint(header.sectionViewportPosition(1) + 40, 10)
+    point = QPoint(header.sectionViewportPosition(1) + 40, 10)  # inside the title of the names
     qtbot.mouseClick(header.viewport(), Qt.MouseButton.LeftButton, pos=point)
     assert view.rows_model().sorted_by == ("name", False)
 
@@ -347,6 +360,8 @@ def test_select_id_selects_one_row_even_while_a_modifier_key_is_held(
 ) -> None:
     view.select_id(1)
     QTest.keyPress(view.windowHandle(), Qt.Key.Key_F9, held)
+
+    # The second call must not toggle the row off.
     selections = [(view.select_id(4), [row.id for row in view.selected_rows()]) for _again in range(2)]
     QTest.keyRelease(view.windowHandle(), Qt.Key.Key_F9, held)
     assert selections == [(True, [4])] * 2
@@ -361,6 +376,8 @@ def test_a_long_badge_stays_in_its_column(app_theme: Theme, width: int) -> None:
     image.fill(0)
     with QPainter(image) as painter:
         CellPainter().paint_cell(painter, column, "Cotisation non demandée", 0, 0, width, 36, 8, False)
+
+    # On the middle line of the cell, nothing is painted beyond the column.
     assert max(x for x in range(300) if image.pixel(x, 18)) < width
 
 

@@ -174,6 +174,7 @@ def test_every_font_file_has_the_french_characters(app_theme: Theme) -> None:
     from PySide6.QtGui import QRawFont
 
     for file in resource_path("fonts", "inter").glob("*.ttf"):
+        # Glyph 0 stands for a missing character.
         assert 0 not in QRawFont(str(file), 13).glyphIndexesForString("ÉÈÊÇŒœ«»’€−×\u00a0\u202f"), file.name
 
 

@@ -51,19 +51,31 @@ def test_welcome_page_focuses_its_first_card_where_enter_creates_an_association(
         qtbot.keyClick(page.create_card, Qt.Key.Key_Return)
 
 
-def test_ctrl_d_on_the_welcome_page_asks_for_the_demonstration(window: MainWindow, qtbot: QtBot) -> None:
+def test_ctrl_d_on_the_welcome_page_asks_for_the_club_demonstration(window: MainWindow, qtbot: QtBot) -> None:
     page = window.current_page()
     assert isinstance(page, WelcomePage)
 
     page.demonstration_requested.disconnect()
     with qtbot.waitSignal(page.demonstration_requested) as club:
         qtbot.keyClick(page.create_card, Qt.Key.Key_D, Qt.KeyboardModifier.ControlModifier)
+    assert club.args == ["club"]
+
+
+def test_cluster_button_of_the_welcome_page_asks_for_the_cluster_demonstration(
+    window: MainWindow, qtbot: QtBot
+) -> None:
+    page = window.current_page()
+    assert isinstance(page, WelcomePage)
+
+    page.demonstration_requested.disconnect()
     with qtbot.waitSignal(page.demonstration_requested) as cluster:
         page.cluster_button.click()
-    assert (club.args, cluster.args) == (["club"], ["metropole"])
+    assert cluster.args == ["metropole"]
 
 
-def test_a_recent_file_is_offered_by_its_name(window: MainWindow, demonstration: Path, qtbot: QtBot) -> None:
+def test_a_recent_file_is_offered_by_its_name_unless_it_is_gone(
+    window: MainWindow, demonstration: Path, qtbot: QtBot
+) -> None:
     window.settings.recent_files = [str(demonstration), "/gone/other.secretariat"]
     window.show_welcome()
     page = window.current_page()
@@ -149,6 +161,8 @@ def test_notice_with_a_warning_stays_visible_and_grows_to_fit_its_text(demo_wind
     app = demo_window.context.app
     notice = demo_window.overlay.notice
     assert app is not None
+
+    # An event on a public holiday gets a warning.
     day = date(app.clock.today(str(app.zone)).year + 1, 7, 14)
     event_id = app.events.create_event(
         CreateEvent(title="Rencontre " * 12, starts_on=day, starts=time(9), ends_on=day, ends=time(12))
@@ -228,6 +242,8 @@ def test_shift_f6_goes_to_the_last_area_when_none_has_the_focus(demo_window: Mai
     demo_window.activateWindow()
     demo_window.header.last_control.setFocus()
     settle(demo_window)
+
+    # The area after the last one is the first, which holds the tabs.
     _trigger_action(demo_window, "previous_area")
     _trigger_action(demo_window, "next_area")
     assert demo_window.focusWidget() is demo_window.header.tab("home")
@@ -238,11 +254,14 @@ def test_keys_are_shown_by_their_french_names(window: MainWindow) -> None:
     assert shown == "Maj+F6"
 
 
-def test_menus_are_french_and_their_mnemonics_are_unique(window: MainWindow) -> None:
+def test_menu_titles_are_french(window: MainWindow) -> None:
     bar = window.menuBar()
     titles = [action.text().replace("&", "") for action in bar.actions()]
     assert titles == ["Fichier", "Édition", "Liste", "Affichage", "Association", "Aide"]
 
+
+def test_every_menu_entry_has_a_mnemonic_of_its_own(window: MainWindow) -> None:
+    bar = window.menuBar()
     for where, actions in [("the bar", bar.actions()), *_list_submenus(bar.actions())]:
         letters = Counter(_find_mnemonic(action.text()) for action in actions if action.text())
         assert [letter for letter, count in letters.items() if letter and count > 1] == [], where

@@ -29,10 +29,10 @@ def test_window_entirely_on_a_screen_is_not_moved(frame: QRect) -> None:
 @pytest.mark.parametrize(
     ("frame", "geometry"),
     [
-        (QRect(-300, 100, 1000, 600), QRect(0, 100, 1000, 600)),
-        (QRect(300, 400, 1000, 600), QRect(300, 128, 1000, 600)),
-        (QRect(0, 0, 1366, 900), LAPTOP),
-        (QRect(1500, 0, 2400, 600), QRect(1366, 0, 1920, 600)),
+        pytest.param(QRect(-300, 100, 1000, 600), QRect(0, 100, 1000, 600), id="past the left edge"),
+        pytest.param(QRect(300, 400, 1000, 600), QRect(300, 128, 1000, 600), id="past the bottom edge"),
+        pytest.param(QRect(0, 0, 1366, 900), LAPTOP, id="too tall"),
+        pytest.param(QRect(1500, 0, 2400, 600), QRect(1366, 0, 1920, 600), id="too wide for the second screen"),
     ],
 )
 def test_a_window_that_leaves_its_screen_is_brought_back(frame: QRect, geometry: QRect) -> None:
@@ -42,10 +42,10 @@ def test_a_window_that_leaves_its_screen_is_brought_back(frame: QRect, geometry:
 @pytest.mark.parametrize(
     "frame",
     [
-        QRect(1500, 0, 1000, 600),
-        QRect(40, -400, 1000, 600),
-        QRect(40, 720, 900, 500),
-        QRect(-1000, 0, 1000, 600),
+        pytest.param(QRect(1500, 0, 1000, 600), id="right of the screen"),
+        pytest.param(QRect(40, -400, 1000, 600), id="title bar above the screen"),
+        pytest.param(QRect(40, 720, 900, 500), id="almost below the screen"),
+        pytest.param(QRect(-1000, 0, 1000, 600), id="left of the screen"),
     ],
 )
 def test_a_window_out_of_reach_is_centred(frame: QRect) -> None:
@@ -119,4 +119,4 @@ def test_the_first_window_fills_a_screen_that_is_smaller_than_it(
     restore_window_geometry(plain_window, "")
     assert plain_window.isMaximized()
     assert area.contains(plain_window.normalGeometry())
-    assert plain_window.minimumHeight() < area.height() - 30
+    assert plain_window.minimumHeight() < area.height() - 30  # leaves room for the title bar

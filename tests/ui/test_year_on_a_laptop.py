@@ -74,7 +74,7 @@ def test_narrow_stepper_shows_only_the_detail_of_the_current_step() -> None:
             ]
         )
         stepper.resize(220, stepper.sizeHint().height())
-        return stepper.grab(QRect(0, 28, 220, 16)).toImage()
+        return stepper.grab(QRect(0, 28, 220, 16)).toImage()  # the line of the details
 
     assert grab_details("hier", "") == grab_details("", "") != grab_details("", "en cours d’envoi")
 
