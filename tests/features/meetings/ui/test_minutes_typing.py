@@ -82,6 +82,7 @@ def test_new_items_follow_each_other_and_can_be_moved(window: MainWindow, page: 
     add("Vote", text="Le piano est vendu.", is_unanimous=True)
     assert "3. Sorties Trois sorties sont prévues. 4. Piano Deuxième résolution" in editor_text(view)
 
+    # Move the fourth item, « Piano », up two places.
     view.outline.lines.setCurrentRow(4)
     for _step in range(2):
         view.outline.move_up.click()
@@ -117,7 +118,7 @@ def test_a_number_typed_over_those_represented_reaches_its_field(window: MainWin
     act(page.context, lambda _p: meetings.record_totals(meeting_id, AttendanceTotals(present=3, represented=3)))
     settle(window)
     select(page, "3 membres", "3")
-    page.minutes.text.find("3")
+    page.minutes.text.find("3")  # The next 3 is the number represented.
 
     QTest.keyClicks(page.minutes.text, "2")
     QTest.qWait(TYPING_PAUSE_MS)
@@ -128,7 +129,7 @@ def test_a_number_typed_over_those_represented_reaches_its_field(window: MainWin
     submit_fact_dialog(partial(settle, window))
 
 
-@pytest.mark.parametrize(("selected", "expected"), [("3", ("14", "2")), ("2", ("3", "14"))])
+@pytest.mark.parametrize(("selected", "expected"), [("3", ("14", "2")), ("2", ("3", "14"))], ids=["for", "against"])
 def test_a_count_typed_slowly_over_a_vote_reaches_its_field(
     page: MeetingsPage, selected: str, expected: tuple[str, str]
 ) -> None:

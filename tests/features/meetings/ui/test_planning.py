@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date, time, timedelta
 from pathlib import Path
 
@@ -52,6 +53,11 @@ def add_board_meeting(app: Application, on: date, state: MeetingState | None = N
         app.meetings.convene(meeting)
         app.meetings.end_meeting(meeting, state)
     return meeting
+
+
+def find_election_dialog() -> ElectionSetupDialog:
+    shown = (widget for widget in QApplication.topLevelWidgets() if widget.isVisible())
+    return next(widget for widget in shown if isinstance(widget, ElectionSetupDialog))
 
 
 def test_planning_shows_each_deadline_with_its_rule(page: MeetingsPage, app: Application, settle: Settle) -> None:
@@ -113,6 +119,7 @@ def test_a_second_meeting_is_called_from_the_page(page: MeetingsPage, app: Appli
     assert_accessible(dialog)
     assert dialog.form.value("held_on") == date(2027, 7, 3)
 
+    # The date is required, and must leave the notice period.
     dialog.form.set_values({"held_on": None})
     dialog.call.click()
     assert dialog.form.invalid_keys() == ("held_on",)
@@ -191,9 +198,10 @@ def test_unprepared_votes_are_listed_and_the_item_menu_leads_to_the_election(
     settle()
     rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
     assert "Postes et candidats à saisir" in rules_text
-    assert "résolution à rédiger" in rules_text or "résolutions à rédiger" in rules_text
+    assert re.search("résolutions? à rédiger", rules_text)
     assert "Ordre du jour complet" not in rules_text
 
+    # Click the « … » button, at the right end of the last item.
     items = page.view.agenda.items
     line = items.visualRect(items.model().index(items.count() - 1, 0))
     QTest.mouseClick(items.viewport(), Qt.MouseButton.LeftButton, pos=line.center() + QPoint(line.width() // 2 - 20, 0))
@@ -213,13 +221,10 @@ def test_candidates_of_an_election_are_entered_from_the_agenda(
 
     page.record_actions.edit_election(detail.agenda[0])
     settle()
-    dialog = next(
-        widget
-        for widget in QApplication.topLevelWidgets()
-        if isinstance(widget, ElectionSetupDialog) and widget.isVisible()
-    )
+    dialog = find_election_dialog()
     assert_accessible(dialog)
 
+    # The number of seats is required.
     dialog.form.set_values({"seats": ""})
     dialog.save()
     assert dialog.form.invalid_keys() == ("seats",)
@@ -230,7 +235,8 @@ def test_candidates_of_an_election_are_entered_from_the_agenda(
         dialog.add_candidate()
         settle()
 
-    dialog.person.setText("a")  # several members
+    # A name that matches several members is refused.
+    dialog.person.setText("a")
     dialog.person.returnPressed.emit()
     settle()
     assert "Plusieurs personnes" in dialog.error_strip.text.text()
@@ -246,7 +252,8 @@ def test_candidates_of_an_election_are_entered_from_the_agenda(
     dialog.save()
     settle()
     (election,) = app.voting.elections(detail.id)
-    assert (election.seats, len(election.candidates)) == (4, 3)
+    assert election.seats == 4
+    assert len(election.candidates) == 3
     assert not any(
         isinstance(widget, ElectionSetupDialog) and widget.isVisible() for widget in QApplication.topLevelWidgets()
     )
@@ -259,11 +266,7 @@ def test_an_election_created_by_mistake_is_deleted_and_its_agenda_item_stays(
     assert detail is not None
     page.record_actions.edit_election(detail.agenda[0])
     settle()
-    dialog = next(
-        widget
-        for widget in QApplication.topLevelWidgets()
-        if isinstance(widget, ElectionSetupDialog) and widget.isVisible()
-    )
+    dialog = find_election_dialog()
     assert not dialog.delete_button.isVisible()
 
     dialog.person.setText("Claire Aubert")
@@ -293,12 +296,10 @@ def test_a_candidate_without_the_seniority_is_refused_in_the_editor_where_the_st
 
     page.record_actions.edit_election(detail.agenda[0])
     settle()
-    dialog = next(
-        widget
-        for widget in QApplication.topLevelWidgets()
-        if isinstance(widget, ElectionSetupDialog) and widget.isVisible()
-    )
-    for _twice in range(2):
+    dialog = find_election_dialog()
+
+    # Trying again must not create a second election.
+    for _attempt in range(2):
         dialog.person.setText("abeille")
         dialog.add_candidate()
         settle()

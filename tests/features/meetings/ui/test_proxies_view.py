@@ -93,6 +93,11 @@ def type_proxy(proxies_view: ProxiesView, settle: Settle, giver: str, holder: st
     settle()
 
 
+def find_member_number(app: Application, sample: MeetingSample, name: str) -> str:
+    electors = app.live_meeting.detail(sample.meeting_id).electors
+    return next(elector.number for elector in electors if elector.name == name)
+
+
 def test_proxy_is_entered_with_three_letters_per_name_and_enter(
     proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
 ) -> None:
@@ -111,11 +116,7 @@ def test_proxy_is_entered_with_three_letters_per_name_and_enter(
 def test_scanned_proxy_code_selects_the_giver(
     proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
 ) -> None:
-    number = next(
-        elector.number
-        for elector in app.live_meeting.detail(sample.meeting_id).electors
-        if elector.name == "Tramontane"
-    )
+    number = find_member_number(app, sample, "Tramontane")
     key = app.association.detail().card_key
     type_proxy(proxies_view, settle, build_proxy_code(key, "2027-AGO-01", number), "abe")
     (row,) = app.proxies.detail(sample.meeting_id).rows
@@ -124,7 +125,10 @@ def test_scanned_proxy_code_selects_the_giver(
 
 @pytest.mark.parametrize(
     ("reference", "is_forged", "expected"),
-    [("2026-AGO-01", False, "une autre réunion (2026-AGO-01)"), ("2027-AGO-01", True, "n’est pas reconnu")],
+    [
+        pytest.param("2026-AGO-01", False, "une autre réunion (2026-AGO-01)", id="another meeting"),
+        pytest.param("2027-AGO-01", True, "n’est pas reconnu", id="forged"),
+    ],
 )
 def test_proxy_code_that_is_forged_or_for_another_meeting_is_refused_with_the_reason(
     proxies_view: ProxiesView,
@@ -135,11 +139,7 @@ def test_proxy_code_that_is_forged_or_for_another_meeting_is_refused_with_the_re
     is_forged: bool,
     expected: str,
 ) -> None:
-    number = next(
-        elector.number
-        for elector in app.live_meeting.detail(sample.meeting_id).electors
-        if elector.name == "Tramontane"
-    )
+    number = find_member_number(app, sample, "Tramontane")
     key = "forged" if is_forged else app.association.detail().card_key
 
     QTest.keyClicks(proxies_view.giver.field, build_proxy_code(key, reference, number))

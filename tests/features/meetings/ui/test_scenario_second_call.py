@@ -121,9 +121,8 @@ def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
 
     user.press("Return")
     second_meeting_dialog = dialog(SecondMeetingDialog)
-    assert "à partir du samedi 10 avril 2027 (art. 19)" in visible_text(
-        second_meeting_dialog
-    )  # 15 clear days: 26 March to 9 April
+    # The 15 clear days run from 26 March to 9 April.
+    assert "à partir du samedi 10 avril 2027 (art. 19)" in visible_text(second_meeting_dialog)
     driver.fill(second_meeting_dialog.form, held_on="15/04/2027")
     driver.click(second_meeting_dialog.call)
 

@@ -63,7 +63,7 @@ def page(window: MainWindow, home: Path) -> MeetingsPage:
     return window.findChildren(MeetingsPage)[0]
 
 
-@pytest.mark.parametrize("was_finished", [False, True])
+@pytest.mark.parametrize("was_finished", [False, True], ids=["draft", "correction"])
 def test_the_day_of_sending_is_corrected_from_the_minutes(
     window: MainWindow, page: MeetingsPage, was_finished: bool
 ) -> None:
@@ -81,6 +81,8 @@ def test_the_day_of_sending_is_corrected_from_the_minutes(
         view.actions_.correct_current_fact()
     else:
         view.guide.open_fix(next(check for check in view.guide.missing if "délai" in check.text))
+
+    # A day before the letters were written, or after the meeting, keeps the dialog open.
     for impossible in (date(2026, 1, 11), date(2026, 2, 6)):
         assert submit_fact_dialog(lambda: settle(window), sent_on_0=impossible).isVisible()
     submit_fact_dialog(lambda: settle(window), sent_on_0=date(2026, 1, 13))

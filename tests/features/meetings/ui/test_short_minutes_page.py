@@ -107,6 +107,7 @@ def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
     monkeypatch.setattr(composer_page, "ask_folder", choose_folder)
     app = club.context.opened
 
+    # The first time, the members of the bureau have to be named.
     counting_user = CountingUser(user)
     counting_user.click("Réunions")
     counting_user.click("Nouveau compte rendu")
@@ -120,6 +121,7 @@ def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
     write_and_send(club, counting_user)
     assert counting_user.count <= 25
 
+    # The next time, they are known.
     club.show_page("home")
     counting_user = CountingUser(user)
     counting_user.click("Réunions")
@@ -134,7 +136,9 @@ def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
         "## 3. Divers",
     ]
     assert [person.presence for person in latest.people].count(AttendanceStatus.EXCUSED) == 1
-    assert (len(latest.people), len(latest.followed), len(app.decisions.decisions())) == (5, 1, 2)
+    assert len(latest.people) == 5
+    assert len(latest.followed) == 1
+    assert len(app.decisions.decisions()) == 2
     assert [(task.assignee, task.due_on.day) for task in app.notes.tasks()] == [("Catherine Bertin", 15)] * 2
     assert [mailing.reader_count for mailing in app.outbox.mailings()] == [5, 5]
 

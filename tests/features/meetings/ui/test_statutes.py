@@ -81,6 +81,7 @@ def test_interview_is_answered_by_keyboard_and_resumed_from_the_dashboard(
     dialog = open_statutes(empty_window)
     dialog._double_press_timer.setInterval(60_000)  # however slow the computer: it ends when the test says so
 
+    # Answer who convenes, then type a notice of 21 days.
     user.press("Down", "Return")
     user.wait()
     user.type("21")
@@ -92,23 +93,30 @@ def test_interview_is_answered_by_keyboard_and_resumed_from_the_dashboard(
     user.wait()
     assert current_question(dialog) == "voters", "a key struck twice confirms one answer"
 
+    # Alt+N says that the statutes are silent, and Shift+Enter goes back to that question.
     dialog._double_press_timer.stop()
     user.press("Alt+N")
     user.wait()
     user.press("Shift+Return")
     user.wait()
     assert dialog.card is not None
-    assert (current_question(dialog), dialog.card.silent.isChecked()) == ("voters", True)
+    assert current_question(dialog) == "voters"
+    assert dialog.card.silent.isChecked()
 
+    # Leaving keeps the answers given.
     user.press("Esc")
     user.wait()
     rules = app.association.statutes(AGO, app.today)
-    assert (rules.convening_organ, rules.notice_days, rules.specifies("notice_mode")) == ("board", 21, True)
+    assert rules.convening_organ == "board"
+    assert rules.notice_days == 21
+    assert rules.specifies("notice_mode")
 
+    # The dashboard offers to resume, at the first unanswered question.
     with ThreadPoolExecutor(1) as executor:
         lines = executor.submit(load_todos, app).result()
     (line,) = (row for row in lines if row.route == StatutesRoute())
-    assert (line.verb, line.detail.split()[2]) == ("Reprendre", "17")
+    assert line.verb == "Reprendre"
+    assert line.detail.split()[2] == "17"
     assert current_question(open_statutes(empty_window)) == "seniority"
 
 
@@ -147,12 +155,14 @@ def test_attached_pdf_fills_the_blanks_without_recording_a_rule(empty_window: Ma
     assert empty_window.context.opened.association.statute_rows() == ()
     assert card.missing_blanks_label.isHidden()
 
+    # The passage links to its page of the PDF.
     card.page_requested.emit(2)
     settle(empty_window)
     (shown,) = empty_window.findChildren(PrintPreview)
     assert shown.preview.page == 2
     shown.reject()
 
+    # Attaching a scan instead gives a warning.
     file.write_bytes(statutes_pdf(is_scan=True))
     dialog.file.click()
     settle(empty_window)
@@ -196,7 +206,8 @@ def test_enter_does_not_record_an_answer_with_a_blank_not_found_in_the_pdf(
     user.wait(1000)
     user.press("Return")
     user.wait()
-    assert (current_question(dialog), app.association.statute_rows()) == ("change", ())
+    assert current_question(dialog) == "change"
+    assert app.association.statute_rows() == ()
 
 
 def set_quorum_to_a_third(window: MainWindow) -> tuple[StatutesDialog, date, Callable[[date], str]]:
@@ -249,9 +260,10 @@ def test_mistyped_rule_is_corrected_without_a_new_date_and_names_the_meetings_af
 
 
 @pytest.mark.leaves_home
-def test_rules_are_found_by_a_word_and_printed(demo_window: MainWindow) -> None:
+def test_rules_not_found_by_their_article_are_found_by_a_word_and_printed(demo_window: MainWindow) -> None:
     dialog = open_statutes(demo_window, "99")
     assert "Aucune règle ne cite" in texts(dialog.strip)
+
     dialog.list.filter_questions("blanc")
     assert [key for key, line in dialog.list.lines.items() if line.isVisible()] == ["blank"]
 
@@ -279,7 +291,7 @@ def test_effect_of_the_current_question_is_highlighted_and_visible(empty_window:
         settle(empty_window)
         parts = dialog.effects.findChildren(QWidget)
         (highlighted,) = (part for part in parts if part.property("current") and part.isVisible())
-        assert highlighted.grab().toImage().pixelColor(4, highlighted.height() // 2) == theme.current().color(
-            "selected"
-        )
+        # Four pixels from the left edge, only the background is painted.
+        background = highlighted.grab().toImage().pixelColor(4, highlighted.height() // 2)
+        assert background == theme.current().color("selected")
         assert highlighted.visibleRegion().boundingRect() == highlighted.rect()

@@ -68,6 +68,8 @@ def click_fact(view: MinutesView, below: str, text: str) -> None:
     heading = document.find(below, document.characterCount() - 1, document.FindFlag.FindBackward)
     scroll_to_text(view, below)
     view.text.scroll_to(document.find(text, heading), share=3)
+
+    # The cursor is at the end of the text found, so click a few pixels to its left.
     QTest.mouseClick(
         view.text.viewport(), Qt.MouseButton.LeftButton, pos=view.text.cursorRect().center() - QPoint(9, 0)
     )
@@ -153,6 +155,7 @@ def test_postponement_is_typed_with_the_convocation_and_a_later_one_offers_a_let
     settle(club)
     assert "reportée au" in generate_minutes(app, meeting.id)
 
+    # Postponing it again, to a day still to come, offers to announce the new date.
     detail = app.meetings.detail(meeting.id)
     app.meetings.save_meeting(copy_fields(SaveMeeting, detail, meeting_id=meeting.id, held_on=app.today + timedelta(9)))
     club.go_to(MeetingRoute(meeting.id))
@@ -172,6 +175,7 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     assert meeting is not None
     assert editor_text(view).count("Cliquez pour saisir le résultat") == len(meeting.agenda)
 
+    # Name the chair, and keep only two votes and the election.
     name_officers(view, wait, "Anne Allain", "")
     first, second, *_others = (item for item in meeting.agenda if item.ballot != "none")
     election = next(item for item in meeting.agenda if item.subject == "election")
@@ -180,6 +184,7 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
             app.minutes.remove_topic(item.id)
     wait()
 
+    # The first vote is unanimous; the second is typed in figures.
     click_fact(view, first.title, "Pour")
     wait()
     vote = dialog(FactDialog)
@@ -191,12 +196,14 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
         f"Le résultat de l’élection «\u00a0{election.title}\u00a0»"
     ]
 
+    # Type the election with the votes of each candidate.
     click_fact(view, election.title, "Candidats")
     lines = {}
     for index, (name, votes) in enumerate(ELECTED.items()):
         lines |= {f"person_{index}": name, f"votes_{index}_0": votes}
     submit_fact_dialog(wait, **lines)
 
+    # Add an item and a decision, then finish.
     add_here(view, list(view.text.page.entries)[-1], "Nouveau point")
     submit_fact_dialog(wait, title="Concert de printemps")
     add_here(view, list(view.text.page.entries)[-1], "Décision")
@@ -208,6 +215,7 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     signing.submit_button.click()
     wait()
 
+    # The printed minutes state what was entered, and invent no time, method or presenter.
     pdf = BytesIO()
     app.minute_book.print_minutes(meeting.id, pdf)
     pages = pypdfium2.PdfDocument(pdf.getvalue())
@@ -259,7 +267,11 @@ def test_three_letters_and_enter_tick_the_only_match(club: MainWindow) -> None:
         assert attendance.search.text() == remaining_text
     assert [line.row.name for line in attendance.model.rows if line.row.presence] == ["Bruno Vidal"]
 
+
+def test_attendance_search_is_cleared_when_another_meeting_is_opened(club: MainWindow) -> None:
+    attendance = create_past_assembly(club).attendance
     attendance.search.setText("vid")
+
     app = club.context.opened
     other_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=time(20)))
     attendance.open_meeting(app.meetings.detail(other_id))
@@ -349,6 +361,7 @@ def test_resolution_texts_follow_their_titles_and_a_new_head_office_is_to_be_dec
     assert "Questions diverses" not in editor_text(view)
     name_officers(view, wait, "Anne Allain", "")
 
+    # Keep only the report, and shorten its title.
     report, *others = meeting.agenda
     assert "rapport moral et d’activité" in report.details
     for item in others:
@@ -359,6 +372,7 @@ def test_resolution_texts_follow_their_titles_and_a_new_head_office_is_to_be_dec
     view.actions_.correct_current_fact()
     submit_fact_dialog(wait, title="Rapport moral")
 
+    # Add two items, and adopt all three from the list of what is missing.
     for title, details in (("Quitus", ""), ("Changement de l'adresse du siège social", "Le siège passe à Lyon.")):
         app.minutes.write_topic(SaveAgendaItem(meeting_id=meeting.id, title=title, details=details, ballot=Ballot.OPEN))
     wait()
@@ -496,7 +510,7 @@ def test_the_notice_names_who_was_marked(club: MainWindow) -> None:
     assert "Anne Caron : Représenté" in " ".join(visible_text(club).split())
 
 
-@pytest.mark.parametrize("deletes", [False, True])
+@pytest.mark.parametrize("deletes", [False, True], ids=["proxy kept", "proxy deleted"])
 def test_marking_a_represented_member_absent_asks_about_the_proxy(club: MainWindow, deletes: bool) -> None:
     page = create_past_assembly(club)
     view = page.attendance
