@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 
@@ -55,10 +56,15 @@ def convened_with_a_late_item(app: Application, clock: FixedClock, folder: Path,
     return sample, resolution
 
 
-def late_flags(app: Application, sample: MeetingSample, resolution: int) -> tuple[bool, bool]:
+class LateFlags(NamedTuple):
+    item: bool
+    resolution: bool
+
+
+def late_flags(app: Application, sample: MeetingSample, resolution: int) -> LateFlags:
     """Return whether the last agenda item, and the resolution, are marked as late."""
     (row,) = [row for row in app.voting.resolutions(sample.meeting_id) if row.id == resolution]
-    return app.meetings.detail(sample.meeting_id).agenda[-1].is_late, row.is_late
+    return LateFlags(item=app.meetings.detail(sample.meeting_id).agenda[-1].is_late, resolution=row.is_late)
 
 
 def open_meeting_on_its_day(app: Application, clock: FixedClock, sample: MeetingSample) -> None:
@@ -72,11 +78,11 @@ def test_a_corrected_convocation_sent_to_everybody_in_time_puts_the_item_on_the_
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     sample, resolution = convened_with_a_late_item(app, clock, tmp_path, date(2027, 5, 28))
-    assert late_flags(app, sample, resolution) == (True, True)
+    assert late_flags(app, sample, resolution) == LateFlags(item=True, resolution=True)
 
     clock.instant += LAST_DAY - clock.instant.date()
     send_convocations(app, sample, tmp_path, corrected=True)
-    assert late_flags(app, sample, resolution) == (False, False)
+    assert late_flags(app, sample, resolution) == LateFlags(item=False, resolution=False)
     assert app.meetings.detail(sample.meeting_id).agenda[-1].announced_on == LAST_DAY
 
     open_meeting_on_its_day(app, clock, sample)
@@ -92,7 +98,7 @@ def test_item_announced_after_the_deadline_stays_late_and_the_minutes_give_the_d
     clock.instant += timedelta(days=5)
     assert app.meetings.convocation_draft(sample.meeting_id).meeting.sending.is_late
     send_convocations(app, sample, tmp_path, corrected=True)
-    assert late_flags(app, sample, resolution) == (True, True)
+    assert late_flags(app, sample, resolution) == LateFlags(item=True, resolution=True)
 
     open_meeting_on_its_day(app, clock, sample)
     with pytest.raises(NotOnAgendaError):
@@ -117,8 +123,9 @@ def test_convening_a_new_member_after_the_deadline_makes_nothing_late(
 
     send_convocations(app, sample, tmp_path, corrected=False, excluding=tuple(sample.members))
     detail = app.meetings.detail(sample.meeting_id)
-    assert (detail.unconvened, detail.last_sent_on) == ((), date(2027, 5, 28))
-    assert late_flags(app, sample, resolution) == (False, False)
+    assert detail.unconvened == ()
+    assert detail.last_sent_on == date(2027, 5, 28)
+    assert late_flags(app, sample, resolution) == LateFlags(item=False, resolution=False)
 
 
 def test_item_stays_late_until_every_member_is_sent_the_correction(
@@ -126,11 +133,11 @@ def test_item_stays_late_until_every_member_is_sent_the_correction(
 ) -> None:
     sample, resolution = convened_with_a_late_item(app, clock, tmp_path, date(2027, 5, 28))
     send_convocations(app, sample, tmp_path, corrected=True, excluding=("Tramontane",))
-    assert late_flags(app, sample, resolution) == (True, True)
+    assert late_flags(app, sample, resolution) == LateFlags(item=True, resolution=True)
 
     clock.instant += timedelta(hours=1)
     send_convocations(app, sample, tmp_path, corrected=True, excluding=("Abeille",))
-    assert late_flags(app, sample, resolution) == (False, False)
+    assert late_flags(app, sample, resolution) == LateFlags(item=False, resolution=False)
 
 
 def test_item_is_late_again_when_sending_the_correction_is_undone(
@@ -138,9 +145,9 @@ def test_item_is_late_again_when_sending_the_correction_is_undone(
 ) -> None:
     sample, resolution = convened_with_a_late_item(app, clock, tmp_path, date(2027, 5, 28))
     send_convocations(app, sample, tmp_path, corrected=True)
-    assert late_flags(app, sample, resolution) == (False, False)
+    assert late_flags(app, sample, resolution) == LateFlags(item=False, resolution=False)
     app.undo()  # it was not sent after all
-    assert late_flags(app, sample, resolution) == (True, True)
+    assert late_flags(app, sample, resolution) == LateFlags(item=True, resolution=True)
 
 
 def test_a_second_item_needs_a_correction_of_its_own(app: Application, clock: FixedClock, tmp_path: Path) -> None:
@@ -150,7 +157,7 @@ def test_a_second_item_needs_a_correction_of_its_own(app: Application, clock: Fi
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Oublié"))
     agenda = app.meetings.detail(sample.meeting_id).agenda
     assert [item.is_late for item in agenda] == [False, False, False, False, True]
-    assert late_flags(app, sample, resolution) == (True, False)
+    assert late_flags(app, sample, resolution) == LateFlags(item=True, resolution=False)
 
 
 def test_no_item_is_late_for_a_board_that_was_not_convened_in_writing(app: Application, clock: FixedClock) -> None:

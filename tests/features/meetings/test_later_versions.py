@@ -66,10 +66,10 @@ def test_later_versions_keep_the_name_and_address_of_the_first_version(
         app.minute_book.finish(assembly.id)
 
         for text in (draft, read_word_copy(app, assembly.id), *read_pack(app, assembly.id)[1:]):
-            assert [word for word in ("Anciens", "Vieille", "Autres", "Neuve") if word in text] == [
-                "Anciens",
-                "Vieille",
-            ]
+            assert "Anciens" in text
+            assert "Vieille" in text
+            assert "Autres" not in text
+            assert "Neuve" not in text
     assert app.minute_book.verify() is None
 
 

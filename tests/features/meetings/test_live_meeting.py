@@ -46,7 +46,9 @@ def test_votes_follow_each_departure_proxy_and_return(app: Application, clock: F
     meeting, people = prepare_board(app)
     check_in_all_and_open(app, clock, meeting, people)
     snapshot = app.live_meeting.snapshot(meeting)
-    assert (snapshot.quorum.base, snapshot.quorum.threshold, snapshot.quorum.is_reached) == (17, 9, True)
+    assert snapshot.quorum.base == 17
+    assert snapshot.quorum.threshold == 9
+    assert snapshot.quorum.is_reached
     assert (snapshot.votes, len(snapshot.present)) == (17, 17)
 
     clock.instant = at(15, 20)
@@ -126,7 +128,8 @@ def test_roll_and_quorum_are_frozen_by_the_first_check_in(app: Application, cloc
         for row in unit.session.query(StatuteParameter):
             row.value = "3/4"
     after = app.live_meeting.detail(sample.meeting_id)
-    assert (after.figures, after.electors) == (before.figures, before.electors)
+    assert after.figures == before.figures
+    assert after.electors == before.electors
 
 
 def test_nobody_is_checked_in_twice(app: Application, clock: FixedClock) -> None:
@@ -190,18 +193,26 @@ def test_proxy_given_on_leaving_needs_a_present_holder_under_the_limit(app: Appl
         app.live_meeting.check_out(
             MeetingCheckOut(meeting_id=meeting, party_id=people["Inès"], holder_id=people["Léa"])
         )
-    with pytest.raises(ValidationError):
-        MeetingCheckOut(meeting_id=meeting, party_id=people["Inès"], holder_id=people["Inès"])
+
     assert people["Inès"] in app.live_meeting.snapshot(meeting).present
 
 
-def test_movement_in_the_future_or_before_the_previous_one_is_refused(app: Application, clock: FixedClock) -> None:
+def test_a_member_who_leaves_cannot_hold_their_own_proxy() -> None:
+    with pytest.raises(ValidationError):
+        MeetingCheckOut(meeting_id=1, party_id=2, holder_id=2)
+
+
+def test_movement_in_the_future_is_refused(app: Application, clock: FixedClock) -> None:
     meeting, people = prepare_board(app)
     clock.instant = at(15, 0)
     hugo = MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"], at=at(15, 30))
     with pytest.raises(InvalidMeetingTimeError):
         app.live_meeting.check_in(hugo)
 
+
+def test_movement_before_the_previous_one_is_refused(app: Application, clock: FixedClock) -> None:
+    meeting, people = prepare_board(app)
+    clock.instant = at(15, 0)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"]))
     with pytest.raises(InvalidMeetingTimeError):
         app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=people["Hugo"], at=at(14, 30)))
@@ -263,11 +274,12 @@ def test_closing_fills_the_attendance_list_and_refuses_further_live_actions(
         with pytest.raises(MeetingEndedError):
             action()
 
+    # A month later, the figures are still those of the closing.
     clock.instant += timedelta(days=30)
     assert app.live_meeting.snapshot(meeting).votes == 3
 
 
-def test_member_is_found_by_a_valid_card_or_by_number(app: Application, clock: FixedClock) -> None:
+def test_member_is_found_by_a_valid_card_or_by_number_and_by_no_other_code(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     clock.instant = at(18, 0)
     number = next(
@@ -277,6 +289,8 @@ def test_member_is_found_by_a_valid_card_or_by_number(app: Application, clock: F
     )
     key = app.association.detail().card_key
     meeting = sample.meeting_id
+
+    # An expired card, a forged one and the proxy form of another meeting are refused.
     for refused in (
         build_card_code(key, number, date(2025, 12, 31)),
         build_card_code("forged", number, date(2027, 12, 31)),
@@ -332,8 +346,11 @@ def test_notes_are_kept_changed_and_removed(app: Application, clock: FixedClock)
 
     app.live_meeting.remove_note(note)
     assert app.live_meeting.detail(meeting).notes == ()
+
+
+def test_a_note_needs_a_text() -> None:
     with pytest.raises(ValidationError):
-        TakeNote(meeting_id=meeting, text=" ")
+        TakeNote(meeting_id=1, text=" ")
 
 
 def test_void_proxy_is_refused_unless_recorded_on_request(app: Application, clock: FixedClock) -> None:
@@ -366,6 +383,7 @@ def test_proxy_over_the_limit_can_be_reassigned(app: Application, clock: FixedCl
     first, second = app.proxies.detail(meeting).rows
     assert second.standing is ProxyStatus.TO_REASSIGN
 
+    # The first proxy is within the limit, and Inès cannot hold her own.
     with pytest.raises(InvalidProxyError):
         app.proxies.assign(first.id, people["Maud"])
     with pytest.raises(InvalidProxyError):

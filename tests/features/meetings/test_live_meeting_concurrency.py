@@ -19,7 +19,7 @@ pytestmark = pytest.mark.both_databases
 
 
 def test_two_workstations_check_in_each_person_exactly_once(app: Application, target: str, clock: FixedClock) -> None:
-    """Both work through the same queue from both ends, and meet in the middle."""
+    """Test two workstations that work through the same queue from opposite ends and meet in the middle."""
     meeting, people = prepare_board(app)
     clock.instant = at(15, 0)
     other = Application(Store.open(target, clock=clock, actor="Basile Cordier", workstation="seat-2"))

@@ -37,7 +37,7 @@ def make_attendance_sheet(count: int) -> AttendanceSheetContent:
                 number=f"{n:04d}",
                 name=f"Société numéro {n}",
                 detail=f"Personne {n}",
-                votes=str(1 + 2 * (n % 7 == 0)),
+                votes="3" if n % 7 == 0 else "1",
                 proxies=f"Pouvoirs de Membre {n} et de Voisin {n}" if n % 7 == 0 else "",
                 note="à distance, 18 h 02 – 20 h 10" if n % 11 == 0 else "",
             )
@@ -69,6 +69,8 @@ def test_sheet_of_400_members_repeats_its_header_and_splits_no_row() -> None:
             assert f"Pouvoirs de Membre {n} et de Voisin {n}" in page
 
     whole = " ".join(pages)
+
+    # Each of the 36 remote members has the time on their row and in the list of connections.
     assert whole.count("18 h 02") == 36 * 2
     assert whole.count("certifiée exacte") == 1
 

@@ -48,8 +48,10 @@ def test_same_count_needs_a_different_majority_under_each_base(
 ) -> None:
     absolute = decide_by_majority(BALLOT, MajorityRule(base=base, fraction=HALF), ROOM)
     qualified = decide_by_majority(BALLOT, MajorityRule(base=base, fraction=TWO_THIRDS, is_strict=False), ROOM)
-    assert (absolute.base_count, absolute.needed, absolute.is_adopted) == (size, half, by_half)
-    assert (qualified.base_count, qualified.needed, qualified.is_adopted) == (size, two_thirds, by_two_thirds)
+    assert (absolute.base_count, absolute.needed) == (size, half)
+    assert absolute.is_adopted == by_half
+    assert (qualified.base_count, qualified.needed) == (size, two_thirds)
+    assert qualified.is_adopted == by_two_thirds
 
 
 def test_simple_majority_needs_more_votes_for_than_against() -> None:
@@ -92,6 +94,10 @@ def test_unanimity_of_votes_cast_allows_abstentions() -> None:
     rule = MajorityRule(fraction=Fraction(1), is_strict=False)
     assert decide_by_majority(VoteTally(for_count=9, abstention_count=1), rule, MajorityBaseTotals()).is_adopted
     assert not decide_by_majority(VoteTally(for_count=9, against_count=1), rule, MajorityBaseTotals()).is_adopted
+
+
+def test_a_vote_with_an_abstention_is_not_called_unanimous() -> None:
+    rule = MajorityRule(fraction=Fraction(1), is_strict=False)
     assert not decide_by_majority(VoteTally(for_count=9, abstention_count=1), rule, MajorityBaseTotals()).is_unanimous
     assert decide_by_majority(VoteTally(for_count=9), rule, MajorityBaseTotals()).is_unanimous
 
@@ -146,8 +152,16 @@ def test_one_more_vote_for_never_turns_adopted_into_rejected(
 @given(tallies, tallies)
 def test_tallies_add_up(first: VoteTally, second: VoteTally) -> None:
     assert (first + second).total == first.total + second.total
-    assert first.expressed <= first.total
-    assert VoteTally.from_json(first.to_json()) == first
+
+
+@given(tallies)
+def test_the_votes_cast_never_exceed_the_total(tally: VoteTally) -> None:
+    assert tally.expressed <= tally.total
+
+
+@given(tallies)
+def test_a_tally_is_read_back_from_its_json(tally: VoteTally) -> None:
+    assert VoteTally.from_json(tally.to_json()) == tally
 
 
 @given(st.integers(0, 5_000), st.fractions(min_value=Fraction(1, 9), max_value=1, max_denominator=9), st.booleans())

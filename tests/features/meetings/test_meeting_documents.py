@@ -109,10 +109,12 @@ def test_the_extract_has_the_chosen_resolutions_and_no_other(app: Application, c
     assert "Première résolution" not in text
     assert "résolution 3" not in text
 
+
+@pytest.mark.parametrize("numbers", [(9,), ()], ids=["unknown resolution", "no resolution"])
+def test_an_extract_needs_an_existing_resolution(app: Application, clock: FixedClock, numbers: tuple[int, ...]) -> None:
+    meeting = held(app, clock)
     with pytest.raises(NoSuchResolutionError):
-        app.minute_book.print_extract(meeting, (9,), io.BytesIO())
-    with pytest.raises(NoSuchResolutionError):
-        app.minute_book.print_extract(meeting, (), io.BytesIO())
+        app.minute_book.print_extract(meeting, numbers, io.BytesIO())
 
 
 def test_resolution_ballots_are_printed_once_per_voter_without_names(app: Application) -> None:

@@ -45,8 +45,8 @@ pytestmark = pytest.mark.both_databases
 
 def list_overdue_deadlines(plan: MeetingPlan) -> tuple[MeetingDeadline, ...]:
     """Return the mandatory deadlines that were missed."""
-    added_item = (deadline for deadline in plan.deadlines if deadline.status is DeadlineStatus.LATE)
-    return tuple(deadline for deadline in added_item if not deadline.is_advisory)
+    late = (deadline for deadline in plan.deadlines if deadline.status is DeadlineStatus.LATE)
+    return tuple(deadline for deadline in late if not deadline.is_advisory)
 
 
 @pytest.fixture(autouse=True)
@@ -97,7 +97,7 @@ def test_deadlines_follow_the_statutes_and_are_done_once_the_meeting_is_convened
     assert list_overdue_deadlines(app.planning.plan(meeting)) == ()
 
 
-def test_plans_list_only_upcoming_meetings(app: Application) -> None:
+def test_plans_list_only_upcoming_meetings_with_their_missed_deadlines(app: Application) -> None:
     meeting = prepare(app).meeting_id
     hold_meeting(app, MeetingKind.BOARD, date(2027, 5, 3))
     soon = add_meeting(app, kind=MeetingKind.BOARD, held_on=date(2027, 6, 9))
@@ -123,6 +123,7 @@ def test_mixed_assembly_numbers_its_items_continuously_across_both_parts(app: Ap
     assert set(parts) == set(AssemblyPart)
     assert [item.position for item in agenda] == list(range(1, len(agenda) + 1))
 
+    # Moved to the extraordinary part, the added item comes first in it.
     added_item = next(item for item in agenda if item.title == "Budget rectifié")
     app.meetings.save_agenda_item(
         SaveAgendaItem(
@@ -186,7 +187,8 @@ def test_items_that_were_not_voted_are_offered_to_the_next_meeting_once(app: App
 
     agenda = app.meetings.detail(meeting).agenda
     assert [item.title for item in agenda][1] == "Acquisition du local"
-    assert (agenda[1].details, agenda[1].carried_from_id) == ("Le texte", int(offered[-1].key.split(":")[1]))
+    assert agenda[1].details == "Le texte"
+    assert agenda[1].carried_from_id == int(offered[-1].key.split(":")[1])
     assert app.planning.agenda_suggestions(meeting) == ()
 
     other = add_meeting(app, kind=MeetingKind.BOARD, held_on=date(2027, 7, 1))
@@ -220,6 +222,7 @@ def test_a_co_option_is_put_to_the_next_ordinary_assembly_before_the_election(ap
     assert "Awa Diallo" in agenda_titles[index].title() or "Diallo" in agenda_titles[index]
     assert agenda_titles[index + 1] == "Élection d’administrateurs"
 
+    # A board meeting is not offered the ratification.
     assert not any(
         suggestion.kind is AgendaSuggestionKind.RATIFICATION
         for suggestion in app.planning.agenda_suggestions(add_meeting(app, kind=MeetingKind.BOARD))
@@ -244,8 +247,11 @@ def test_suggestion_cannot_be_accepted_twice(app: Application) -> None:
     app.planning.accept_suggestions(AcceptAgendaSuggestions(meeting_id=meeting, keys=keys))
     with pytest.raises(NoSuggestionError):
         app.planning.accept_suggestions(AcceptAgendaSuggestions(meeting_id=meeting, keys=keys))
+
+
+def test_accepting_no_suggestion_is_invalid() -> None:
     with pytest.raises(ValidationError):
-        AcceptAgendaSuggestions(meeting_id=meeting, keys=())
+        AcceptAgendaSuggestions(meeting_id=1, keys=())
 
 
 def hold_assembly_without_quorum(app: Application, clock: FixedClock) -> int:
@@ -311,8 +317,11 @@ def test_second_meeting_too_early_is_refused_with_the_earliest_date(app: Applica
     first = hold_assembly_without_quorum(app, clock)
     with pytest.raises(SecondMeetingTooEarlyError, match="3 juillet 2027"):
         app.planning.call_second_meeting(CallSecondMeeting(meeting_id=first, held_on=date(2027, 7, 2)))
+
+
+def test_a_second_meeting_needs_a_date() -> None:
     with pytest.raises(ValidationError):
-        CallSecondMeeting(meeting_id=first, held_on=None)
+        CallSecondMeeting(meeting_id=1, held_on=None)
 
 
 def test_a_meeting_is_called_a_second_time_only_without_a_quorum_and_once(app: Application, clock: FixedClock) -> None:
@@ -339,6 +348,7 @@ def test_the_agenda_of_a_second_meeting_does_not_change(app: Application, clock:
     with pytest.raises(AgendaFixedError):
         app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=second, item_id=item.id, title="Autre chose"))
 
+    # The presenter of an item can still change.
     app.meetings.save_agenda_item(
         SaveAgendaItem(meeting_id=second, item_id=item.id, title=item.title, presenter="Trésorière", ballot=Ballot.OPEN)
     )

@@ -44,6 +44,11 @@ def test_references_are_counted_by_kind_and_year(app: Application) -> None:
         "2027-CA-01",
         "2028-AGO-01",
     ]
+
+
+def test_a_meeting_is_found_only_by_its_reference_whatever_the_case(app: Application) -> None:
+    prepare(app)
+    board = save_assembly(app, kind=MeetingKind.BOARD)
     assert app.meetings.find("2027-ca-01") == board
     with pytest.raises(NotFoundError, match="2030"):
         app.meetings.find("2030-AGO-01")
@@ -135,7 +140,9 @@ def test_a_meeting_keeps_the_rules_of_the_day_it_was_convened(app: Application) 
 def test_meeting_can_be_convened_after_its_sending_deadline(app: Application) -> None:
     meeting = prepare(app).meeting_id
     sending = app.meetings.detail(meeting).sending
-    assert (sending.last_on, sending.days_left, sending.is_late) == (date(2027, 6, 1), 0, False)
+    assert sending.last_on == date(2027, 6, 1)
+    assert sending.days_left == 0
+    assert not sending.is_late
 
     late = save_assembly(app, held_on=date(2027, 6, 10), proxies_due_on=None)
     assert app.meetings.detail(late).sending.is_late
@@ -151,29 +158,37 @@ def test_upcoming_meetings_are_listed_before_past_ones(app: Application) -> None
     assert [row.is_past for row in app.meetings.meetings()] == [False, False, True]
 
 
-def test_convened_meeting_can_be_cancelled_but_not_removed(app: Application) -> None:
+def test_convened_meeting_cannot_be_removed(app: Application) -> None:
     meeting = prepare(app).meeting_id
     app.meetings.convene(meeting)
     with pytest.raises(MeetingInUseError):
         app.meetings.remove_meeting(meeting)
+
+
+def test_a_cancelled_meeting_takes_no_new_agenda_item(app: Application) -> None:
+    meeting = prepare(app).meeting_id
+    app.meetings.convene(meeting)
     app.meetings.end_meeting(meeting, MeetingState.CANCELLED)
     with pytest.raises(MeetingEndedError):
         app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Trop tard"))
 
 
-def test_a_meeting_is_not_held_before_its_day_nor_convened_twice(app: Application) -> None:
+@pytest.mark.parametrize("state", [MeetingState.CLOSED, MeetingState.OPEN])
+def test_a_meeting_is_not_held_before_its_day(app: Application, state: MeetingState) -> None:
     meeting = prepare(app).meeting_id
     with pytest.raises(MeetingStateError):
-        app.meetings.end_meeting(meeting, MeetingState.CLOSED)
-    with pytest.raises(MeetingStateError):
-        app.meetings.end_meeting(meeting, MeetingState.OPEN)
+        app.meetings.end_meeting(meeting, state)
+
+
+def test_a_meeting_is_not_convened_twice(app: Application) -> None:
+    meeting = prepare(app).meeting_id
     app.meetings.convene(meeting)
     with pytest.raises(MeetingStateError):
         app.meetings.convene(meeting)
 
 
 def test_a_meeting_may_end_after_midnight(app: Application, tmp_path: Path) -> None:
-    """An end time before the start time is on the next day."""
+    """Test that an end time before the start time is on the next day."""
     prepare(app)
     app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.BOARD, held_on=date(2027, 6, 17), starts=time(20), ends=time(0, 30))
@@ -218,9 +233,13 @@ def test_meeting_dates_out_of_range_are_reported_by_field() -> None:
     assert set(refused.value.errors) == {"held_on", "proxies_due_on", "roll_on", "candidacies_due_on"}
 
 
-def test_agenda_item_and_document_need_a_title() -> None:
+def test_agenda_item_needs_a_title() -> None:
     with pytest.raises(ValidationError):
         SaveAgendaItem(meeting_id=1, title=" ")
+
+
+def test_document_needs_a_title() -> None:
+
     with pytest.raises(ValidationError):
         SaveDocument(meeting_id=1, title="")
 
