@@ -12,7 +12,8 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QToolButton
 
 from secretariat.core.rich_text import MarkdownPart, format_markdown, parse_markdown
-from secretariat.ui.widgets.rich_text_edit import RichTextEdit, RichTextToolbar
+from secretariat.ui.widgets.rich_text_edit import RichTextEdit
+from secretariat.ui.widgets.rich_text_toolbar import RichTextToolbar
 from tests.helpers.rich_text import DOCUMENTS, describe_parts
 
 TEXT = (

@@ -31,7 +31,6 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, Sectio
 
 # Pages of an inspector's stack.
 _EMPTY_PAGE = 0
-
 _DETAILS_PAGE = 1
 
 

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from PySide6.QtCore import QRect, QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QImage, QPainter, QPaintEvent, QWheelEvent
+from PySide6.QtGui import QImage, QKeyEvent, QPainter, QPaintEvent, QResizeEvent, QWheelEvent
 from PySide6.QtWidgets import QScrollArea, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
@@ -81,7 +79,7 @@ class PdfPreview(QWidget):
         self._failed: dict[int, RenderedPdfPage] = {}  # pages that are not tried again
         self._page = 0  # counted from 0
         self._count = 0
-        self._zoom = 0.0  # 0 fits the whole page in the view
+        self._zoom: float | None = None  # None fits the whole page in the view
         self._total_pages = 0
         self._latest_request = 0
         self._running_request = 0
@@ -155,7 +153,7 @@ class PdfPreview(QWidget):
 
     def fit(self) -> None:
         """Zoom so that the whole page is visible."""
-        self._zoom = 0.0
+        self._zoom = None
         self._render()
 
     def zoom_to_reading_size(self) -> None:
@@ -168,19 +166,19 @@ class PdfPreview(QWidget):
 
     def step_zoom(self, by: int) -> None:
         """Zoom in (1) or out (-1) by one level."""
-        current = self._scale() * _POINTS_PER_INCH / _PIXELS_PER_INCH
-        larger = [zoom for zoom in ZOOMS if zoom > current + _ZOOM_TOLERANCE]
-        smaller = [zoom for zoom in ZOOMS if zoom < current - _ZOOM_TOLERANCE]
+        shown_zoom = self._scale() * _POINTS_PER_INCH / _PIXELS_PER_INCH
+        larger = [zoom for zoom in ZOOMS if zoom > shown_zoom + _ZOOM_TOLERANCE]
+        smaller = [zoom for zoom in ZOOMS if zoom < shown_zoom - _ZOOM_TOLERANCE]
         if by > 0:
             self._zoom = larger[0] if larger else ZOOMS[-1]
         else:
             self._zoom = smaller[-1] if smaller else ZOOMS[0]
         self._render()
 
-    def resizeEvent(self, event: Any) -> None:
+    def resizeEvent(self, event: QResizeEvent) -> None:
         """Schedule a new rendering when the page is fitted to the view."""
         super().resizeEvent(event)
-        if self._source is not None and not self._zoom:
+        if self._source is not None and self._zoom is None:
             self._delay.start()
 
     def wheelEvent(self, event: QWheelEvent) -> None:
@@ -191,7 +189,7 @@ class PdfPreview(QWidget):
         else:
             super().wheelEvent(event)
 
-    def keyPressEvent(self, event: Any) -> None:
+    def keyPressEvent(self, event: QKeyEvent) -> None:
         """Turn the page on Page Up and Page Down."""
         if event.key() in (Qt.Key.Key_PageDown, Qt.Key.Key_PageUp):
             self.turn(1 if event.key() == Qt.Key.Key_PageDown else -1)
@@ -200,7 +198,7 @@ class PdfPreview(QWidget):
 
     def _scale(self) -> float:
         """Return the number of logical pixels per point."""
-        if self._zoom:
+        if self._zoom is not None:
             return self._zoom * _PIXELS_PER_INCH / _POINTS_PER_INCH
         available = self._scroll.viewport().size() - QSize(24, 24)
         width, height = self._page_size
@@ -236,10 +234,15 @@ class PdfPreview(QWidget):
     def _compute_render_size(self) -> float | tuple[float, float]:
         """Return the device pixels per point, or without a zoom the (width, height) that the page must fit in."""
         ratio = self.devicePixelRatioF()
-        if self._zoom:
+        if self._zoom is not None:
             return self._scale() * ratio
         available = self._scroll.viewport().size() - QSize(24, 24)
         return available.width() * ratio, available.height() * ratio
+
+    @property
+    def _is_superseded(self) -> bool:
+        """Return whether another rendering was requested after the last one started."""
+        return self._running_request != self._latest_request
 
     def _on_job_slow(self) -> None:
         self._is_slow = True
@@ -247,17 +250,17 @@ class PdfPreview(QWidget):
 
     def _cancel_stale_job(self) -> None:
         """Cancel a superseded render only if it is slow, because cancelling costs a new process."""
-        if self._job is not None and self._is_slow and self._running_request != self._latest_request:
+        if self._job is not None and self._is_slow and self._is_superseded:
             self._job.cancel()
 
     def _on_job_ended(self) -> None:
         self._job = None
         self._is_slow = False
-        if self._running_request != self._latest_request:
+        if self._is_superseded:
             self._render()
 
     def _on_rendered(self, result: tuple[RenderedPdfPage, QImage | None]) -> None:
-        if self._running_request != self._latest_request:
+        if self._is_superseded:
             return
         rendered_page, image = result
         page = rendered_page.page
@@ -270,7 +273,7 @@ class PdfPreview(QWidget):
         self._canvas.image = image
         self._canvas.error_label.setVisible(image is None)
         self._canvas.display_size = QSize(rendered_page.width, rendered_page.height) / self.devicePixelRatioF()
-        self._canvas.setMinimumSize(self._canvas.display_size + QSize(24, 24) if self._zoom else QSize(1, 1))
+        self._canvas.setMinimumSize(QSize(1, 1) if self._zoom is None else self._canvas.display_size + QSize(24, 24))
         self._canvas.update()
 
         text = _("page {page} of {count}", page=page + 1, count=max(count, self._total_pages))

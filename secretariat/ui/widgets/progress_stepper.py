@@ -155,8 +155,8 @@ class ProgressStepper(QWidget):
         """Emit ``chosen`` for the clicked step."""
         x = int(event.position().x())
         right_edges = self._compute_offsets()[1:]
-        index = next((index for index, right in enumerate(right_edges) if x < right), len(self._steps))
-        if index < len(self._steps):
+        index = next((index for index, right in enumerate(right_edges) if x < right), None)
+        if index is not None and self._steps:
             self._focus_index = index
             self.update()
             self.chosen.emit(self._steps[index].key)

@@ -73,6 +73,7 @@ def get_block_format(look: RichLineStyle = FREE_TEXT_STYLE, heading: int = 0) ->
 
 @lru_cache(maxsize=1024)
 def _build_block_format(look: RichLineStyle, heading: int, _size: int) -> QTextBlockFormat:
+    """Build a paragraph format. ``_size`` only keys the cache, so that a new text size gives a new format."""
     px = theme.current().px
     text_format = QTextBlockFormat()
     text_format.setHeadingLevel(heading)
@@ -99,11 +100,13 @@ def get_char_format(
 
 
 def _get_colour_scheme_key() -> str:
+    """Return one of the theme's colours, which stands for the whole scheme in a cache key."""
     return theme.current().hex("text2")
 
 
 @lru_cache(maxsize=256)
 def _build_char_format(run: MarkdownRun, step: str, colour: str, _size: int, _scheme: str) -> QTextCharFormat:
+    """Build a character format. ``_size`` and ``_scheme`` only key the cache, so that it follows the theme."""
     look = theme.current()
     text_format = QTextCharFormat()
 
@@ -155,7 +158,7 @@ def set_list_item(cursor: QTextCursor, number: int, depth: int = 0, *, continues
         text_format.setStyle(QTextListFormat.Style.ListDisc)
     else:
         text_format.setStyle(QTextListFormat.Style.ListCircle)
-    text_format.setStart(number or 1)
+    text_format.setStart(1 if number == BULLET else number)
     text_format.setIndent(depth + 1)
     cursor.createList(text_format)
 
@@ -180,7 +183,7 @@ class RichTextWriter:
 
     def __init__(self, cursor: QTextCursor) -> None:
         self.cursor = cursor
-        self._is_fresh = True
+        self._uses_current_block = True  # for the next line: at first, and after a table
 
     def write(self, part: MarkdownLine | MarkdownTable, look: RichLineStyle = FREE_TEXT_STYLE) -> None:
         """Insert a line or a table at the cursor."""
@@ -191,12 +194,12 @@ class RichTextWriter:
         cursor = self.cursor
         paragraph_format = get_block_format(look, part.heading)
         character_format = get_char_format(look=look, heading=part.heading)
-        if not self._is_fresh:
+        if not self._uses_current_block:
             cursor.insertBlock(paragraph_format, character_format)
         elif not cursor.block().text():
             cursor.setBlockFormat(paragraph_format)
             cursor.setBlockCharFormat(character_format)
-        self._is_fresh = False
+        self._uses_current_block = False
 
         if part.number is not None:
             set_list_item(cursor, part.number, part.depth)
@@ -211,7 +214,8 @@ class RichTextWriter:
         for row, cells in enumerate(grid.rows):
             for column, runs in enumerate(cells):
                 cell = table.cellAt(row, column)
-                if not row:
+                is_header_row = row == 0
+                if is_header_row:
                     cell.setFormat(head)
                 cursor = cell.firstCursorPosition()
                 paragraph_format = QTextBlockFormat()
@@ -224,7 +228,7 @@ class RichTextWriter:
                     cursor.insertText(run.text, get_char_format(run))
 
         self.cursor.setPosition(table.lastPosition() + 1)
-        self._is_fresh = True
+        self._uses_current_block = True
 
 
 def _build_table_format(look: RichLineStyle) -> QTextTableFormat:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
 
 from PySide6.QtCore import QEvent, QMimeData, Qt, QUrl, Signal
 from PySide6.QtGui import (
@@ -14,16 +13,12 @@ from PySide6.QtGui import (
     QTextCharFormat,
     QTextCursor,
 )
-from PySide6.QtWidgets import QHBoxLayout, QTextEdit, QToolButton, QWidget
+from PySide6.QtWidgets import QTextEdit, QWidget
 
-from secretariat.core.i18n import _
 from secretariat.core.rich_text import (
     BULLET,
-    LINE_BREAK,
     MAX_LIST_DEPTH,
     MarkdownLine,
-    MarkdownPart,
-    MarkdownRun,
     MarkdownTable,
     format_markdown,
     parse_markdown,
@@ -41,6 +36,7 @@ from secretariat.ui.widgets.rich_text_blocks import (
     remove_list_item,
     set_list_item,
 )
+from secretariat.ui.widgets.rich_text_paste import insert_pasted_parts
 
 _TYPED_STYLE = re.compile(r"[-*•]|1\.|#{1,3}")
 _BOLD = (Qt.Key.Key_G, Qt.Key.Key_B)
@@ -124,8 +120,8 @@ class RichTextEdit(QTextEdit):
         cursor = self.textCursor()
         if cursor.currentTable() is not None:
             return
-        current = get_list_number(cursor.block())
-        if current is not None and bool(current) == bool(number):
+        block_number = get_list_number(cursor.block())
+        if block_number is not None and (block_number == BULLET) == (number == BULLET):
             remove_list_item(cursor)
             return
 
@@ -165,7 +161,8 @@ class RichTextEdit(QTextEdit):
         cursor = self.textCursor()
         if not cursor.atBlockStart() or cursor.hasSelection() or cursor.currentList() is None:
             return False
-        if not self._nest_item(-1):
+        has_moved_out = self._nest_item(-1)
+        if not has_moved_out:
             remove_list_item(cursor)
         return True
 
@@ -221,7 +218,7 @@ class RichTextEdit(QTextEdit):
         # The parts are stripped, so the spaces around the text are inserted apart.
         if plain.startswith(_SPACES) and not cursor.atBlockStart():
             cursor.insertText(plain[0])
-        _insert_pasted_parts(cursor, parts, source)
+        insert_pasted_parts(cursor, parts, source)
         if plain.endswith(_SPACES) and parts:
             cursor.insertText(plain[-1])
 
@@ -287,7 +284,9 @@ class RichTextEdit(QTextEdit):
         if cursor.movePosition(moves.NextCell if is_forward else moves.PreviousCell):
             self.setTextCursor(cursor)
             return True
-        return self.is_in_free_text() and self.textCursor().atBlockStart() and self._nest_item(1 if is_forward else -1)
+        if not (self.is_in_free_text() and self.textCursor().atBlockStart()):
+            return False
+        return self._nest_item(1 if is_forward else -1)
 
     def _apply_typed_style(self) -> bool:
         """Replace a marker typed at the start of a paragraph with a list or a heading."""
@@ -334,97 +333,6 @@ class RichTextEdit(QTextEdit):
         cursor.insertBlock(get_block_format(), get_char_format())
         self.setTextCursor(cursor)
         return True
-
-
-class RichTextToolbar(QWidget):
-    """Show the formatting buttons of an editor. They leave the focus in the text."""
-
-    def __init__(self, editor: RichTextEdit, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.editor = editor
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(theme.current().px(2))
-
-        for text, action in (
-            (_("Title"), RichTextEdit.toggle_heading),
-            (_("Bold"), RichTextEdit.toggle_bold),
-            (_("Italic"), RichTextEdit.toggle_italic),
-            (_("Bullets"), RichTextEdit.toggle_list),
-            (_("Numbering"), lambda target: target.toggle_list(1)),
-            (_("Table"), RichTextEdit.insert_table),
-        ):
-            button = QToolButton(self)
-            button.setText(text)
-            button.setAutoRaise(True)
-            button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-            button.clicked.connect(lambda _checked=False, action=action: self._apply(action))
-            row.addWidget(button)
-        row.addStretch()
-
-    def _apply(self, action: Callable[[RichTextEdit], None]) -> None:
-        if self.editor.is_in_free_text():
-            action(self.editor)
-            self.editor.setFocus()
-
-
-def _as_paragraph(part: MarkdownPart) -> MarkdownLine:
-    """Return a line without its heading level and list marker, or the text of a table with one line per row."""
-    if isinstance(part, MarkdownLine):
-        return MarkdownLine(part.runs)
-    runs: list[MarkdownRun] = []
-    for row in part.rows:
-        for rank, cell in enumerate(row):
-            runs += [MarkdownRun(" " if rank else LINE_BREAK), *cell]
-    return MarkdownLine(tuple(runs[1:]))
-
-
-def _is_plain_paragraph(part: MarkdownPart) -> bool:
-    """Return whether a part is neither a heading, a list item nor a table."""
-    return part == _as_paragraph(part)
-
-
-def _insert_pasted_parts(cursor: QTextCursor, parts: Sequence[MarkdownPart], source: QMimeData) -> None:
-    """Insert the parts read from ``source``, within the cursor's paragraph or as paragraphs of their own."""
-    is_single_line = len(parts) == 1 and isinstance(parts[0], MarkdownLine)
-    joins_text = is_single_line and bool(cursor.block().text())
-    if joins_text and not source.hasHtml() and not _is_plain_paragraph(parts[0]):
-        # Within a paragraph, a leading « - » or « 1. » stays as it was copied.
-        parts = [MarkdownLine((MarkdownRun(source.text().strip()),))]
-
-    if cursor.currentTable() is not None or joins_text or (is_single_line and _is_plain_paragraph(parts[0])):
-        _insert_inline(cursor, parts)
-    elif parts:
-        _insert_paragraphs(cursor, parts)
-
-
-def _insert_inline(cursor: QTextCursor, parts: Sequence[MarkdownPart]) -> None:
-    """Insert text into the cursor's paragraph, which keeps its style."""
-    heading = cursor.blockFormat().headingLevel()
-    for rank, part in enumerate(parts):
-        prefix = LINE_BREAK if rank else ""
-        if len(parts) > 1 and isinstance(part, MarkdownLine) and part.number is not None:
-            prefix += "• " if part.number == BULLET else f"{part.number}. "
-        for run in (MarkdownRun(prefix), *_as_paragraph(part).runs):
-            cursor.insertText(run.text, get_char_format(run, heading=heading))
-
-
-def _insert_paragraphs(cursor: QTextCursor, parts: Sequence[MarkdownPart]) -> None:
-    """Insert lines and tables. Only a plain paragraph joins the text before or after the cursor."""
-    if not cursor.atBlockEnd() and (not _is_plain_paragraph(parts[-1]) or cursor.atBlockStart()):
-        # The text after the cursor keeps the style of its paragraph.
-        cursor.insertBlock()
-        cursor.movePosition(QTextCursor.MoveOperation.PreviousCharacter)
-
-    is_plain = not cursor.blockFormat().headingLevel() and _is_plain_paragraph(parts[0])
-    if not cursor.block().text():
-        remove_list_item(cursor)
-    elif not is_plain and isinstance(parts[0], MarkdownLine):
-        cursor.insertBlock(get_block_format(), get_char_format())
-
-    writer = RichTextWriter(cursor)
-    for part in parts:
-        writer.write(part)
 
 
 def _is_ctrl_shortcut(event: QKeyEvent, keys: tuple[Qt.Key, ...]) -> bool:

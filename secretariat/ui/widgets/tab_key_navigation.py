@@ -90,10 +90,7 @@ class FocusRing(QWidget):
     """Draw a ring around a borderless list, page or text until it loses the focus."""
 
     def __init__(self, stop: QWidget) -> None:
-        around: QWidget | None = stop
-        while isinstance(stop, QTextBrowser) and around is not None and not isinstance(around, QScrollArea):
-            around = around.parentWidget()  # a text may be taller than its visible part
-        self._around = around or stop
+        self._around = _find_framed_widget(stop)
         super().__init__(self._around)
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self.setGeometry(self._around.rect())
@@ -115,6 +112,17 @@ class FocusRing(QWidget):
         painter.setPen(QPen(theme.current().color("focus"), 2 * _RING_WIDTH))  # half of it is outside
         painter.drawRect(self.rect())
         painter.end()
+
+
+def _find_framed_widget(stop: QWidget) -> QWidget:
+    """Return the widget to draw a ring around. A text may be taller than its visible part: take its scroll area."""
+    if not isinstance(stop, QTextBrowser):
+        return stop
+
+    ancestor: QWidget | None = stop
+    while ancestor is not None and not isinstance(ancestor, QScrollArea):
+        ancestor = ancestor.parentWidget()
+    return ancestor or stop
 
 
 def _pick_group_stop(buttons: list[QAbstractButton]) -> QAbstractButton:

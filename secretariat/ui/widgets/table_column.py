@@ -7,14 +7,17 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import Any, Literal
 
+from PySide6.QtCore import QRect
+from PySide6.QtGui import QPainter
+
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.core.tones import ForegroundColour
 
 ColumnKind = Literal["text", "strong", "muted", "amount", "number", "pill", "tick", "icon_text", "two_lines"]
+ColumnAlign = Literal["left", "right", "center"]
 
 TICK_COLUMN_KEY = "tick"
-ColumnAlign = Literal["left", "right", "center"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -36,7 +39,7 @@ class TableColumn:
 
     key: str
     title: Callable[[], str]
-    text: Callable[[Any], str] = str
+    text: Callable[[Any], str] = str  # ``str`` stands for "not given": see ``__post_init__``
     value: Callable[[Any], Any] | None = None
     export_columns: tuple[TableColumn, ...] = ()
     sort: Callable[[Any], Any] | None = None
@@ -51,7 +54,7 @@ class TableColumn:
     sign: Callable[[Any], str] | None = None
     second: Callable[[Any], str] | None = None
     tip: Callable[[Any], str] | None = None
-    paint: Callable[[Any, Any, Any], None] | None = None  # paint(painter, row, rect) replaces the text
+    paint: Callable[[QPainter, Any, QRect], None] | None = None  # paint(painter, row, rect) replaces the text
     is_hidden: bool = False
     is_brief: bool = False
     is_sortable: bool = True

@@ -12,7 +12,7 @@ from secretariat.core.tones import Tone
 from secretariat.ui import indicator_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.theme import with_tabular_figures
-from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_column import ColumnAlign, TableColumn
 
 PADDING = 8
 _MAX_CACHED_TEXTS = 6000
@@ -193,7 +193,7 @@ class CellPainter:
         top: int,
         width: int,
         height: int,
-        align: str,
+        align: ColumnAlign,
     ) -> None:
         laid_out = self._texts.get((text, font, width))
         if laid_out is None:

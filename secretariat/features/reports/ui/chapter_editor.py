@@ -38,7 +38,8 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.rich_text_edit import RichTextEdit, RichTextToolbar
+from secretariat.ui.widgets.rich_text_edit import RichTextEdit
+from secretariat.ui.widgets.rich_text_toolbar import RichTextToolbar
 from secretariat.ui.widgets.text_list import TextList
 
 _AUTOSAVE_DELAY_MS = 1200

@@ -62,7 +62,7 @@ from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.result_strip import ResultStrip
-from secretariat.ui.widgets.rich_text_edit import RichTextToolbar
+from secretariat.ui.widgets.rich_text_toolbar import RichTextToolbar
 
 _COMMITTEE_KINDS = {MeetingKind.BUREAU: CommitteeKind.BUREAU, MeetingKind.BOARD: CommitteeKind.BOARD}
 _MAX_TODO_TEXT = 32
