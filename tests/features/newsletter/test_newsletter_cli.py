@@ -35,4 +35,5 @@ def test_an_unsubscribe_reply_removes_its_sender_from_the_readers(run: Run, file
 
 def test_a_missing_message_file_is_named_in_the_error(run: Run, file: Path, tmp_path: Path) -> None:
     result = run("--db", file, "mail", "report", tmp_path / "perdu.eml")
-    assert (result.code, "perdu.eml" in result.err) == (1, True)
+    assert result.code == 1
+    assert "perdu.eml" in result.err

@@ -85,11 +85,16 @@ def test_an_embargoed_release_goes_only_to_contacts_who_accept_embargoes_and_nev
     )
 
     listed = app.service(PressDocumentsService).build_letters(release_id).addressees
-    assert [(not addressee.exclusion_reason, addressee.may_be_included) for addressee in listed] == [
-        (True, True),
-        *[(False, False)] * 2,
-        (False, True),
-    ]
+    accepts_embargo, no_embargo, refuses, stale = listed
+    assert not accepts_embargo.exclusion_reason
+    assert accepts_embargo.may_be_included
+    for addressee in (no_embargo, refuses):
+        assert addressee.exclusion_reason
+        assert not addressee.may_be_included
+
+    # A contact not heard from for over three years is left out, but may be added by hand.
+    assert stale.exclusion_reason
+    assert stale.may_be_included
 
     mailing = send(app, release_id)
     assert [(row.sent, row.waiting) for row in press.releases()] == [(0, 1)]
@@ -103,13 +108,18 @@ def test_an_embargoed_release_goes_only_to_contacts_who_accept_embargoes_and_nev
         )
         assert "{{ 7*7 }}" in text
     assert "ne plus recevoir" in collapse_spaces(message.text)
-    assert ("adhérent" in message.text, "<img" in message.page, "<b>texte" in message.page) == (False, False, False)
+    assert "adhérent" not in message.text
+    assert "<img" not in message.page
+    assert "<b>texte" not in message.page
 
     # After the embargo, the contact who does not accept embargoes gets the release.
     app.store.clock = FixedClock(NOON + timedelta(days=1))
     (message,) = (app.outbox.message_content(row.id) for row in app.outbox.messages(send(app, release_id)))
-    assert (message.address, "embargo" in message.text + message.subject) == ("desk@brise.example", False)
+    assert message.address == "desk@brise.example"
+    assert "embargo" not in message.text + message.subject
     assert [(row.sent, row.sent_on) for row in press.releases()] == [(1, TODAY)]
+
+    # A release that was sent cannot be deleted.
     with pytest.raises(UserError, match="ne peut pas être supprimé"):
         press.remove_release(release_id)
 
@@ -126,6 +136,8 @@ def test_a_release_cannot_be_sent_until_its_quotation_is_approved(app: Applicati
     assert not documents.build_letters(release_id).obstacle
 
     page = io.BytesIO()
+
+    # The quotation marks that were typed are not doubled on the page.
     assert documents.write_release(release_id, page) == 1
     assert collapse_spaces(text_of(page)).count("«") == 1
 
@@ -144,8 +156,10 @@ def test_a_dispatch_in_three_papers_counts_as_three_articles_and_a_repeated_link
     assert "déjà enregistré" in str(refused.value.errors["link"])
 
     assert collapse_spaces(format_coverage_counts(press.coverage())) == "3 articles parus · 1 dépêche d’agence"
-    assert (press.releases()[0].coverage, press.coverage(date(2026, 1, 1), date(2026, 12, 31))) == (3, ())
+    assert press.releases()[0].coverage == 3
+    assert press.coverage(date(2026, 1, 1), date(2026, 12, 31)) == ()
 
+    # The articles outlive their release.
     press.remove_release(release_id)
     assert [row.release_id for row in press.coverage()] == [None] * 3
 
@@ -157,7 +171,8 @@ def test_a_recent_article_keeps_its_author_from_being_a_stale_contact(app: Appli
     assert press.contacts()[0].is_stale
 
     written = add_article(app, author="noemie varlet")
-    assert (press.contacts()[0].is_stale, press.contacts()[0].last_on) == (False, TODAY)
+    assert not press.contacts()[0].is_stale
+    assert press.contacts()[0].last_on == TODAY
 
     press.remove_coverage(written)
     assert press.contacts()[0].is_stale
@@ -170,7 +185,7 @@ def test_invalid_contacts_releases_and_articles_are_refused_on_the_right_field(a
     later = TODAY + timedelta(days=1)
     cases: list[tuple[str, Callable[[], object]]] = [
         ("medium", lambda: contact(app, " ", email="")),
-        ("email", lambda: contact(app, "Autre", email="DESK@aube.example")),
+        ("email", lambda: contact(app, "Autre", email="DESK@aube.example")),  # that of another contact
         ("phone", lambda: contact(app, "Brise", phone="12")),
         ("heard_on", lambda: contact(app, "Brise", heard_on=later)),
         ("title", lambda: release(app, title="")),
@@ -179,7 +194,7 @@ def test_invalid_contacts_releases_and_articles_are_refused_on_the_right_field(a
         ("embargo_on", lambda: release(app, embargo_time=time(6))),
         ("quoted", lambda: release(app, quote="Oui.")),
         ("text", lambda: release(app, text="x" * 10_001)),
-        ("title", lambda: add_article(app)),
+        ("title", lambda: add_article(app)),  # already recorded
         ("published_on", lambda: add_article(app, published_on=later)),
         ("note", lambda: add_article(app, "Aube", note="mot " * 100)),
         ("link", lambda: add_article(app, link="javascript:1")),

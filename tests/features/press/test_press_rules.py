@@ -52,4 +52,5 @@ def test_a_link_that_is_no_web_address_is_refused(typed: str) -> None:
 
 def test_a_contact_is_kept_for_three_years() -> None:
     """Test rule NET-71."""
-    assert [is_stale(date(2024, 6, 1) - timedelta(days=back), DAY) for back in (0, 1)] == [False, True]
+    assert not is_stale(date(2024, 6, 1), DAY)
+    assert is_stale(date(2024, 6, 1) - timedelta(days=1), DAY)

@@ -53,13 +53,13 @@ def test_erasing_a_guest_removes_her_name_from_the_registrations_of_her_companio
     app.anonymise([find_person(app, GUEST).id])
 
     assert not find_values_in_tables(app, GUEST_VALUES)
-    assert (app.events.detail(event_id).row.counts, "Pim Zwolle" in registrations_by_name(app, event_id)) == (
-        counts,
-        True,
-    )
+    assert app.events.detail(event_id).row.counts == counts
+    assert "Pim Zwolle" in registrations_by_name(app, event_id)
 
 
-@pytest.mark.parametrize(("address", "step"), [(ADDRESS, 1), ("dratzkow@ailleurs.example", -1)])
+@pytest.mark.parametrize(
+    ("address", "step"), [(ADDRESS, 1), ("dratzkow@ailleurs.example", -1)], ids=["payer first", "payer last"]
+)
 def test_the_email_of_an_order_is_erased_with_its_payer_and_not_with_a_companion(
     app: Application, clock: FixedClock, address: str, step: int
 ) -> None:

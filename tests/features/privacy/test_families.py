@@ -74,7 +74,7 @@ def test_merge_joins_two_households_and_unmerge_restores_them(app: Application, 
 def test_merge_leaves_no_household_of_one_and_no_own_guardian(app: Application, families: Families) -> None:
     before = load_links(app)
     merge_ids = [merge(app, families.monique, families.jean_pierre), merge(app, families.hugo, families.mother)]
-    assert load_links(app) == ({}, {families.lea: families.hugo})
+    assert load_links(app) == FamilyLinks(households={}, guardians={families.lea: families.hugo})
     for merge_id in merge_ids:
         app.merge.unmerge(merge_id)
     assert load_links(app) == before
@@ -90,7 +90,7 @@ def test_deleting_the_last_child_deletes_the_guardian_and_undo_restores(app: App
     before = load_links(app)
 
     app.members.delete_members([families.lea, families.monique])
-    assert load_links(app) == ({}, {})
+    assert load_links(app) == FamilyLinks(households={}, guardians={})
     with pytest.raises(NotFoundError):
         app.members.member(families.mother)
 
@@ -135,7 +135,9 @@ def test_erasing_a_spouse_leaves_no_trace_in_the_mail_of_the_other(app: Applicat
     resign(app, families.jean_pierre)
     app.privacy.anonymise([families.jean_pierre])
     stored = read_stored_mail(app, families.monique)
-    assert ("Jean-Pierre" in stored, "barbier@" in stored, "Monique Barbier" in stored) == (False, False, True)
+    assert "Jean-Pierre" not in stored
+    assert "barbier@" not in stored
+    assert "Monique Barbier" in stored
     assert load_links(app).households == {}
 
 
@@ -154,6 +156,7 @@ def test_guardian_is_proposed_for_erasure_after_the_last_child(
     write_to(app, [families.hugo])
     send_emails(app)
 
+    # A guardian is kept, and cannot be erased, while her child is a member.
     clock.instant += timedelta(days=800)
     assert app.privacy.expired_people() == ()
     with pytest.raises(UserError, match="Hugo Chevalier"):

@@ -74,10 +74,8 @@ def test_redacting_a_name_keeps_any_surrounding_text(before: str, after: str) ->
     )
 
 
-def test_a_sole_trader_is_a_person() -> None:
-    assert [is_sole_trader(legal_form) for legal_form in ("EI", "Micro-entreprise", "GEIE", "")] == [
-        True,
-        True,
-        False,
-        False,
-    ]
+@pytest.mark.parametrize(
+    ("legal_form", "expected"), [("EI", True), ("Micro-entreprise", True), ("GEIE", False), ("", False)]
+)
+def test_a_sole_trader_is_recognised_by_the_legal_form(legal_form: str, expected: bool) -> None:
+    assert is_sole_trader(legal_form) == expected

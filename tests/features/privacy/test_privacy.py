@@ -137,7 +137,8 @@ def test_an_access_request_of_a_guest_or_contact_is_closed_once_the_answer_is_se
 
     (row,) = app.outbox.messages(send_email_to(app, person.id, kind="data_answer"))
     sent = app.outbox.message_content(row.id)
-    assert (sent.address, "adhérent," in sent.text) == (address, False)
+    assert sent.address == address
+    assert "adhérent," not in sent.text
     assert [Path(file.name).suffix for file in sent.files] == [".pdf", ".json"]
     assert address in extract_pdf_text(sent.files[0].content)
     assert [request.answered_on for request in app.privacy.requests()] == [app.today]
@@ -195,18 +196,21 @@ def test_the_home_page_counts_expired_people_only_from_the_next_yearly_review(
 ) -> None:
     dues_sample.prepare(app)
     resign_member(app, add_person_member(app, "Anne", "Ribot"), date(2024, 2, 1))
-    assert (len(app.privacy.expired_people()), app.privacy.reminders().lapsed_count) == (1, 0)
+    assert len(app.privacy.expired_people()) == 1
+    assert app.privacy.reminders().lapsed_count == 0
     set_clock_date(clock, date(2028, 1, 1))
     assert app.privacy.reminders().lapsed_count == 1
 
 
 @sqlite_only
-def test_guests_are_told_apart_by_email_and_grouped_across_spellings(app: Application) -> None:
+def test_guests_are_told_apart_by_email_and_grouped_across_spellings
+(app: Application) -> None:
     dues_sample.prepare(app)
     for day, email in enumerate(("a@example.org", "b@example.org", "A@example.org"), start=1):
         app.events.register(RegisterParticipant(event_id=add_event(app, date(2027, 3, day)), name=GUEST, email=email))
     assert sorted(len(person.registration_ids) for person in app.privacy.people()) == [1, 2]
 
+    # Three spellings with one address make one more guest.
     for day, name in enumerate(("Maëlle Le Bihan", "Maelle Lebihan", "LEBIHAN, Maëlle"), start=4):
         app.events.register(
             RegisterParticipant(event_id=add_event(app, date(2027, 3, day)), name=name, email="m@example.org")
@@ -241,12 +245,24 @@ def test_a_request_is_due_in_one_month_or_in_three(app: Application) -> None:
     app.privacy.save_request(replace(request, id=request_id, is_extended=True))
     assert app.privacy.requests()[0].due_on == date(2027, 4, 30)
 
-    for wrong in ({"name": " "}, {"answered_on": date(2027, 1, 30)}, {"answered_on": date(2027, 6, 2)}, {"email": "x"}):
-        with pytest.raises(ValidationError) as raised:
-            app.privacy.save_request(replace(request, **wrong))  # type: ignore[arg-type]
-        assert raised.value.errors.keys() == wrong.keys()
-
     assert_undoable(app, lambda: app.privacy.remove_request(request_id))
+
+
+@pytest.mark.parametrize(
+    "wrong",
+    [
+        pytest.param({"name": " "}, id="no name"),
+        pytest.param({"answered_on": date(2027, 1, 30)}, id="answered before it was received"),
+        pytest.param({"answered_on": date(2027, 6, 2)}, id="answered in the future"),
+        pytest.param({"email": "x"}, id="invalid email"),
+    ],
+)
+def test_an_invalid_request_is_refused_on_its_field(app: Application, wrong: dict[str, object]) -> None:
+    dues_sample.prepare(app)
+    request = SaveDataRequest(name="Inconnu", kind=DataSubjectRight.OBJECTION, received_on=date(2027, 1, 31))
+    with pytest.raises(ValidationError) as raised:
+        app.privacy.save_request(replace(request, **wrong))  # type: ignore[arg-type]
+    assert raised.value.errors.keys() == wrong.keys()
 
 
 @sqlite_only
@@ -264,5 +280,12 @@ def test_a_refusal_ends_an_earlier_consent_or_is_recorded_on_its_own(app: Applic
         ("image", 1, date(2027, 3, 1), "Sur le site"),
         ("newsletter", 3, date(2027, 3, 1), ""),
     }
+
+
+@sqlite_only
+def test_a_consent_dated_in_the_future_is_refused(app: Application) -> None:
+    firm = dues_sample.prepare(app)["Brume"]
     with pytest.raises(ValidationError):
-        app.members.add_consent(replace(agreed, given_on=date(2027, 6, 2)))
+        app.members.add_consent(
+            AddConsent(party_id=firm, purpose=Purpose.IMAGE, given_on=date(2027, 6, 2), wording="Sur le site")
+        )

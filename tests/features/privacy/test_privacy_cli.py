@@ -35,12 +35,15 @@ def test_a_former_contact_gets_a_copy_and_is_erased_only_after_confirmation(
     privacy("export", f"#{contact['id']}", tmp_path / "copie.json")
     assert contact["email"] in (tmp_path / "copie.json").read_text("utf-8")
     refused = run("--db", demo, "privacy", "anonymise", contact["email"], "--yes")
-    assert (refused.code, "Envoyez-la d’abord" in refused.err) == (1, True)
+    assert refused.code == 1
+    assert "Envoyez-la d’abord" in refused.err
     (request,) = (row for row in privacy("requests") if not row["answered_on"])  # type: ignore[attr-defined]
     privacy("answered", request["id"])
 
+    # Without --yes nothing is erased.
     assert "Rien n’a été modifié" in run("--db", demo, "privacy", "anonymise", contact["email"]).out
     assert privacy("anonymise", contact["email"], "--yes")["wiped"]  # type: ignore[index]
     assert contact["email"].encode() not in demo.read_bytes()
     unknown = run("--db", demo, "privacy", "show", contact["email"])
-    assert (unknown.code, "privacy people" in unknown.err) == (1, True)
+    assert unknown.code == 1
+    assert "privacy people" in unknown.err

@@ -314,6 +314,8 @@ def test_the_page_is_accessible_uncut_and_within_reach(
 ) -> None:
     page.resize(*size)
     user.wait(300)
+
+    # Check the page, then again with its preview opened where a small window had hidden it.
     for _shown in range(2):
         assert_accessible(page)
         assert_no_cut_text(page, allow_elided=True)
@@ -335,7 +337,8 @@ def test_a_concurrent_edit_of_a_block_keeps_both_texts(
     page.typed.save()
     user.wait(300)
     for text in (app.service(NewsletterService).issue().blocks[0].text, page.parts.texts[block_id].text()):
-        assert ("Bonnes vacances" in text, "Bel été" in text) == (True, True)
+        assert "Bonnes vacances" in text
+        assert "Bel été" in text
 
 
 def test_a_link_pasted_in_a_sentence_is_inserted_as_text(page: NewsletterPage, user: SimulatedUser) -> None:

@@ -34,7 +34,8 @@ def test_a_release_is_written_with_todays_figures_and_opens_in_the_composer(
     settle(demo_window)
     letters = demo_window.current_page().correspondence  # type: ignore[attr-defined]
     included = [recipient for recipient in letters.addressees if recipient.exclusion_reason is None]
-    assert (letters.subtitle, len(included)) == ("Un titre", 5)
+    assert letters.subtitle == "Un titre"
+    assert len(included) == 5
 
 
 def test_a_new_contact_takes_the_area_of_its_medium_and_the_delete_key_removes_it(
@@ -44,6 +45,8 @@ def test_a_new_contact_takes_the_area_of_its_medium_and_the_delete_key_removes_i
     existing = page.current_list.list.model.rows[0]
 
     user.press("Ctrl+N")
+
+    # Type the last letter of a known medium, as a user would finish it.
     set_control_value(find_open_form(demo_window).fields["medium"].control, existing.medium[:-1])
     user.press("End")
     user.type(existing.medium[-1])
