@@ -424,7 +424,7 @@ def _check_guide(state: SelfTestState) -> str:
     from PySide6.QtGui import QTextDocument
 
     from secretariat.core.user_guide import PICTURE, list_passage_names, load_guide
-    from secretariat.startup.ui.help_window import HelpReader
+    from secretariat.startup.ui.help_reader import HelpReader
 
     context = state["context"]
     reader = HelpReader()

@@ -26,7 +26,7 @@ from PySide6.QtWidgets import (
 from sqlalchemy import String, Text
 
 import secretariat.features.mail.ui.composer.email_body_view
-import secretariat.startup.ui.help_window
+import secretariat.startup.ui.help_reader
 import secretariat.startup.ui.main_window_menus
 import secretariat.startup.ui.missing_actions_dialog
 import secretariat.ui
@@ -221,6 +221,6 @@ def test_only_the_listed_screens_write_html() -> None:
     markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
     assert find_modules(markup, UI) == {
         secretariat.features.mail.ui.composer.email_body_view,  # reads its own marks of bold
-        secretariat.startup.ui.help_window,  # gives the guide to a browser of HTML
+        secretariat.startup.ui.help_reader,  # gives the guide to a browser of HTML
         secretariat.startup.ui.missing_actions_dialog,  # gives escaped text to a browser of HTML
     }

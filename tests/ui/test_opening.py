@@ -27,7 +27,7 @@ from secretariat.features.association.ui.identity_settings import IdentitySectio
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.features.member_import.ui.shared import import_wizard
 from secretariat.features.members.commands import SaveCollege
-from secretariat.startup.ui.database_recovery import report_missing_file
+from secretariat.startup.ui.backup_recovery import report_missing_file
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.new_association_dialog import NewAssociationDialog, NewAssociationRequest
 from secretariat.startup.ui.sharing import SharingDialog

@@ -111,7 +111,7 @@ def run_window(
         window = make_window(settings, **openers)
         _install_bug_reporter(window)
         if settings.open_last and settings.last_file:
-            from secretariat.startup.ui.database_recovery import report_missing_file
+            from secretariat.startup.ui.backup_recovery import report_missing_file
 
             report_missing_file(window, Path(settings.last_file))
         QTimer.singleShot(0, window, lambda: instance.listen(window))

@@ -27,11 +27,19 @@ from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp
 from secretariat.hookspecs.window import FILE_OPENERS
 from secretariat.startup.ui.association_summary_loader import OpenedAssociation, load_association_summary
 from secretariat.startup.ui.missing_actions import hide_missing_actions, show_missing_actions
+from secretariat.startup.ui.opening_refusals import (
+    FileIsCopyError,
+    PasswordRequiredError,
+    RepairableFileError,
+    SharedFileAlreadyOpenError,
+    StrayCopyError,
+    check_not_a_copy,
+    open_explaining_errors,
+)
 from secretariat.ui.actions import act
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.core.workstation_settings import Settings
     from secretariat.startup.ui.cloud_backups import CloudBackupBanner
     from secretariat.startup.ui.database_recovery import AlteredFileBanner
     from secretariat.startup.ui.server_dialog import MovedFileBanner
@@ -43,32 +51,11 @@ T = TypeVar("T")
 _RARE_LIST_SUFFIXES = frozenset((".tsv", ".tab", ".xml", ".xlsm"))
 
 
-class _PasswordRequiredError(UserError):
-    """Raised when the server's password is missing or wrong."""
-
-
-class _RepairableFileError(UserError):
-    """Raised for a damaged file that can be repaired."""
-
-
-class _FileIsCopyError(UserError):
-    """Raised for a backup or copy of an association used on this computer, which opens read-only."""
-
-    def __init__(self, original: Path | str | None) -> None:
-        self.original = str(original or "")  # the association's own file, if it is known
-        super().__init__(self.original)
-
-
-class _StrayCopyError(UserError):
-    """Raised for a third file of an association that this computer shares, such as a conflicted copy."""
-
-
-class _AlreadyOpenError(UserError):
-    """Raised for the shared association that is open, whose file must be closed to be brought up to date."""
-
-
 class AssociationOpener(QObject):
-    """Open, create, restore and close associations on behalf of a window."""
+    """Open, create, restore and close associations on behalf of a window.
+
+    ``window`` is a ``MainWindow``, whose module imports this one.
+    """
 
     def __init__(
         self, window: Any, open_association: Callable[..., Application], new_association: Callable[..., Application]
@@ -116,7 +103,7 @@ class AssociationOpener(QObject):
 
         settings = self._window.settings
         self._window.overlay.notice.dismiss()
-        current = self._window.context.app
+        open_app = self._window.context.app
         is_joining = False
         open_with = partial(self.open_with, takes_over=True) if takes_over else self.open_with
 
@@ -127,11 +114,11 @@ class AssociationOpener(QObject):
             if link := find_link(Path(target)):
                 is_joining = target != link.local_file and not os.path.exists(link.local_file)
                 target = link.local_file
-                if current is not None and current.store.target == target:
-                    raise _AlreadyOpenError("")
+                if open_app is not None and open_app.store.target == target:
+                    raise SharedFileAlreadyOpenError("")
             else:
-                _check_not_a_copy(Path(target), settings)
-            return _open_explaining_errors(open_with, target, settings)
+                check_not_a_copy(Path(target), settings)
+            return open_explaining_errors(open_with, target, settings)
 
         def on_done(opened: OpenedAssociation) -> None:
             self._on_opened(opened)
@@ -152,22 +139,22 @@ class AssociationOpener(QObject):
         if isinstance(error, KeyRequiredError):
             if self._window.ask_key(error, Path(target).name):
                 self.open_target(target)
-        elif isinstance(error, _RepairableFileError):
+        elif isinstance(error, RepairableFileError):
             from secretariat.startup.ui.database_recovery import offer_repair
 
             offer_repair(self._window, Path(target))
-        elif isinstance(error, _AlreadyOpenError):
+        elif isinstance(error, SharedFileAlreadyOpenError):
             self.reopen()
-        elif isinstance(error, _StrayCopyError):
-            self._show_welcome_if_failed("")
+        elif isinstance(error, StrayCopyError):
+            self._show_welcome_if_failed()
             self.open_read_only_copy(Path(target), str(error))
-        elif isinstance(error, _FileIsCopyError):
+        elif isinstance(error, FileIsCopyError):
             if self._window.context.app is None and error.original:
                 self.open_target(error.original)
             copy = Path(target)
             banner_text = _("“{name}” is a copy of your association, read-only", name=copy.name)
             self.open_read_only_copy(copy, banner_text, is_usable=True)
-        elif isinstance(error, _PasswordRequiredError):
+        elif isinstance(error, PasswordRequiredError):
             password = ask_password(self._window, format_recent_target(target), str(error))
             if password:
                 save_password(target, password)
@@ -221,12 +208,12 @@ class AssociationOpener(QObject):
 
         act(window.context, work, on_done=on_closed, title=title or _("Opening"), owner=self)
 
-    def _show_welcome_if_failed(self, target: str) -> None:
-        """Show the welcome page if nothing is open, and offer the last backup of a missing file."""
+    def _show_welcome_if_failed(self, target: str = "") -> None:
+        """Show the welcome page if nothing is open, and offer the last backup of a ``target`` that is missing."""
         if self._window.context.app is None:
             self._window.show_welcome()
             if target == self._window.settings.last_file and "://" not in target and not os.path.exists(target):
-                from secretariat.startup.ui.database_recovery import report_missing_file
+                from secretariat.startup.ui.backup_recovery import report_missing_file
 
                 report_missing_file(self._window, Path(target))
 
@@ -326,7 +313,7 @@ class AssociationOpener(QObject):
             return
         from secretariat.startup.demo.build import build_demo
 
-        self._create_demonstration(_demonstration_file(profile), partial(build_demo, profile=profile))
+        self._create_demonstration(_get_demonstration_file(profile), partial(build_demo, profile=profile))
 
     def switch_demonstration(self) -> None:
         """Open the cluster from the demonstration club, or the reverse. It is built only if it cannot be reused."""
@@ -338,12 +325,12 @@ class AssociationOpener(QObject):
         context = self._window.context
         is_cluster = context.member_kind.has_organisations
         profile = CLUB_PROFILE if is_cluster else CLUSTER_PROFILE
-        file = self._left_demonstrations.get(profile) or _demonstration_file(profile)
+        file = self._left_demonstrations.get(profile) or _get_demonstration_file(profile)
 
-        current = context.app.store.file if context.app is not None and context.is_demonstration else None
-        if current:
-            self._left_demonstrations[CLUSTER_PROFILE if is_cluster else CLUB_PROFILE] = current
-            if file.resolve() == current.resolve():  # the command line has the same default name for both
+        open_file = context.app.store.file if context.app is not None and context.is_demonstration else None
+        if open_file:
+            self._left_demonstrations[CLUSTER_PROFILE if is_cluster else CLUB_PROFILE] = open_file
+            if file.resolve() == open_file.resolve():  # the command line has the same default name for both
                 file = file.with_stem(f"{file.stem}-2")
 
         today = context.today()
@@ -411,11 +398,11 @@ class AssociationOpener(QObject):
 
     def recover(self, backup: Path) -> None:
         """Restore a backup that the welcome page found to a new file, and open it."""
-        from secretariat.startup.ui.database_recovery import adopt_backup
+        from secretariat.startup.ui.backup_recovery import adopt_backup
 
         # After a failure the page searches again, so that a damaged backup gives way to the previous one.
         job = adopt_backup(self._window, backup)
-        job.ended.connect(lambda: self._show_welcome_if_failed(""))
+        job.ended.connect(lambda: self._show_welcome_if_failed())
 
     def restore(self, backup: Path) -> None:
         """Replace the open database file with a backup, then reopen it."""
@@ -548,7 +535,7 @@ class AssociationOpener(QObject):
             follow_opened_key(window)
 
     def _show_file_warning(self, opened: OpenedAssociation) -> None:
-        """Say that the file was altered, can only be read or is in an unsafe folder, or else offer online backups."""
+        """Show the first banner that applies: moved, altered, shared or read-only, unsafe folder, online backups."""
         self._clear_file_warning()
         show_missing_actions(self._window)
 
@@ -596,38 +583,6 @@ class AssociationOpener(QObject):
         self._window.context.notify(str(error), kind="warning")
 
 
-def _check_not_a_copy(file: Path, settings: Settings) -> None:
-    """Raise ``_StrayCopyError`` or ``_FileIsCopyError`` for a file that should only be viewed."""
-    from secretariat.db.backup import is_backup
-    from secretariat.db.earlier_copies import find_original_database
-    from secretariat.db.sharing_links import STRAY_COPY_MESSAGE, find_shared_original
-
-    if shared_file := find_shared_original(file, settings.moved_files):
-        raise _StrayCopyError(STRAY_COPY_MESSAGE, name=file.name, shared=shared_file.name)
-
-    original = find_original_database(file, settings.recent_files)
-    if original or is_backup(file):
-        raise _FileIsCopyError(original)
-
-
-def _open_explaining_errors(
-    open_with: Callable[..., Application], target: str, settings: Settings
-) -> OpenedAssociation:
-    """Open an association. A wrong password or a damaged file raises the ``UserError`` that says what to offer."""
-    from secretariat.db.errors import DamagedFileError, WrongPasswordError
-
-    try:
-        return load_association_summary(open_with(target, settings))
-    except WrongPasswordError as error:
-        raise _PasswordRequiredError(error.message) from error
-    except (DamagedFileError, ReopenRequiredError) as error:
-        from secretariat.db.repair import UNRECOVERABLE_MESSAGE, can_be_repaired
-
-        if not can_be_repaired(Path(target)):
-            raise UserError(UNRECOVERABLE_MESSAGE, name=Path(target).name) from error
-        raise _RepairableFileError(error.message, **error.values) from error
-
-
 def _close_and_tidy(app: Application) -> None:
     from secretariat.application.leftovers import remove_opened_documents
 
@@ -641,7 +596,7 @@ def _close_previous(app: Application) -> None:
         _close_and_tidy(app)
 
 
-def _demonstration_file(profile: str) -> Path:
+def _get_demonstration_file(profile: str) -> Path:
     from secretariat.startup.ui.unsafe_database_location_banner import get_default_database_folder
 
     name = "demonstration-club" if profile == "club" else "demonstration"

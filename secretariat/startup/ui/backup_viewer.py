@@ -11,7 +11,7 @@ from PySide6.QtCore import Qt
 from secretariat.core.i18n import _
 from secretariat.core.workstation_settings import Settings
 from secretariat.startup.ui.association_summary_loader import OpenedAssociation
-from secretariat.startup.ui.database_recovery import adopt_backup
+from secretariat.startup.ui.backup_recovery import adopt_backup
 from secretariat.startup.ui.window_geometry import encode_window_geometry, restore_window_geometry
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.result_strip import ResultStrip

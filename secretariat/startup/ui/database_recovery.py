@@ -1,4 +1,4 @@
-"""Help the user with a file that is damaged, altered or missing: repair it, or go on from a backup."""
+"""Offer to repair a file that is damaged or altered."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from secretariat.core import locale_formatting
 from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import SecretariatError
-from secretariat.core.file_names import find_unused_path
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.ui.actions import act
@@ -21,7 +20,6 @@ from secretariat.ui.widgets.result_strip import ResultStrip
 
 if TYPE_CHECKING:
     from secretariat.db.repair import RepairResult
-    from secretariat.ui.background_jobs import Job
 
 
 def offer_repair(window: Any, file: Path) -> None:
@@ -134,56 +132,3 @@ class AlteredFileBanner(QObject):
         """Remove the banner when the association is closed or replaced."""
         self.strip.hide()
         self.strip.deleteLater()
-
-
-def report_missing_file(window: Any, file: Path) -> None:
-    """Warn that the last opened file is missing, and offer its newest intact backup once one is found."""
-    message = _("“{name}” was moved or deleted. Put it back or reconnect its disk, then try again.", name=file.name)
-    window.context.notify(message, kind="warning")
-
-    def work(_progress: Progress) -> Path | None:
-        from secretariat.db.backup import find_intact_backup
-
-        newest = find_intact_backup(file)
-        return newest.path if newest is not None else None
-
-    def offer_backup(backup: Path | None) -> None:
-        if backup is not None:
-            open_backup = partial(window.open_target, str(backup))
-            window.context.notify(message, kind="warning", action=_("See the last backup"), on_action=open_backup)
-
-    act(window.context, work, on_done=offer_backup, owner=window).hide_progress()
-
-
-def adopt_backup(window: Any, source: Path) -> Job:
-    """Make a copy of the database the working file.
-
-    An automatic backup is left untouched and restored to a new file in the documents folder.
-    """
-
-    def work(_progress: Progress) -> Path:
-        from secretariat.db.backup import is_backup
-        from secretariat.db.backup_mirror import resume_cloud_mirror
-        from secretariat.db.backup_restore import stage_backup
-        from secretariat.db.seen_actions import accept_replacement
-        from secretariat.startup.ui.unsafe_database_location_banner import get_default_database_folder
-
-        if not is_backup(source):
-            accept_replacement(source)
-            return source
-
-        association_name, _dash, _rest = source.parent.name.rpartition("-")
-        file = find_unused_path(get_default_database_folder() / f"{association_name}{source.suffix}")
-        stage_backup(source, file)
-        accept_replacement(file)
-        resume_cloud_mirror(file, source)
-        return file
-
-    def on_done(file: Path) -> None:
-        window.settings.remember_file(str(file))
-        message = _("You work in {file} from now on.", file=file)
-        numbering_warning = _("Note that payment and member numbers assigned since this backup will be reused.")
-        notify = partial(window.context.notify, f"{message} {numbering_warning}", kind="warning")
-        window.open_target(str(file)).finished.connect(lambda _opened: notify())
-
-    return act(window.context, work, on_done=on_done, title=_("Restoring"), owner=window)

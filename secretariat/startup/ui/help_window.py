@@ -2,24 +2,19 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterable
-from html import escape
 from itertools import groupby
 from typing import NamedTuple
 
-from markdown_it import MarkdownIt
 from PySide6.QtCore import QSize, Qt, QUrl
-from PySide6.QtGui import QImage, QKeySequence, QResizeEvent, QShortcut, QTextDocument
-from PySide6.QtWidgets import QCheckBox, QTextBrowser, QWidget
+from PySide6.QtGui import QKeySequence, QShortcut
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.core.resources import resource_path
 from secretariat.core.search_query import parse_search_query
-from secretariat.core.user_guide import PICTURE, PICTURE_SCALE, GuidePage, list_passage_names, load_guide, search_guide
-from secretariat.ui import theme
+from secretariat.core.user_guide import GuidePage, list_passage_names, load_guide, search_guide
+from secretariat.startup.ui.help_reader import READER_MARGIN, HelpReader
 from secretariat.ui.context import UiContext
-from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.open_external import open_external_url
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, row
 from secretariat.ui.widgets.search_field import SearchField
@@ -27,9 +22,6 @@ from secretariat.ui.widgets.search_field import SearchField
 _SIZE = QSize(780, 680)
 _MIN_SIZE = QSize(480, 300)
 _TITLE_BAR_HEIGHT = 40
-_MARGIN = 24
-_LIST_INDENT = 28
-_RESIZE_DELAY_MS = 80
 _MAX_RESULTS = 15
 
 
@@ -64,7 +56,7 @@ class HelpWindow(QWidget):
         self.reader.setAccessibleName(_("Help"))
         toolbar = row(self.back, self.contents, (self.search, 1), margins=(12, 8))
         self.report = button(_("Report a problem"), "quiet", on=report_problem)
-        footer = row(self.stays_on_top, None, self.report, margins=(_MARGIN, 4))
+        footer = row(self.stays_on_top, None, self.report, margins=(READER_MARGIN, 4))
         self.setLayout(column(toolbar, divider_line(), (self.reader, 1), divider_line(), footer, spacing=0))
 
         self.search.textChanged.connect(self._on_search_changed)
@@ -168,61 +160,3 @@ def _format_contents(pages: Iterable[GuidePage]) -> str:
 def _format_results(pages: list[GuidePage]) -> str:
     results = [f"[**{page.title}**]({page.name}.md)\\\n{page.summary}" for page in pages]
     return "\n\n".join(results) or _("No page was found. Try another word, or look at the contents.")
-
-
-class HelpReader(QTextBrowser):
-    """Show Markdown in the theme's fonts and colours, with pictures no wider than the text."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self._markdown = ""
-        self._parser = MarkdownIt().enable("table")
-        self.setProperty("plain", True)
-        self.setOpenLinks(False)
-        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)  # or the width would depend on the page
-        self._resize_timer = make_debounce_timer(self, _RESIZE_DELAY_MS, self._render_in_place)
-        theme.current().changed.connect(self._render_in_place)
-
-    def show_markdown(self, markdown: str) -> None:
-        self._markdown = markdown
-        self._render()
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Fit the pictures to the new width."""
-        super().resizeEvent(event)
-        if event.size().width() != event.oldSize().width():
-            self._resize_timer.start()
-
-    def _render_in_place(self) -> None:
-        position = self.verticalScrollBar().value()
-        self._render()
-        self.verticalScrollBar().setValue(position)
-
-    def _render(self) -> None:
-        look = theme.current()
-        document = self.document()
-        document.clear()
-        document.setDocumentMargin(_MARGIN)
-        document.setIndentWidth(_LIST_INDENT)
-        document.setDefaultFont(look.font("body"))
-        document.setDefaultStyleSheet(
-            f"p, li {{ line-height: 125%; margin-top: 3px; margin-bottom: 5px; }}"
-            f"h1 {{ font-size: x-large; margin-bottom: 10px; }} h2, h3 {{ font-size: large; margin: 18px 0 4px 0; }}"
-            f"ul, ol {{ margin-top: 0; margin-bottom: 4px; }} td, th {{ padding: 3px 16px 3px 0; }}"
-            f"th {{ text-align: left; }} a {{ color: {look.hex('accent_text')}; }}"
-            f".picture {{ line-height: 100%; margin: 10px 0; }}"
-        )
-
-        markdown = PICTURE.sub(self._add_picture, self._markdown)
-        self.setHtml(self._parser.render(markdown))
-
-    def _add_picture(self, picture: re.Match[str]) -> str:
-        """Give the document a picture at its final size, since it would shrink it coarsely, and return its HTML."""
-        description, path = picture.groups()
-        image = QImage(str(resource_path("guide", path)))
-        ratio = self.devicePixelRatioF()
-        width = min(round(image.width() / PICTURE_SCALE), self.viewport().width() - 2 * _MARGIN - _LIST_INDENT)
-        fitted = image.scaledToWidth(round(width * ratio), Qt.TransformationMode.SmoothTransformation)
-        fitted.setDevicePixelRatio(ratio)
-        self.document().addResource(QTextDocument.ResourceType.ImageResource, QUrl(path), fitted)
-        return f'<p class="picture"><img src="{path}" alt="{escape(description)}"></p>'

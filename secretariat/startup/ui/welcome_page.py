@@ -21,7 +21,7 @@ from PySide6.QtWidgets import (
 from secretariat.core.i18n import _, get_language, list_languages
 from secretariat.core.server_address import ServerAddress, format_recent_target
 from secretariat.core.tones import Tone
-from secretariat.startup.ui.cloud_backups import DiscoveredBackupList
+from secretariat.startup.ui.discovered_backups import DiscoveredBackupList
 from secretariat.startup.ui.loading_page import HEADER_HEIGHT
 from secretariat.startup.ui.window_header import AppLogo
 from secretariat.ui import theme
