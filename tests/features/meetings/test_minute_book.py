@@ -7,7 +7,6 @@ import json
 from datetime import date, timedelta
 
 import pytest
-from secretariat.features.meetings.minute_book.service.state_checks import MinutesNotFinishedError
 from sqlalchemy import select, update
 
 from secretariat.application import Application
@@ -22,6 +21,7 @@ from secretariat.features.meetings.commands import RecordPresence, SaveDocument,
 from secretariat.features.meetings.finished_minutes.models import Seal
 from secretariat.features.meetings.finished_minutes.rules import compute_chain_fingerprint, to_canonical_json
 from secretariat.features.meetings.minute_book.service.minute_book import MinutesIncompleteError, MinutesStateError
+from secretariat.features.meetings.minute_book.service.state_checks import MinutesNotFinishedError
 from secretariat.features.meetings.models.proxies import Proxy, ProxyAssignment
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
 from secretariat.features.meetings.service_base import MinutesLockedError
@@ -59,10 +59,13 @@ def test_finishing_adds_minutes_to_the_minute_book_and_approval_does_not_change_
 ) -> None:
     meeting = held(app, clock)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
+
+    # A draft can be neither approved nor corrected.
     for too_early in (app.minute_book.approve, app.minute_book.correct):
         with pytest.raises(MinutesNotFinishedError, match="brouillon"):
             too_early(meeting)
 
+    # Finished minutes lose their draft mark and are not finished twice.
     assert app.minute_book.finish(meeting, date(2027, 6, 24)).number == 1
     file = io.BytesIO()
     app.minute_book.print_minutes(meeting, file)
@@ -70,6 +73,7 @@ def test_finishing_adds_minutes_to_the_minute_book_and_approval_does_not_change_
     with pytest.raises(MinutesStateError, match="déjà terminé"):
         app.minute_book.finish(meeting)
 
+    # They are approved once, by a later meeting.
     september = board(app, date(2027, 9, 14))
     assert_undoable(app, lambda: app.minute_book.approve(meeting, september))
     with pytest.raises(MinutesStateError, match="déjà approuvé"):
@@ -82,18 +86,24 @@ def test_finishing_adds_minutes_to_the_minute_book_and_approval_does_not_change_
     assert app.minute_book.verify() is None
 
 
-def test_finishing_needs_a_chair_and_a_valid_date_and_approval_needs_a_later_meeting(
-    app: Application, clock: FixedClock
-) -> None:
-    meeting = held(app, clock)
+def test_finishing_needs_a_chair(app: Application, clock: FixedClock) -> None:
+    held(app, clock)
     without_chair = board(app, date(2027, 4, 13))
     app.meetings.save_minutes(SaveMinutes(meeting_id=without_chair, body="Texte"))
     with pytest.raises(MinutesIncompleteError, match="Il manque"):
         app.minute_book.finish(without_chair)
 
+
+def test_minutes_cannot_be_finished_on_a_date_before_the_meeting(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
     with pytest.raises(MinutesStateError, match="ne peut pas précéder le 17"):
         app.minute_book.finish(meeting, date(2027, 6, 1))
+
+
+def test_approval_cannot_precede_the_meeting(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
     app.minute_book.finish(meeting)
 
     with pytest.raises(MinutesStateError, match="plus récente"):
@@ -105,15 +115,18 @@ def test_finishing_needs_a_chair_and_a_valid_date_and_approval_needs_a_later_mee
 def test_finishing_records_that_the_meeting_took_place(app: Application, clock: FixedClock) -> None:
     held(app, clock)
     meeting = board(app, date(2027, 5, 11))
-    cancelled = board(app, date(2027, 4, 13))
-    for meeting_id in (meeting, cancelled):
-        app.meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body="Texte", chaired_by="A", secretary="B"))
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
 
     app.minute_book.finish(meeting)
     assert app.meetings.detail(meeting).state is MeetingState.CLOSED
     assert seal_minutes(app, meeting).number == 1
     assert app.minute_book.verify() is None
 
+
+def test_the_minutes_of_a_cancelled_meeting_cannot_be_finished(app: Application, clock: FixedClock) -> None:
+    held(app, clock)
+    cancelled = board(app, date(2027, 4, 13))
+    app.meetings.save_minutes(SaveMinutes(meeting_id=cancelled, body="Texte", chaired_by="A", secretary="B"))
     app.meetings.end_meeting(cancelled, MeetingState.CANCELLED)
     with pytest.raises(MinutesStateError, match="annulée"):
         app.minute_book.finish(cancelled)
@@ -181,7 +194,8 @@ def test_a_discarded_correction_restores_the_finished_text(app: Application, clo
     app.minute_book.correct(meeting)
     app.minutes.save_text(meeting, app.meetings.minutes(meeting).body, "Autre texte")
     app.minute_book.discard_correction(meeting)
-    assert (app.meetings.minutes(meeting).body, app.minute_book.verify()) == (finished, None)
+    assert app.meetings.minutes(meeting).body == finished
+    assert app.minute_book.verify() is None
 
 
 def test_neither_a_seal_nor_the_actions_that_it_covers_can_be_undone(app: Application, clock: FixedClock) -> None:
@@ -296,6 +310,7 @@ def test_old_seal_without_the_history_of_proxy_assignments_still_verifies(app: A
             unit.add(ProxyAssignment(proxy_id=proxy.id, holder_id=proxy.giver_id + minute // 10, at=at(16, minute)))
     seal_in_legacy_format(app, meeting)
 
+    # Rewrite the seal as an older version made it, without the history.
     with app.store.read() as unit:
         content = json.loads(unit.session.scalars(select(Seal.content)).one())
     del content["facts"]["proxy_handing"]
@@ -310,6 +325,7 @@ def test_old_seal_without_the_history_of_proxy_assignments_still_verifies(app: A
     )
     assert app.minute_book.verify() is None
 
+    # A change of the last holder is still detected.
     change(app, "UPDATE proxy_handing SET holder_id = 1 WHERE holder_id = :holder", holder=proxy_form["assigned_id"])
     assert "informations de la réunion" in str(app.minute_book.verify())
 
