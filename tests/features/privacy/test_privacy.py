@@ -203,8 +203,7 @@ def test_the_home_page_counts_expired_people_only_from_the_next_yearly_review(
 
 
 @sqlite_only
-def test_guests_are_told_apart_by_email_and_grouped_across_spellings
-(app: Application) -> None:
+def test_guests_are_told_apart_by_email_and_grouped_across_spellings(app: Application) -> None:
     dues_sample.prepare(app)
     for day, email in enumerate(("a@example.org", "b@example.org", "A@example.org"), start=1):
         app.events.register(RegisterParticipant(event_id=add_event(app, date(2027, 3, day)), name=GUEST, email=email))

@@ -75,7 +75,8 @@ def test_a_current_contact_cannot_be_erased_and_escape_goes_back_one_level_at_a_
 
     dialog.section("people").erase.click()
     erasure_dialog = activate_modal(demo_window)
-    assert ("d’abord" in visible_text(erasure_dialog), erasure_dialog.erase.isVisible()) == (True, False)
+    assert "d’abord" in visible_text(erasure_dialog)
+    assert not erasure_dialog.erase.isVisible()
     user.press("Return")
     assert activate_modal(demo_window) is dialog
 
@@ -102,6 +103,7 @@ def test_the_yearly_review_erases_the_ticked_people_on_a_click_but_not_on_return
         settle(demo_window)
         assert_no_cut_text(dialog, allow_elided=True)
 
+    # Return closes the erasure dialog without erasing. A double click on its button erases once.
     for is_confirmed in (False, True):
         dialog.section("lapsed").erase.click()
         erasure_dialog = activate_modal(demo_window)
@@ -156,5 +158,6 @@ def test_the_erasure_dialog_can_first_remove_a_current_contact(demo_window: Main
 
     user.click(dialog.remove_contacts)
     settle(demo_window)
-    assert (dialog.erase.isVisible(), dialog.erase.isEnabled()) == (True, True)
+    assert dialog.erase.isVisible()
+    assert dialog.erase.isEnabled()
     dialog.reject()
