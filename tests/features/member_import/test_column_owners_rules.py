@@ -1,4 +1,4 @@
-"""Test deciding whom a column describes, from its header, the line above it and the other columns."""
+"""Test deciding whom a column describes, from its header and its neighbours, and cleaning exported cells."""
 
 from __future__ import annotations
 

@@ -73,6 +73,8 @@ def test_a_later_list_withdraws_a_consent_but_lifts_no_refusal(app, tmp_path):
 
 def test_importing_the_same_list_again_keeps_the_answers_typed_since(app, tmp_path):
     import_answers(app, tmp_path, ("Oui", "Non", ""))
+
+    # Record the opposite answer for the two who answered.
     for row in app.overview.rows()[:2]:
         app.members.add_consent(
             AddConsent(
@@ -95,7 +97,7 @@ def test_an_empty_checkbox_is_a_refusal_that_a_later_tick_lifts(app, tmp_path):
     assert read_answers(app) == [True, True, True]
 
 
-@pytest.mark.parametrize("keeps_refusal", [True, False])
+@pytest.mark.parametrize("keeps_refusal", [True, False], ids=["refusing record kept", "agreeing record kept"])
 def test_a_merge_lifts_no_refusal_with_an_undated_yes(app, tmp_path, keeps_refusal):
     import_answers(app, tmp_path, ("Oui", "Non", ""))
     agreed, _other, refused = (row.id for row in app.overview.rows())

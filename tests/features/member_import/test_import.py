@@ -1,7 +1,8 @@
-"""Test that an import writes all of a file or nothing, only once, and as one undo step."""
+"""Test importing a list of members: all or nothing, only once, as one undo step, and how its lines are matched."""
 
 from __future__ import annotations
 
+import re
 from datetime import date
 from pathlib import Path
 
@@ -142,7 +143,8 @@ def test_unreadable_values_give_warnings_and_are_kept_in_the_notes(app: Applicat
 
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
     detail = app.members.member(_find_party_id(app, "Les Roseaux"))
-    assert (detail.email, detail.phone, detail.siret, detail.headcounts) == ("", "", "", ())
+    assert (detail.email, detail.phone, detail.siret) == ("", "", "")
+    assert detail.headcounts == ()
     assert all(text in detail.notes for text in ("pas de mail", "voir Ana", "12345678200011", "une dizaine"))
     assert report.warnings == 4
 
@@ -183,7 +185,7 @@ def test_lines_without_a_name_or_with_impossible_dates_are_refused_with_their_li
     assert list(refused) == [2, 3]
     assert all(reasons for reasons in refused.values())
     assert names(app) == ["Les Frênes"]
-    assert any("2" in text for text in report.problems())
+    assert any(re.search(r"\b2\b", text) for text in report.problems())
 
 
 def test_columns_with_unknown_headers_can_be_mapped_explicitly(app: Application, tmp_path: Path) -> None:
@@ -197,7 +199,7 @@ def test_columns_with_unknown_headers_can_be_mapped_explicitly(app: Application,
     assert app.overview.rows()[0].email == "roseaux@marais.fr"
 
 
-@pytest.mark.parametrize("override", [{"Bidule": "name"}, {"Société": "bidule"}])
+@pytest.mark.parametrize("override", [{"Bidule": "name"}, {"Société": "bidule"}], ids=["column", "field"])
 def test_an_unknown_column_or_field_is_refused(app: Application, tmp_path: Path, override: dict[str, str]) -> None:
     path = csv_file(tmp_path / "liste.csv", (("Société", "CP"), ("Les Roseaux", "16000")))
     with pytest.raises(InvalidMemberMappingError):
@@ -238,6 +240,7 @@ def test_a_number_that_lost_its_leading_zeros_is_the_same(app: Application, tmp_
     assert (numbers["Les Roseaux"], numbers["Les Frênes"]) == ("0146", "0147")
     assert len({number.lstrip("0") for number in numbers.values()}) == 4
 
+    # The same holds between two new lines of one file.
     fresh = (("Numéro d'adhérent", "Société"), ("0200", "Les Ormes"), ("200", "Les Charmes"))
     report = app.imports.import_file(csv_file(tmp_path / "c.csv", fresh))
     assert report.to_create == 2
@@ -249,6 +252,7 @@ def test_a_doubtful_line_is_created_merged_or_left_out(app: Application, tmp_pat
     rows = (("Société", "CP", "Ville", "Courriel"), ("Menuiserie Oceanne", "17000", "Rochelle", "m@oceane.fr"))
     source = app.imports.read_source(csv_file(tmp_path / "b.csv", rows))
 
+    # By default the line creates a member, and names its likely duplicate.
     line = app.imports.preview(source).lines[0]
     assert (line.status, line.choice) == (LineStatus.DOUBTFUL, MemberImportAction.CREATE)
     assert line.duplicate is not None
@@ -347,21 +351,25 @@ def test_two_representatives_on_one_line_change_no_role_and_give_a_warning(app: 
     create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", (EXPORT_HEADERS, line)))
     both = csv_file(tmp_path / "b.csv", (EXPORT_HEADERS, (*line[:9], "Titulaire", "")))
     report = app.imports.import_file(both)
-    assert (counts(report), report.warnings) == ({"unchanged": 1}, 1)
+    assert counts(report) == {"unchanged": 1}
+    assert report.warnings == 1
 
 
 def test_a_departure_date_that_is_not_applied_gives_a_warning(app: Application, tmp_path: Path) -> None:
     rows = (EXPORT_HEADERS, ("Tonnelier", "Actif", *[""] * 9))
     create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
 
+    # The member is still active.
     rows = (EXPORT_HEADERS, ("Tonnelier", "Actif", "31/12/2025", *[""] * 8))
     report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows))
     assert counts(report) == {"unchanged": 1}
     assert "31/12/2025" in report.lines[0].warnings[0]
 
+    # The member resigns, on a day before the first import.
     rows = (EXPORT_HEADERS, ("Tonnelier", "Démissionnaire", "31/12/2025", *[""] * 8))
     report = app.imports.import_file(csv_file(tmp_path / "c.csv", rows))
-    assert (counts(report), report.warnings) == ({"changed": 1}, 1)
+    assert counts(report) == {"changed": 1}
+    assert report.warnings == 1
     assert "31/12/2025" in report.lines[0].warnings[0], "a departure cannot precede the last recorded state"
 
 
@@ -412,7 +420,8 @@ def test_a_profession_goes_to_the_person_or_the_contact_and_otherwise_to_a_custo
     create_association(app).imports.import_file(file)
     rows = {row.name: app.members.member(row.id) for row in app.overview.rows()}
     (contact,) = rows["Brume"].contacts
-    assert (contact.profession, contact.function, rows["Brume"].profession) == ("Architecte", "Architecte", "")
+    assert (contact.profession, contact.function) == ("Architecte", "Architecte")
+    assert rows["Brume"].profession == ""
     assert rows["Noé Petit"].profession == "Luthier"
     assert rows["Seule"].extra == {"Profession": "Menuiserie"}
 

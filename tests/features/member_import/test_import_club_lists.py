@@ -75,7 +75,7 @@ def load_member(app: Application, name: str) -> MemberDetail:
     return app.members.member(next(row.id for row in app.overview.rows() if row.name == name))
 
 
-def test_choir_list_gives_members_payments_and_households_without_a_call(app: Application, tmp_path: Path) -> None:
+def test_choir_list_gives_members_payments_households_and_a_custom_field(app: Application, tmp_path: Path) -> None:
     create_club(app)
     report = import_workbook(app, tmp_path, CHOIR)
 
@@ -105,8 +105,8 @@ def test_whole_import_is_one_undo_step(app: Application, tmp_path: Path) -> None
     assert_undoable(app, lambda: import_workbook(app, tmp_path, JUDO, BABY_JUDO))
 
 
-@pytest.mark.parametrize("answers", [ACCEPT_ALL, ImportAnswers()])
-@pytest.mark.parametrize("is_edited", [False, True])
+@pytest.mark.parametrize("answers", [ACCEPT_ALL, ImportAnswers()], ids=["accepting all", "answering nothing"])
+@pytest.mark.parametrize("is_edited", [False, True], ids=["same list", "edited list"])
 def test_importing_again_records_nothing_twice(
     app: Application, tmp_path: Path, answers: ImportAnswers, *, is_edited: bool
 ) -> None:
@@ -116,11 +116,14 @@ def test_importing_again_records_nothing_twice(
 
     report = import_workbook(app, tmp_path, WALKING.replace("Laennec", "Laënnec") if is_edited else WALKING, answers)
     assert (names(app), app.dues.payments(), load_households(app)) == before
-    assert (report.proposals, report.doubtful) == ((), 0)
+    assert report.proposals == ()
+    assert report.doubtful == 0
 
 
 def test_an_overpayment_is_not_recorded_again_by_a_later_import(app: Application, tmp_path: Path) -> None:
     create_club(app)
+
+    # The list is imported, imported again unchanged, then with another line edited.
     for town in ("Niort", "Niort", "Aiffres"):
         import_workbook(
             app,
@@ -130,9 +133,12 @@ def test_an_overpayment_is_not_recorded_again_by_a_later_import(app: Application
         assert load_paid(app) == {"Eva ROY": 50, "Paul GUY": 15}
 
 
-@pytest.mark.parametrize("text", [CHOIR, WALKING], ids=["choir", "walking"])
+@pytest.mark.parametrize(
+    ("text", "proposal_count", "added_count"),
+    [pytest.param(CHOIR, 3, 1, id="choir"), pytest.param(WALKING, 4, 2, id="walking")],
+)
 def test_proposals_change_nothing_until_a_later_import_accepts_them(
-    app: Application, tmp_path: Path, text: str
+    app: Application, tmp_path: Path, text: str, proposal_count: int, added_count: int
 ) -> None:
     if text is CHOIR:
         create_club(app)
@@ -141,12 +147,14 @@ def test_proposals_change_nothing_until_a_later_import_accepts_them(
 
     report = import_workbook(app, tmp_path, text, ImportAnswers())
     count = len(names(app))
-    assert (len(report.proposals), load_households(app), load_guardians(app)) == (3 if text is CHOIR else 4, [], {})
+    assert len(report.proposals) == proposal_count
+    assert load_households(app) == []
+    assert load_guardians(app) == {}
 
     total = sum(load_paid(app).values())
     import_workbook(app, tmp_path, text)
     assert len(load_households(app)) == len(report.proposals)
-    assert len(names(app)) == count + (1 if text is CHOIR else 2)
+    assert len(names(app)) == count + added_count
     assert not any(" et " in name or "&" in name for name in names(app))
     assert sum(load_paid(app).values()) == total
 
@@ -226,7 +234,8 @@ def test_unknown_rate_stops_the_import_and_is_asked_only_once(app: Application, 
     assert [(question.name, question.count) for question in report.rate_questions] == [("Chômeur", 2)]
 
     import_workbook(app, tmp_path, f"{text}\nADAM|Luc|CHOMEUR|")
-    assert (load_paid(app), load_owed(app)) == ({"Eva ROY": 25}, {"Paul GUY": 25, "Luc ADAM": 25})
+    assert load_paid(app) == {"Eva ROY": 25}
+    assert load_owed(app) == {"Paul GUY": 25, "Luc ADAM": 25}
 
 
 @pytest.mark.parametrize(
@@ -253,7 +262,8 @@ def test_rate_and_payment_are_read_under_other_headers(
 ) -> None:
     create_club(app)
     import_workbook(app, tmp_path, f"Nom|Prénom|Ville|{headers}\nROY|Eva|Niort|{first}\nGUY|Paul|Niort|{second}")
-    assert (load_paid(app), load_owed(app)) == ({"Eva ROY": amount}, {"Paul GUY": 40})
+    assert load_paid(app) == {"Eva ROY": amount}
+    assert load_owed(app) == {"Paul GUY": 40}
 
 
 @pytest.mark.parametrize(
@@ -278,7 +288,9 @@ def test_newcomer_is_proposed_for_the_household_of_an_existing_member(app: Appli
     headers = "Nom|Prénom|Adresse|CP|Tarif|Payé"
     import_workbook(app, tmp_path, f"{headers}\nROY|Eva|3 rue Haute|79000|couple|65")
     import_workbook(app, tmp_path, f"{headers}\nGUY|Paul|3, r. Haute|79000|couple|oui")
-    assert (load_households(app), load_paid(app), load_owed(app)) == ([["Eva ROY", "Paul GUY"]], {"Eva ROY": 65}, {})
+    assert load_households(app) == [["Eva ROY", "Paul GUY"]]
+    assert load_paid(app) == {"Eva ROY": 65}
+    assert load_owed(app) == {}
 
 
 def test_contact_cards_are_persons_even_with_an_employer(app: Application, tmp_path: Path) -> None:

@@ -239,7 +239,8 @@ class Secretary:
         self.click(dialog.record)
 
         (election,) = self.app.voting.elections(self.meeting)
-        assert (election.seats, len(election.candidates)) == (2, len(names))
+        assert election.seats == 2
+        assert len(election.candidates) == len(names)
 
     def convene(self, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         """Convene from the composer, changing one member's channel with Enter, and unticking and ticking another."""
@@ -431,10 +432,13 @@ def test_assembly_is_run_in_the_window_from_its_creation_to_the_minute_book(
     secretary: Secretary, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     app = secretary.app
+
+    # Prepare the assembly.
     secretary.create_meeting()
     secretary.write_resolution()
     secretary.enter_candidates(("Cobalt Conseil", "Cobalt Data", "Cobalt Études"))
 
+    # Convene it: each convocation is recorded with its channel, day and the document sent.
     secretary.convene(tmp_path, monkeypatch)
     issued = list_convocations(app, secretary.meeting)
     assert Counter(row.channel for row in issued) == {Channel.EMAIL: 120, Channel.PAPER: 59, Channel.HAND: 1}
@@ -449,11 +453,13 @@ def test_assembly_is_run_in_the_window_from_its_creation_to_the_minute_book(
     fingerprints = {sha256(file.content).hexdigest() for message in sent for file in message.files}
     assert {row.digest for row in issued} <= fingerprints
 
+    # Receive eight proxies, two for each of the first four members.
     numbers = {elector.party_id: elector.number for elector in app.live_meeting.detail(secretary.meeting).electors}
     members = [numbers[party_id] for party_id in secretary.sample.members]
     secretary.set_time(9, 0, date(2027, 6, 10))
     secretary.receive_proxies([(members[130 + rank], members[rank // 2]) for rank in range(8)])
 
+    # Check the members in and open the meeting.
     secretary.set_time(18, 15)
     secretary.window.go_to(LiveMeetingRoute(secretary.meeting))
     secretary.settle()
@@ -467,6 +473,7 @@ def test_assembly_is_run_in_the_window_from_its_creation_to_the_minute_book(
     assert app.meetings.detail(secretary.meeting).state is MeetingState.OPEN
     assert len(app.voting.resolutions(secretary.meeting)) == 10
 
+    # Hold the votes. One member leaves without giving a proxy, one gives a proxy, and one leaves with two.
     secretary.set_time(18, 40)
     secretary.activate_window()
     secretary.note("Trois clubs sont nés dans l'année.")
@@ -482,23 +489,16 @@ def test_assembly_is_run_in_the_window_from_its_creation_to_the_minute_book(
 
     resolutions = app.voting.resolutions(secretary.meeting)
     assert [row.state for row in resolutions].count(ResolutionState.ADOPTED) == 9
-    assert [row.figures.votes_present for row in resolutions if row.figures is not None] == [
-        128,
-        128,
-        128,
-        127,
-        127,
-        127,
-        124,
-        124,
-        124,
-        124,
-    ]
+    votes_present = [row.figures.votes_present for row in resolutions if row.figures is not None]
+    assert votes_present == [128, 128, 128, 127, 127, 127, 124, 124, 124, 124]
     (election,) = app.voting.elections(secretary.meeting)
-    assert (election.is_closed, len(election.round_rows), election.vacant) == (True, 2, 0)
+    assert election.is_closed
+    assert len(election.round_rows) == 2
+    assert election.vacant == 0
     departures = [row for row in app.live_meeting.detail(secretary.meeting).movements if row.kind is MovementKind.LEFT]
     assert len(departures) == 3
 
+    # Close the meeting and finish its minutes.
     secretary.clock.instant += timedelta(minutes=5)
     secretary.click(secretary.live_meeting.header.end)
     assert app.meetings.detail(secretary.meeting).state is MeetingState.CLOSED
@@ -507,6 +507,7 @@ def test_assembly_is_run_in_the_window_from_its_creation_to_the_minute_book(
     assert "## " in read_rendered_minutes(app, secretary.meeting)
     sign_minutes(secretary.page, secretary.settle)
 
+    # The next assembly approves them.
     app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2028, 6, 15), starts=time(18, 30), with_typical_agenda=True)
     )
@@ -515,6 +516,7 @@ def test_assembly_is_run_in_the_window_from_its_creation_to_the_minute_book(
     assert app.meetings.detail(secretary.meeting).minutes_state is MinutesState.SEALED
     assert app.minute_book.verify() is None
 
+    # The archived PDF carries its fingerprint and every fact.
     (sealed,) = app.minute_book.approval(secretary.meeting).documents
     pdf = sealed_pdf(app, secretary.meeting)
     document = pypdfium2.PdfDocument(pdf)

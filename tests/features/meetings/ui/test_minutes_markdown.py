@@ -1,1 +1,0 @@
-"""The minutes editor marks what an amendment changed."""
