@@ -697,7 +697,6 @@ def test_importing_the_exported_member_list_changes_nothing(importer: ListImport
 
 @pytest.mark.usefixtures("importer")
 def test_each_status_label_of_the_member_list_is_understood_by_the_import() -> None:
-
     for label in STATUS_LABELS.values():
         assert parse_member_state(_(label)) or are_dues_statuses([_(label)]), label
 
