@@ -17,7 +17,7 @@ from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.fields.importable_fields import FIELDS
 from secretariat.hookspecs.window import MENU_ENTRIES
-from secretariat.startup.ui import main_window
+from secretariat.startup.ui import menu_entries
 from tests.helpers.discovery import (
     find_calls,
     parse_module,
@@ -26,7 +26,7 @@ from tests.helpers.discovery import (
 )
 
 COLUMNS = {column.name for table in Base.metadata.tables.values() for column in table.columns}
-MENU_ACTIONS = re.findall(r'(?:MenuAction|anytime)\(\s*"(\w+)"', inspect.getsource(main_window))
+MENU_ACTIONS = re.findall(r'(?:MenuAction|anytime)\(\s*"(\w+)"', inspect.getsource(menu_entries))
 # Each kind of name, with the number from which a collection counts as a list. Two fields are only a pair.
 DECLARED = (
     (2, {*Base.metadata.tables}),

@@ -77,7 +77,7 @@ import secretariat.pdf.archive_metadata
 import secretariat.pdf.atomic_file_output
 import secretariat.pdf.enclosures
 import secretariat.startup.selftest
-import secretariat.startup.ui.protection
+import secretariat.startup.ui.new_key_dialog
 import secretariat.ui.design_tokens
 import secretariat.ui.dialogs.file_chooser
 import secretariat.ui.dialogs.problem_report_dialog
@@ -163,7 +163,7 @@ OPENERS = {
     secretariat.core.key_storage: "the wrapped keys of this computer",
     secretariat.core.untrusted_files: "a new file, made by replacing, and its mark",
     secretariat.features.dashboard.handover: "a new file, made by replacing",
-    secretariat.startup.ui.protection: "a new file, made by replacing",
+    secretariat.startup.ui.new_key_dialog: "a new file, made by replacing",
     secretariat.core.resources: "the icons of the program",
     secretariat.features.mail.ui.shared.composer_page: "letters that were just written",
     secretariat.features.mail.ui.shared.message_dialogs: "a file that went with a message",

@@ -84,7 +84,8 @@ from secretariat.startup.ui.about_dialog import AboutDialog
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.missing_actions_dialog import MissingActionsDialog
 from secretariat.startup.ui.new_association_dialog import NewAssociationDialog
-from secretariat.startup.ui.protection import NewKeyDialog, ProtectionDialog
+from secretariat.startup.ui.new_key_dialog import NewKeyDialog
+from secretariat.startup.ui.protection import ProtectionDialog
 from secretariat.startup.ui.server_dialog import ServerDialog
 from secretariat.startup.ui.settings.dialog import SettingsDialog
 from secretariat.startup.ui.sharing import SharingDialog

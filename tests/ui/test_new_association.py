@@ -216,7 +216,7 @@ def test_a_caledonian_network_gets_its_currency_and_never_replaces_a_file(
         dialog.name.edit.setText("Cluster")
         dialog.member_kind.buttons[MemberKind.ORGANISATIONS].click()
         dialog.more.click()
-        dialog.is_caledonian.click()
+        dialog.caledonia_box.click()
         window.context.ask_save = lambda *_given: home / "cluster.secretariat"
         dialog.choose_location()
         assert_accessible(dialog)

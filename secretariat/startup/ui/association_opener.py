@@ -530,7 +530,7 @@ class AssociationOpener(QObject):
         self._show_upgrade_notice(opened)
 
         if opened.app.store.key is not None:
-            from secretariat.startup.ui.protection import follow_opened_key
+            from secretariat.startup.ui.key_change import follow_opened_key
 
             follow_opened_key(window)
 

@@ -13,7 +13,7 @@ from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDropEvent, QKeyEvent, Q
 from PySide6.QtWidgets import QApplication, QMainWindow, QStackedWidget, QTextEdit, QVBoxLayout, QWidget
 from shiboken6 import isValid
 
-from secretariat.core.i18n import N_, _, get_language, list_languages, set_language
+from secretariat.core.i18n import N_, _, set_language
 from secretariat.core.roles import Permission, Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_feed import Changes
@@ -33,10 +33,10 @@ if TYPE_CHECKING:
     from secretariat.core.encryption import KeyRequiredError
     from secretariat.core.errors import UserError
     from secretariat.core.routes import Route
-    from secretariat.hookspecs.window import Menu, SearchHost
+    from secretariat.hookspecs.window import SearchHost
     from secretariat.startup.ui.association_summary_loader import OpenedAssociation
     from secretariat.startup.ui.help_window import HelpWindow
-    from secretariat.startup.ui.main_window_menus import MenuAction, MenuContents
+    from secretariat.startup.ui.main_window_menus import MenuAction
     from secretariat.startup.ui.settings.dialog import SettingsDialog
     from secretariat.ui.background_jobs import Job
     from secretariat.ui.context import Notice, NoticeKind
@@ -122,7 +122,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         from secretariat.ui.notice_overlay import NoticeOverlay
         from secretariat.ui.widgets.basic_controls import divider_line
 
-        waiting = self.takeCentralWidget()
+        loading_page = self.takeCentralWidget()
         central = QWidget()
         layout = QVBoxLayout(central)
         self._central_layout = layout
@@ -136,9 +136,9 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
         self.header.hide()
         self._rule.hide()
-        if isinstance(waiting, LoadingPage):
-            self._pages["waiting"] = waiting
-            self.stack.addWidget(waiting)
+        if isinstance(loading_page, LoadingPage):
+            self._pages["waiting"] = loading_page
+            self.stack.addWidget(loading_page)
         self.setCentralWidget(central)
         self.overlay = NoticeOverlay(self.stack, self.context.runner)
         self.stack.currentChanged.connect(self.overlay.reposition)
@@ -378,8 +378,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         from secretariat.startup.ui.help_window import HelpWindow
 
         self.help_window = self.help_window or HelpWindow(self, self.context, self.report_problem)
-        current = self.stack.currentWidget()
-        default = current.get_help_page() if self.context.app is not None and isinstance(current, Page) else ""
+        page_shown = self.stack.currentWidget()
+        default = page_shown.get_help_page() if self.context.app is not None and isinstance(page_shown, Page) else ""
         screen = self.page_key if self.context.app is not None else "welcome"
         self.help_window.present(page, screen=screen, default=default)
 
@@ -412,184 +412,10 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
     # Menus
 
     def _fill_menus(self) -> None:
-        self.menus.fill(
-            [
-                (_("&File"), self._list_file_menu()),
-                (_("&Edit"), self._list_edit_menu()),
-                (_("&List"), self._list_list_menu()),
-                (_("&View"), self._list_view_menu()),
-                (_("&Association"), self._list_association_menu()),
-                (_("&Help"), self._list_help_menu()),
-            ]
-        )
+        from secretariat.startup.ui.menu_entries import build_menu_layout
+
+        self.menus.fill(build_menu_layout(self))
         self.menus.enable(has_association=self.context.app is not None)
-
-    def _list_file_menu(self) -> MenuContents:
-        from secretariat.startup.ui.main_window_menus import MenuAction
-
-        anytime = partial(MenuAction, needs_association=False)
-        return (
-            anytime("create_association", _("&New association…"), self.create_association, ("Ctrl+Shift+N",)),
-            anytime("choose_file", _("&Open…"), self.choose_file, ("Ctrl+O",), _("file another")),
-            self.menus.recent,
-            None,
-            MenuAction(
-                "show_sharing",
-                _("S&hare through a folder…"),
-                self.show_sharing,
-                keywords=_("onedrive dropbox nextcloud network stick together several computers synchronise"),
-            ),
-            MenuAction(
-                "show_protection",
-                _("Protect &with a password…"),
-                self.show_protection,
-                keywords=_("encrypt change key recovery sheet security theft"),
-            ),
-            anytime(
-                "connect_to_server",
-                _("Connect to a ser&ver…"),
-                self.opening.connect_to_server,
-                keywords=_("postgresql database office network move together"),
-            ),
-            None,
-            MenuAction("close_association", _("&Close the association"), self.close_association, ("Ctrl+W",)),
-            None,
-            anytime("close", _("&Quit"), self.close, ("Ctrl+Q",)),
-        )
-
-    def _list_list_menu(self) -> MenuContents:
-        from secretariat.hookspecs.window import Menu
-        from secretariat.startup.ui.main_window_menus import MenuAction
-
-        return (
-            *self._list_feature_actions(Menu.LIST),
-            MenuAction(
-                "export_list",
-                _("&Export the list shown…"),
-                self.export_list,
-                ("Ctrl+E",),
-                _("excel spreadsheet csv file save as"),
-            ),
-            MenuAction(
-                "export_records",
-                _("Export full &records…"),
-                self.export_records,
-                ("Ctrl+Shift+E",),
-                _("mail merge addresses contacts word excel"),
-            ),
-            MenuAction("print_list", _("&Print the list shown…"), self.print_list, ("Ctrl+P",), _("paper pdf")),
-        )
-
-    def _list_edit_menu(self) -> MenuContents:
-        from secretariat.startup.ui.main_window_menus import MenuAction
-
-        return (
-            MenuAction("undo", _("&Undo"), self.undo, ("Ctrl+Z",), shown_by="show_history"),
-            MenuAction("redo", _("&Redo"), self.redo, ("Ctrl+Y", "Ctrl+Shift+Z"), shown_by="show_history"),
-            None,
-            MenuAction("new_record", _("&New"), self.new_record, ("Ctrl+N",)),
-            MenuAction("edit_record", _("&Edit the record"), self.edit_record, ("F2",)),
-            MenuAction(
-                "repeat_record",
-                _("&Duplicate…"),
-                self.repeat_record,
-                ("Ctrl+D",),
-                _("copy duplicate repeat series season programme year"),
-            ),
-            MenuAction("note_call", _("Note a &call"), self.note_call, ("Ctrl+J",), _("telephone note call back")),
-            None,
-            MenuAction("find_here", _("&Find in this screen"), self.find_here, ("Ctrl+F", "F3")),
-            MenuAction("find_everywhere", _("Find &everywhere"), self.find_everywhere, ("Ctrl+K",)),
-        )
-
-    def _list_destinations(self) -> list[MenuAction]:
-        """List the entries of « Aller à »: each tab, then the moves between pages and areas."""
-        from secretariat.startup.ui.main_window_menus import MenuAction
-        from secretariat.startup.ui.tabs import get_tab_label, list_tabs
-
-        tab_actions = []
-        for number, tab in enumerate(list_tabs(self.context.features), start=1):
-            text = f"&{number} {get_tab_label(tab, self.context.member_kind)}"
-            tab_actions.append(MenuAction(f"tab:{tab}", text, partial(self.show_tab, tab), (f"Ctrl+{number}",)))
-
-        return [
-            *tab_actions,
-            MenuAction("next_part", _("&Next page of the tab"), self.next_part, ("Ctrl+Tab", "Ctrl+PgDown")),
-            MenuAction(
-                "previous_part", _("&Previous page of the tab"), self.previous_part, ("Ctrl+Shift+Tab", "Ctrl+PgUp")
-            ),
-            MenuAction("next_area", _("Next &area"), self.next_area, ("F6",)),
-            MenuAction("previous_area", _("Pre&vious area"), self.previous_area, ("Shift+F6",)),
-        ]
-
-    def _list_view_menu(self) -> MenuContents:
-        from secretariat.startup.ui.main_window_menus import MenuAction, MenuChoice, MenuGroup
-
-        schemes = (("system", _("As the &system")), ("light", _("&Light")), ("dark", _("&Dark")))
-        sizes = ((100, _("&Normal")), (112, _("&Large (112 %)")), (125, _("&Very large (125 %)")))
-        languages = [(code, f"&{name}") for code, name in list_languages().items()]
-        return (
-            MenuGroup(_("&Go to"), self._list_destinations()),
-            MenuAction("refresh", _("Re&fresh"), self.refresh, ("F5",)),
-            None,
-            MenuChoice(_("&Theme"), schemes, self.settings.theme, self.choose_theme),
-            MenuChoice(_("Te&xt size"), sizes, self.settings.text_size, self.choose_text_size),
-            MenuChoice(_("Lan&guage"), languages, get_language(), self.choose_language),
-        )
-
-    def _list_association_menu(self) -> MenuContents:
-        from secretariat.core.routes import HandoverRoute
-        from secretariat.hookspecs.window import Menu
-        from secretariat.startup.ui.main_window_menus import MenuAction, MenuGroup
-
-        return (
-            *self._list_feature_actions(Menu.ASSOCIATION),
-            MenuAction(
-                "hand_over",
-                _("H&and over…"),
-                partial(self.go_to, HandoverRoute()),
-                keywords=_("successor next secretary treasurer leave handover note pass on"),
-            ),
-            None,
-            MenuGroup(_("Set &up"), self._list_feature_actions(Menu.SETUP)),
-            MenuAction(
-                "show_backups",
-                _("&Backups…"),
-                partial(self.show_settings, "backups"),
-                keywords=_("copy save restore stick safety file"),
-            ),
-            MenuAction(
-                "export_everything",
-                _("E&xport everything…"),
-                self.export_everything,
-                keywords=_("full export all data zip leave change software dissolution take out"),
-            ),
-            MenuAction(
-                "show_history",
-                _("&History…"),
-                partial(self.show_settings, "history"),
-                ("Ctrl+H",),
-                _("journal changes who"),
-            ),
-            MenuAction(
-                "show_settings",
-                _("Se&ttings…"),
-                self.show_settings,
-                ("Ctrl+,",),
-                _("options preferences letters colours"),
-                needs_association=False,
-            ),
-        )
-
-    def _list_help_menu(self) -> MenuContents:
-        from secretariat.startup.ui.main_window_menus import MenuAction
-
-        anytime = partial(MenuAction, needs_association=False)
-        return (
-            anytime("show_help", _("&Help on this screen"), self.show_help, ("F1",), _("manual how question")),
-            anytime("report_problem", _("&Report a problem…"), self.report_problem, (), _("bug error crash support")),
-            anytime("show_about", _("A&bout Secrétariat"), self.show_about),
-        )
 
     def _applies_to_page(self, entry: MenuAction) -> bool:
         """Return False for an action on records that the page shown does not implement."""
@@ -602,22 +428,6 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
     def _find_menu_refusal(self, entry: MenuAction) -> str:
         page_action = getattr(self.current_page(), entry.name, None) if self.page_key else None
         return self.context.find_refusal(get_permission(entry.run) or get_permission(page_action))
-
-    def _list_feature_actions(self, menu: Menu) -> list[MenuAction]:
-        from secretariat.hookspecs.window import MENU_ENTRIES
-        from secretariat.startup.ui.main_window_menus import MenuAction
-
-        return [
-            MenuAction(
-                entry.name,
-                _(entry.text),
-                partial(self.go_to, entry.route),
-                entry.keys,
-                _(entry.keywords) if entry.keywords else "",
-            )
-            for entry in MENU_ENTRIES.enabled(self.context.features)
-            if entry.menu is menu
-        ]
 
     # Undo, notices and changes by other workstations
 
@@ -735,9 +545,9 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         if app is not None and app.store.has_new_version:
             show_missing_actions(self)
 
-        before = self._day
+        former_day = self._day
         self._day = today
-        if before not in (None, today):
+        if former_day not in (None, today):
             # No data changed, but everything computed from today's date must be reloaded.
             self.context.feed.changed.emit(Changes(entry_id=0, message="", tables={}))
             self.opening.refresh_header()
@@ -945,4 +755,5 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
 
 def _get_user(app: Application) -> tuple[str, Role]:
+    """Return the name and the role of the present user; the name is empty if there is none."""
     return (app.users.current.name if app.users.current else "", app.store.role)

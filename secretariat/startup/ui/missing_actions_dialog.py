@@ -44,23 +44,26 @@ class MissingActionsDialog(ModalDialog):
     def __init__(self, window: Any, reports: Sequence[MissingActionsReport], settings: QWidget | None = None) -> None:
         store = window.context.opened.store
         is_author = bool(select_reports(store, reports, is_own=True))
+        is_review = settings is not None
         title = text.format_headline(reports, store.workstation)
-        if settings is None and not is_author:
+        if not is_review and not is_author:
             title = text.format_authors(reports)
         subtitle = text.format_cause(reports[0]) if is_author else ""
         super().__init__(settings or window, title, subtitle, size=QSize(880, 680))
 
         self._window = window
         self._settings = settings
+        self._is_review = is_review
         self._reports = reports
+        self._main_report = reports[0]  # the one whose version can be looked at, restored or deleted
         self._file = store.file
-        self._version = reports[0].version_file
+        self._version = self._main_report.version_file
         self._actions = text.list_report_actions(reports)
         self._zone = window.context.zone
         self._copiable_texts: list[str] = []
 
         may_go_back = self._version is not None and store.role.allows(Permission.ADMINISTRATION)
-        should_go_back = may_go_back and is_author and settings is None and reports[0].is_going_back_cheaper
+        should_go_back = may_go_back and is_author and not is_review and self._main_report.is_going_back_cheaper
         self._build_reader()
         self._fill_body(is_author=is_author, may_go_back=may_go_back, should_go_back=should_go_back)
         self._fill_footer(is_author=is_author, should_go_back=should_go_back)
@@ -84,7 +87,7 @@ class MissingActionsDialog(ModalDialog):
         )
         advice = self._format_advice(should_go_back) if is_author else text.format_colleague_advice()
         self.advice = label(advice, "strong", wrap=True)
-        self.origin = label(text.format_origin(self._reports[0]), "small", wrap=True)
+        self.origin = label(text.format_origin(self._main_report), "small", wrap=True)
 
         advice_row = row((self.advice, 1))
         other_ways = row(self.view_button, None)
@@ -94,7 +97,7 @@ class MissingActionsDialog(ModalDialog):
             other_ways.insertWidget(1, self.restore_button)
         fill_layout(self.body, advice_row, (self.reader, 1), self.origin, other_ways)
 
-        set_shown(self.advice, self._settings is None)
+        set_shown(self.advice, not self._is_review)
         set_shown(self.view_button, self._version is not None)
         set_shown(self.restore_button, may_go_back)
 
@@ -104,14 +107,15 @@ class MissingActionsDialog(ModalDialog):
         for index, widget in enumerate((self.print_button, self.copy_button)):
             self.footer.insertWidget(index, widget)
 
-        if self._settings is None and is_author:
+        if self._is_review:
+            if self._version is not None:
+                self.delete_button = self.add_button(_("Delete that version…"), "danger", on=self.delete_version)
+        elif is_author:
             self.done_button = self.add_button(
                 _("Everything is entered again"), on=self.acknowledge, needs=Permission.COMMON
             )
-        elif self._settings is None:
+        else:
             self.hide_button = self.add_button(_("Hide this warning"), on=self.hide_warning)
-        elif self._version is not None:
-            self.delete_button = self.add_button(_("Delete that version…"), "danger", on=self.delete_version)
 
         close_kind: ButtonKind = "secondary" if should_go_back else "primary"
         self.add_button(_("Close"), close_kind, on=self.reject, is_default=True).setFocus()
@@ -120,7 +124,7 @@ class MissingActionsDialog(ModalDialog):
         app = self._window.context.opened
         advice = _("Enter the following actions again.")
         if should_go_back:
-            advice = text.format_going_back_advice(self._reports[0])
+            advice = text.format_going_back_advice(self._main_report)
         if app.shared_folder is not None and not app.shared_folder.is_writer:
             advice += " " + _("Wait for your turn first: this list will open again.")
         return advice
@@ -131,12 +135,13 @@ class MissingActionsDialog(ModalDialog):
         for action in self._actions:
             author = join_details(text.format_action_time(action, self._zone), action.actor)
             details = "".join(f"<br>{escape(detail)}" for detail in text.list_action_details(action, self._reports))
-            details += "".join(map(self._build_value_html, action.typed_values))
+            details += "".join(self._add_copiable_value(value) for value in action.typed_values)
             parts.append(f"<p><b>{escape(action.sentence)}</b>{details}<br><span {muted}>{escape(author)}</span></p>")
         parts += [f"<hr>{section}" for section in _build_sections(text.iter_reusable_numbers(self._reports))]
         return "".join(parts)
 
-    def _build_value_html(self, value: TypedValue) -> str:
+    def _add_copiable_value(self, value: TypedValue) -> str:
+        """Keep a value's text for its « Copier » link, and return the HTML of its line."""
         line = "<br>" + escape(text.format_typed_value(value)).replace("\n", "<br>")
         if not value.text:
             return line
@@ -185,7 +190,7 @@ class MissingActionsDialog(ModalDialog):
     def delete_version(self) -> None:
         warning = _("The actions of this list will be lost for good. Your file is not changed.")
         if self._window.context.ask(self, _("Delete the other version?"), warning, verb=_("Delete"), is_final=True):
-            self._change(lambda: delete_version(self._file, self._reports[0]), _("The other version is deleted."))
+            self._change(lambda: delete_version(self._file, self._main_report), _("The other version is deleted."))
 
     def _change(self, change: Callable[[], object], notice: str) -> None:
         def on_done(_result: object) -> None:
@@ -197,7 +202,7 @@ class MissingActionsDialog(ModalDialog):
 
     def view_version(self) -> None:
         """Open the other version in a read-only window, and free this one for typing."""
-        when = text.format_action_time(self._reports[0].actions[-1], self._zone)
+        when = text.format_action_time(self._main_report.actions[-1], self._zone)
         self._close_dialogs()
         self._window.opening.open_read_only_copy(self._version, _("Other version of {when}, read-only", when=when))
 
@@ -211,7 +216,7 @@ class MissingActionsDialog(ModalDialog):
             "What was done only in the current file will be missing in its turn. You will find its list in Settings › "
             "Backups › Other versions."
         )
-        if actors := self._reports[0].current_actors:
+        if actors := self._main_report.current_actors:
             removed = ngettext(
                 "{count} action by {names} will be removed.",
                 "{count} actions by {names} will be removed.",

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent
@@ -151,12 +150,12 @@ class NewAssociationDialog(ModalDialog):
         return box
 
     def _build_options(self) -> QWidget:
-        self.is_caledonian = QCheckBox(_("Association of New Caledonia (amounts in CFP francs)"))
+        self.caledonia_box = QCheckBox(_("Association of New Caledonia (amounts in CFP francs)"))
         self._location = label("", "muted", wrap=True)
         self._location_message = FieldMessage()
         self._location_message.show_message("", "")
         change = button(_("Choose another location…"), "link", compact=True, on=self.choose_location)
-        options = wrap_layout(column(self.is_caledonian, row((self._location, 1), change), self._location_message))
+        options = wrap_layout(column(self.caledonia_box, row((self._location, 1), change), self._location_message))
         options.hide()
         return options
 
@@ -191,7 +190,7 @@ class NewAssociationDialog(ModalDialog):
         self.member_kind.value_changed.connect(self._follow_member_kind)
         self.month.activated.connect(self._on_month_chosen)
         self.rates.finished.connect(self.actor.edit.setFocus)
-        self.is_caledonian.toggled.connect(self._follow_territory)
+        self.caledonia_box.toggled.connect(self._follow_territory)
         self.name.edit.textChanged.connect(self._show_location)
 
     def _set_tab_order(self) -> None:
@@ -201,7 +200,7 @@ class NewAssociationDialog(ModalDialog):
         stops += [self.rates.add_button, self.actor.edit]
         if self.cloud_backup is not None:
             stops.append(self.cloud_backup)
-        stops += [self.import_button, self.start_button, self.form_footer.close_button, self.more, self.is_caledonian]
+        stops += [self.import_button, self.start_button, self.form_footer.close_button, self.more, self.caledonia_box]
         set_tab_order(self, stops)
 
     def import_list(self) -> None:
@@ -287,11 +286,11 @@ class NewAssociationDialog(ModalDialog):
         )
         self.accept()
 
-    def _get_input(self) -> tuple[Any, ...]:
+    def _get_input(self) -> tuple[object, ...]:
         return self.name.value(), self.rates.rates(), self.actor.value()
 
     def _get_territory(self) -> Territory:
-        return Territory.CALEDONIE if self.is_caledonian.isChecked() else Territory.METROPOLE
+        return Territory.CALEDONIE if self.caledonia_box.isChecked() else Territory.METROPOLE
 
     def _follow_territory(self) -> None:
         self.rates.set_currency(get_currency(CURRENCIES[self._get_territory()]))
@@ -308,7 +307,7 @@ class NewAssociationDialog(ModalDialog):
 
     def _show_options(self) -> None:
         self.options.show()
-        self.is_caledonian.setFocus()
+        self.caledonia_box.setFocus()
         self.more.hide()
         self._show_location()
 
