@@ -18,7 +18,8 @@ from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import format_shortcut
 from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.search_field import SearchField
-from secretariat.ui.widgets.table_view import ColumnChooser, RowTableView
+from secretariat.ui.widgets.table_column_chooser import ColumnChooser
+from secretariat.ui.widgets.table_view import RowTableView
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import list_page_keys, settle
 

@@ -2,259 +2,20 @@
 
 from __future__ import annotations
 
-from array import array
-from bisect import bisect_right
-from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
-from itertools import accumulate, chain, compress
+from itertools import compress
 from operator import and_, is_not
-from typing import Any, NamedTuple, cast
+from typing import Any, cast
 
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QObject, QPersistentModelIndex, Qt, Signal
 
-from secretariat.core.text_normalization import parse_search_terms, search_key
+from secretariat.core.text_normalization import search_key
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.widgets.table_column import SortKeyCache, TableColumn
-
-GroupFunction = Callable[[Any], tuple[Any, str]]
-
-TableLine = int | str
-"""A line of a table: the index of a row, or the title of a group's heading."""
-
-
-class TableGroups:
-    """Group table rows under headings, which can be collapsed."""
-
-    def __init__(self, group: GroupFunction | None) -> None:
-        self.group = group
-        self.titles: list[str] = []
-        self._collapsed: set[str] = set()
-
-    def set_group(self, group: GroupFunction | None) -> None:
-        """Set the grouping function, or None for no groups, and expand all groups."""
-        self.group = group
-        self._collapsed.clear()
-
-    @property
-    def has_collapsed(self) -> bool:
-        return bool(self._collapsed)
-
-    def is_collapsed(self, title: str) -> bool:
-        return title in self._collapsed
-
-    def set_collapsed(self, title: str, is_collapsed: bool) -> bool:
-        """Collapse or expand a group, and return whether its state changed."""
-        if (title in self._collapsed) == is_collapsed:
-            return False
-        if is_collapsed:
-            self._collapsed.add(title)
-        else:
-            self._collapsed.discard(title)
-        return True
-
-    def build_lines(self, indices: list[int], rows: Sequence[Any]) -> Sequence[TableLine]:
-        """Return the table's lines: each heading, followed by its row indices unless it is collapsed.
-
-        Without grouping, returns ``indices`` unchanged.
-        """
-        self.titles = []
-        if self.group is None:
-            return indices
-
-        lines: list[TableLine] = []
-        for title, members in self._group_indices(indices, rows):
-            self.titles.append(title)
-            lines.append(title)
-            if title not in self._collapsed:
-                lines.extend(members)
-        return lines
-
-    def _group_indices(self, indices: Iterable[int], rows: Sequence[Any]) -> list[tuple[str, list[int]]]:
-        """Return the (title, row indices) of each group, in the order of the groups."""
-        assert self.group is not None
-        orders: dict[str, Any] = {}
-        members: dict[str, list[int]] = {}
-        for index in indices:
-            order, title = self.group(rows[index])
-            if title not in members:
-                orders[title] = order
-                members[title] = []
-            members[title].append(index)
-        return [(title, members[title]) for title in sorted(orders, key=orders.__getitem__)]
-
-
-FIRST_SCREEN = 60
-LARGE_TABLE_ROWS = 4000
-_SEARCH_STEP = 2000
-
-
-class TableSearch:
-    """Search rows, identified by their index in :attr:`keys`. A key must contain every word."""
-
-    def __init__(self) -> None:
-        self.keys: list[str] = []
-        self.words: tuple[str, ...] = ()
-        self._text = b""  # the keys of a large table, one per line
-        self._starts = array("Q")  # the offset of each key in that text
-
-    def set_keys(self, keys: list[str]) -> None:
-        """Set the search keys of the rows.
-
-        For a large table they are also joined into one text, in which a rare word is found without visiting each row.
-        """
-        self.keys = keys
-        if len(keys) > LARGE_TABLE_ROWS:
-            # Use bytes: one non-Latin character would make the whole string two or four times larger.
-            self._text = _to_ascii("\n".join(keys))
-            self._starts = array("Q", accumulate((len(key) + 1 for key in keys), initial=0))
-        else:
-            self._text = b""
-            self._starts = array("Q")
-
-    def set_query(self, text: str) -> tuple[bool, bool]:
-        """Set the search text; return (whether the words changed, whether they can only match fewer rows)."""
-        old_words = self.words
-        self.words = parse_search_terms(text)
-        is_narrower = bool(old_words) and all(any(old in new for new in self.words) for old in old_words)
-        return self.words != old_words, is_narrower
-
-    def find_matches(self, pool: Sequence[int]) -> list[int]:
-        """Return the row indices in ``pool`` that contain every word, in the same order."""
-        matches: list[int] | Sequence[int] = pool
-        keys = self.keys
-        for word in sorted(self.words, key=len, reverse=True):
-            matches = [index for index in matches if word in keys[index]]
-        return matches if isinstance(matches, list) else list(matches)
-
-    def find_first_screenful(self, pool: Sequence[int]) -> list[int]:
-        """Return the first screenful of matching indices. A shorter result holds all the matches."""
-        rare = self._find_rare_candidates(max(self.words, key=len))
-        if rare is not None:
-            wanted = set(self.find_matches(rare))
-            return [index for index in pool if index in wanted] if wanted else []
-
-        first: list[int] = []
-        for start in range(0, len(pool), _SEARCH_STEP):
-            first += self.find_matches(pool[start : start + _SEARCH_STEP])
-            if len(first) >= FIRST_SCREEN:
-                return first[:FIRST_SCREEN]
-        return first
-
-    def _find_rare_candidates(self, word: str) -> list[int] | None:
-        """Return the rows that may contain a word, or None if they fill a screen.
-
-        They are only candidates, because non-ASCII characters are not distinguished.
-        """
-        matches: list[int] = []
-        needle = _to_ascii(word)
-        offset = self._text.find(needle)
-        while offset >= 0:
-            if len(matches) == FIRST_SCREEN - 1:
-                return None
-            matches.append(bisect_right(self._starts, offset) - 1)
-            offset = self._text.find(needle, self._starts[matches[-1] + 1])
-        return matches
-
-
-def _to_ascii(text: str) -> bytes:
-    return text.encode("ascii", "replace")
-
-
-_SORT_STEP = 10_000
-_MIN_ROWS_PER_BUCKET = 4
-
-
-class _SortOrder(NamedTuple):
-    """Hold the row indices in ascending order. The first ``keyed_count`` are those of the rows that have a key."""
-
-    indices: list[int]
-    keyed_count: int
-
-
-class TableSorter:
-    """Cache sort orders as lists of row indices. Rows without a key come last in both directions."""
-
-    def __init__(self, columns: Sequence[TableColumn]) -> None:
-        self._columns = {column.key: column for column in columns}
-        self._rows: Sequence[Any] = ()
-        self._orders: dict[str, _SortOrder] = {}  # by column key
-
-    def set_rows(self, rows: Sequence[Any]) -> None:
-        """Replace the rows and clear the cached orders."""
-        self._rows = rows
-        self._orders = {}
-
-    def get_order(self, sort: tuple[str, bool] | None) -> list[int]:
-        """Return the row indices sorted by (column key, is descending), or in original order for None."""
-        if sort is None:
-            return list(range(len(self._rows)))
-        key, descending = sort
-        if key not in self._orders:
-            for _step in self._sort_in_steps(self._columns[key]):
-                pass
-
-        indices, keyed_count = self._orders[key]
-        if descending and keyed_count:
-            return [*indices[keyed_count - 1 :: -1], *indices[keyed_count:]]
-        return indices
-
-    def presort(self) -> Iterator[None]:
-        """Precompute the orders of the columns visible by default, yielding after each short step."""
-        for column in self._columns.values():
-            if column.is_sortable and not column.is_hidden and column.key not in self._orders:
-                yield from self._sort_in_steps(column)
-
-    def _sort_in_steps(self, column: TableColumn) -> Iterator[None]:
-        """Compute and cache a column's ascending order, yielding after each short step."""
-        orders = self._orders  # ``set_rows`` may replace the cache between two steps
-        keys = yield from _compute_sort_keys(column, self._rows)
-
-        distinct_keys = set(keys)
-        without_key = [index for index, key in enumerate(keys) if key is None] if None in distinct_keys else []
-        distinct_keys.discard(None)
-        yield
-
-        if len(distinct_keys) * _MIN_ROWS_PER_BUCKET <= len(keys):
-            with_key = _sort_into_buckets(keys, distinct_keys)
-        else:
-            with_key = yield from _sort_in_runs(keys, has_none=bool(without_key))
-        orders[column.key] = _SortOrder(with_key + without_key, len(with_key))
-
-
-def _compute_sort_keys(column: TableColumn, rows: Sequence[Any]) -> Generator[None, None, list[Any]]:
-    """Return the sort key of each row, yielding after each short step."""
-    keys: list[Any] = []
-    key_of = column.sort or column.value
-    key_cache = SortKeyCache(column)
-    for start in range(0, len(rows), _SORT_STEP):
-        part = rows[start : start + _SORT_STEP]
-        if key_of:
-            keys += map(key_of, part)
-        else:
-            keys += map(key_cache.__getitem__, map(column.text, part))
-        yield
-    return keys
-
-
-def _sort_in_runs(keys: list[Any], *, has_none: bool) -> Generator[None, None, list[int]]:
-    """Return the sorted indices of the keys that are not None, yielding after each short step."""
-    indices = [index for index, key in enumerate(keys) if key is not None] if has_none else list(range(len(keys)))
-    for start in range(0, len(indices), _SORT_STEP):
-        indices[start : start + _SORT_STEP] = sorted(indices[start : start + _SORT_STEP], key=keys.__getitem__)
-        yield
-    indices.sort(key=keys.__getitem__)  # only merges the sorted runs
-    return indices
-
-
-def _sort_into_buckets(keys: list[Any], distinct_keys: set[Any]) -> list[int]:
-    """Return the sorted indices of the keys that are not None, when few are distinct (towns, statuses, years)."""
-    buckets: dict[Any, list[int]] = {key: [] for key in sorted(distinct_keys)}
-    buckets[None] = []
-    for index, key in enumerate(keys):
-        buckets[key].append(index)
-    del buckets[None]
-    return list(chain.from_iterable(buckets.values()))
-
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_groups import GroupFunction, TableGroups, TableLine
+from secretariat.ui.widgets.table_search import FIRST_SCREEN, LARGE_TABLE_ROWS, TableSearch
+from secretariat.ui.widgets.table_sorter import TableSorter
 
 Predicate = Callable[[Any], bool]
 
@@ -263,6 +24,9 @@ _SEARCH_SLICE_ROWS = 20_000
 _PRESORT_DELAY_MS = 300  # the new rows are painted and counted first
 _DONE = object()
 _ROW_FLAGS = Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemIsSelectable | Qt.ItemFlag.ItemNeverHasChildren
+_SUPPORTED_ROLES = frozenset(
+    {int(Qt.ItemDataRole.DisplayRole), int(Qt.ItemDataRole.ToolTipRole), int(Qt.ItemDataRole.AccessibleTextRole)}
+)
 
 
 class RowTableModel(QAbstractTableModel):
@@ -287,7 +51,7 @@ class RowTableModel(QAbstractTableModel):
         self._search_of = search
         self._groups = TableGroups(group)
         self._rows: tuple[Any, ...] = ()
-        self._index_by_id: dict[object, int | None] = {}
+        self._index_by_id: dict[object, int | None] = {}  # a cache; None for an id that no row has
 
         self._search = TableSearch()
         self._order = TableSorter(self.columns)
@@ -394,7 +158,7 @@ class RowTableModel(QAbstractTableModel):
             sorted_key, _descending = self._sort
             if all(column.key != sorted_key for column in self.columns):
                 self._sort = None
-        self._set_shown(self._search.find_matches(self._get_filtered_indices()))
+        self._set_shown(self._find_matching_indices())
         self.endResetModel()
 
     def replace(self, rows: Sequence[Any]) -> None:
@@ -423,7 +187,7 @@ class RowTableModel(QAbstractTableModel):
     def _end_replacing(self) -> None:
         self._order.set_rows(self._rows)
         self._pool = None
-        self._set_shown(self._search.find_matches(self._get_filtered_indices()))
+        self._set_shown(self._find_matching_indices())
         self.endResetModel()
         self.shown_changed.emit()
         if len(self._rows) > LARGE_TABLE_ROWS:
@@ -459,14 +223,16 @@ class RowTableModel(QAbstractTableModel):
 
     def set_filter(self, name: str, predicate: Predicate | None) -> None:
         """Add, replace or remove (``None``) a named filter. A row must pass all filters."""
-        if predicate is None:
-            if self._filters.pop(name, None) is None:
-                return
-        else:
+        if predicate is not None:
             self._filters[name] = predicate
+        elif name in self._filters:
+            del self._filters[name]
+        else:
+            return
+
         self._filter_mask = None
         self._pool = None
-        self._publish(self._search.find_matches(self._get_filtered_indices()))
+        self._publish(self._find_matching_indices())
 
     def filtered_rows(self) -> tuple[Any, ...]:
         """Return the sorted rows that pass the filters, ignoring the search."""
@@ -489,18 +255,21 @@ class RowTableModel(QAbstractTableModel):
         """Sort by the column with this key, empty values last. ``None`` restores the original order."""
         self._sort = (key, descending) if key is not None else None
         self._pool = None
-        self._publish(self._search.find_matches(self._get_filtered_indices()))
+        self._publish(self._find_matching_indices())
 
     def set_group(self, group: GroupFunction | None) -> None:
         """Group the rows under headings; ``None`` removes the grouping."""
         self._groups.set_group(group)
-        self._publish(self._search.find_matches(self._get_filtered_indices()))
+        self._publish(self._find_matching_indices())
 
     def set_group_collapsed(self, line: int, is_collapsed: bool) -> None:
         """Collapse or expand the group whose heading is on a line."""
         title = self.heading_at(line)
-        if title is not None and self._groups.set_collapsed(title, is_collapsed):
-            self._publish(self._search.find_matches(self._get_filtered_indices()))
+        if title is None:
+            return
+        has_changed = self._groups.set_collapsed(title, is_collapsed)
+        if has_changed:
+            self._publish(self._find_matching_indices())
 
     def is_collapsed(self, title: str) -> bool:
         return self._groups.is_collapsed(title)
@@ -601,6 +370,10 @@ class RowTableModel(QAbstractTableModel):
             return cast("list[int]", self._shown)
         return [content for content in self._shown if isinstance(content, int)]
 
+    def _find_matching_indices(self) -> list[int]:
+        """Return the sorted indices of the rows that pass the filters and match the search."""
+        return self._search.find_matches(self._get_filtered_indices())
+
     def _get_filtered_indices(self) -> list[int]:
         """Return the sorted indices of the rows that pass the filters, cached until filters or sort change."""
         if self._pool is None:
@@ -636,8 +409,3 @@ def find_updated_rows(before: Sequence[Any], after: Sequence[Any]) -> list[int] 
     if 0 < len(indices) <= _FEW_ROWS and all(before[row_index].id == after[row_index].id for row_index in indices):
         return indices
     return None
-
-
-_SUPPORTED_ROLES = frozenset(
-    {int(Qt.ItemDataRole.DisplayRole), int(Qt.ItemDataRole.ToolTipRole), int(Qt.ItemDataRole.AccessibleTextRole)}
-)

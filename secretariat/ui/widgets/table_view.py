@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from functools import partial
 from itertools import pairwise
-from math import ceil
 from typing import Any, NamedTuple
 
 from PySide6.QtCore import (
@@ -13,31 +11,23 @@ from PySide6.QtCore import (
     QItemSelection,
     QItemSelectionModel,
     QModelIndex,
-    QObject,
     QPersistentModelIndex,
     QPoint,
-    QRect,
-    QSize,
     Qt,
     Signal,
 )
 from PySide6.QtGui import (
     QContextMenuEvent,
-    QFontMetrics,
     QGuiApplication,
     QInputEvent,
     QKeyEvent,
     QKeySequence,
     QMouseEvent,
-    QPainter,
     QPaintEvent,
     QResizeEvent,
 )
 from PySide6.QtWidgets import (
     QAbstractItemView,
-    QCheckBox,
-    QFrame,
-    QGridLayout,
     QHeaderView,
     QTableView,
     QToolTip,
@@ -46,21 +36,20 @@ from PySide6.QtWidgets import (
 
 from secretariat.core.i18n import _, document_language, for_document, ngettext
 from secretariat.core.text_normalization import name_key
-from secretariat.ui import indicator_painting, theme
+from secretariat.ui import theme
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.double_click_guard import call_unless_busy
-from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import button, column, divider_line
-from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.table_column import TableColumn
-from secretariat.ui.widgets.table_delegate import PADDING, CellPainter
+from secretariat.ui.widgets.table_column_chooser import ColumnChooser
+from secretariat.ui.widgets.table_column_layout import ColumnLayout
+from secretariat.ui.widgets.table_header import TableHeader
 from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_painter import TablePainter
 
-_CHOOSER_ROWS = 10
-_CHOOSER_COLUMNS = 4
 _KEYPAD = Qt.KeyboardModifier.KeypadModifier
 _ACTION_KEYS = (Qt.Key.Key_Delete, Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_F2)
+_TYPING_PAUSE_MS = 1000
 
 
 class _SavedSelection(NamedTuple):
@@ -150,133 +139,13 @@ def _list_consecutive_ranges(lines: Sequence[int]) -> list[tuple[int, int]]:
     return ranges
 
 
-_MARKER_WIDTH = 3
-_FOCUS_WIDTH = 2
-
-
-class _PaintedColumn(NamedTuple):
-    """Hold a column with its position in the viewport and its left padding, in pixels."""
-
-    column: TableColumn
-    left: int
-    width: int
-    lead: int
-
-
-class TablePainter:
-    """Paint the visible rows of a table. ``hovered`` is the line under the mouse, or -1."""
-
-    def __init__(self, view: RowTableView, lead: int) -> None:
-        self._view = view
-        self._lead = lead
-        self._cells = CellPainter()
-        self.hovered = -1
-
-    def set_hovered(self, line: int) -> None:
-        """Set the line under the mouse (-1 for none) and repaint the affected lines."""
-        if line == self.hovered:
-            return
-        view = self._view
-        for changed in (self.hovered, line):
-            if changed >= 0:
-                top = view.rowViewportPosition(changed)
-                height = view.rowHeight(changed)
-                view.viewport().update(0, top, view.viewport().width(), height)
-        self.hovered = line
-
-    def refresh(self) -> None:
-        """Clear the painting caches, after a change of theme or text size."""
-        self._cells.refresh()
-
-    def paint(self, clip: QRect) -> None:
-        """Paint the lines that intersect the viewport rectangle ``clip``."""
-        view = self._view
-        self._cells.ratio = view.devicePixelRatioF()
-        painter = QPainter(view.viewport())
-        painter.fillRect(clip, theme.current().color("surface"))
-
-        self._paint_lines(painter, clip)
-        if view.hasFocus() and view.currentIndex().row() < 0:
-            self._paint_focus_frame(painter, view.viewport().width(), view.viewport().height())
-        painter.end()
-
-    def _paint_lines(self, painter: QPainter, clip: QRect) -> None:
-        view = self._view
-        model = view.rows_model()
-        columns = self._list_columns_within(clip)
-        width = view.viewport().width()
-        current_line = view.currentIndex().row()
-        # Only whole lines are selected, so avoid Qt's slower check of every column.
-        selected_ranges = [range(span.top(), span.bottom() + 1) for span in view.selectionModel().selection().toList()]
-        has_ticks = not view.is_selection_unticked()
-
-        first_line = view.rowAt(max(clip.top(), 0))
-        if first_line < 0:
-            return
-
-        for line in range(first_line, model.rowCount()):
-            top = view.rowViewportPosition(line)
-            if top > clip.bottom():
-                break
-            rect = QRect(0, top, width, view.rowHeight(line))
-
-            row = model.row_at(line)
-            if row is None:
-                title = model.heading_at(line) or ""
-                self._cells.paint_heading(painter, rect, title, self._lead, model.is_collapsed(title))
-            else:
-                is_selected = any(line in span for span in selected_ranges)
-                if is_selected or line == self.hovered:
-                    painter.fillRect(rect, theme.current().color("selected" if is_selected else "hover"))
-                self._paint_row(painter, rect, row, columns, is_ticked=is_selected and has_ticks)
-
-            if line == current_line and (row is not None or view.hasFocus()):
-                painter.fillRect(0, top, _MARKER_WIDTH, rect.height(), theme.current().color("accent"))
-
-    def _list_columns_within(self, clip: QRect) -> list[_PaintedColumn]:
-        header = self._view.horizontalHeader()
-        model = self._view.rows_model()
-        columns = []
-        for logical in range(header.count()):
-            if header.isSectionHidden(logical):
-                continue
-            left = header.sectionViewportPosition(logical)
-            width = header.sectionSize(logical)
-            if left < clip.right() and left + width > clip.left():
-                columns.append(_PaintedColumn(model.columns[logical], left, width, self._view.left_padding(logical)))
-        return columns
-
-    def _paint_row(
-        self, painter: QPainter, rect: QRect, row: Any, columns: Sequence[_PaintedColumn], *, is_ticked: bool
-    ) -> None:
-        """Paint the cells of a row, and the rule below them."""
-        top = rect.top()
-        cell_height = rect.height() - 1
-        for table_column, left, width, lead in columns:
-            self._cells.paint_cell(painter, table_column, row, left, top, width, cell_height, lead, is_ticked)
-        painter.fillRect(0, top + cell_height, rect.width(), 1, theme.current().color("border"))
-
-    def _paint_focus_frame(self, painter: QPainter, width: int, height: int) -> None:
-        colour = theme.current().color("focus")
-        for edge in (
-            (0, 0, width, _FOCUS_WIDTH),
-            (0, height - _FOCUS_WIDTH, width, _FOCUS_WIDTH),
-            (0, 0, _FOCUS_WIDTH, height),
-            (width - _FOCUS_WIDTH, 0, _FOCUS_WIDTH, height),
-        ):
-            painter.fillRect(*edge, colour)
-
-
-_PAUSE_MS = 1000
-
-
 class TableKeyboardSearch:
     """Collect the characters typed in a table without a pause, and select the matching row."""
 
     def __init__(self, view: RowTableView) -> None:
         self._view = view
         self.text = ""
-        self._pause = make_debounce_timer(view, _PAUSE_MS, self._reset)
+        self._pause = make_debounce_timer(view, _TYPING_PAUSE_MS, self._reset)
 
     def _reset(self) -> None:
         self.text = ""
@@ -303,284 +172,6 @@ class TableKeyboardSearch:
             if row is not None and name_key(main.text(row)).startswith(name_key(self.text) or self.text):
                 self._view.selectRow(line)
                 return
-
-
-class ColumnLayout(QObject):
-    """Manage a view's column widths, order and visibility. Spare width goes to the stretching columns."""
-
-    def __init__(self, view: RowTableView, columns: Sequence[TableColumn]) -> None:
-        super().__init__(view)
-        self._view = view
-        self._user_widths: dict[str, int] = {}
-        self._is_fitting = False
-        self._header = view.horizontalHeader()
-        self.set_columns(columns)
-        self._header.sectionResized.connect(self._on_section_resized)
-
-    def set_columns(self, columns: Sequence[TableColumn]) -> None:
-        """Adopt the model's columns with their default visibility."""
-        self._columns = tuple(columns)
-        for logical, table_column in enumerate(self._columns):
-            self._header.setSectionHidden(logical, table_column.is_hidden)
-
-    def visible_columns(self) -> tuple[TableColumn, ...]:
-        """Return the visible columns from left to right, without the check box column."""
-        order = (self._header.logicalIndex(visual) for visual in range(self._header.count()))
-        return tuple(
-            self._columns[logical]
-            for logical in order
-            if not self._header.isSectionHidden(logical) and self._columns[logical].kind != "tick"
-        )
-
-    def first_visual(self) -> int:
-        """Return the visual index of the leftmost visible column."""
-        for visual in range(self._header.count()):
-            if not self._header.isSectionHidden(self._header.logicalIndex(visual)):
-                return visual
-        return 0
-
-    def move_cursor_to_visible_column(self) -> None:
-        """Move the current index out of a hidden column, where the arrow keys do nothing."""
-        current = self._view.currentIndex()
-        if current.isValid() and self._header.isSectionHidden(current.column()):
-            visible = current.siblingAtColumn(self._header.logicalIndex(self.first_visual()))
-            self._view.selectionModel().setCurrentIndex(visible, QItemSelectionModel.SelectionFlag.NoUpdate)
-
-    def set_shown(self, key: str, is_shown: bool) -> None:
-        """Show or hide a column. The last visible column cannot be hidden."""
-        logical = self._get_logical_index(key)
-        was_shown = not self._header.isSectionHidden(logical)
-        if is_shown == was_shown:
-            return
-        if is_shown or len(self.visible_columns()) > 1:
-            self._header.setSectionHidden(logical, not is_shown)
-            self.fit()
-
-    def fit(self) -> None:
-        """Set every column's width, distributing the spare or missing space among the stretching ones."""
-        look = theme.current()
-        widths: dict[int, int] = {}  # by logical index
-        for logical, table_column in enumerate(self._columns):
-            if not self._header.isSectionHidden(logical):
-                widths[logical] = self._user_widths.get(table_column.key) or look.px(table_column.width)
-        self._share_spare_width(widths)
-
-        self._is_fitting = True
-        for logical, width in widths.items():
-            self._header.resizeSection(logical, width)
-        self._is_fitting = False
-
-    def _share_spare_width(self, widths: dict[int, int]) -> None:
-        """Change ``widths`` so that they fill the viewport. A column that the user resized does not stretch."""
-        look = theme.current()
-        spare = self._view.viewport().width() - sum(widths.values())
-        stretching = [
-            index
-            for index in widths
-            if self._columns[index].stretch and self._columns[index].key not in self._user_widths
-        ]
-
-        # What a column cannot take, because of its limits, is shared among the others in the next round.
-        while spare and stretching:
-            total = sum(self._columns[index].stretch for index in stretching)
-            shares = {index: int(spare * self._columns[index].stretch / total) for index in stretching}
-            shares[stretching[0]] += spare - sum(shares.values())  # the rounding remainder
-
-            spare = 0
-            stretching = []
-            for index, share in shares.items():
-                table_column = self._columns[index]
-                wanted = widths[index] + share
-                widths[index] = max(look.px(table_column.min_width), min(look.px(table_column.max_width), wanted))
-                spare += wanted - widths[index]
-                if widths[index] == wanted:
-                    stretching.append(index)
-
-    def state(self) -> dict[str, Any]:
-        """Return the column order, user widths, hidden columns and sort as JSON-compatible values."""
-        order = [self._columns[self._header.logicalIndex(visual)].key for visual in range(len(self._columns))]
-        hidden = [column.key for index, column in enumerate(self._columns) if self._header.isSectionHidden(index)]
-        sort = self._view.rows_model().sorted_by
-        saved: dict[str, Any] = {"order": order, "hidden": hidden, "widths": dict(self._user_widths)}
-        if sort is not None:
-            saved["sort"] = list(sort)
-        return saved
-
-    def restore(self, state: dict[str, Any]) -> None:
-        """Restore a saved column state, ignoring columns that no longer exist."""
-        keys = {table_column.key for table_column in self._columns}
-        order = [key for key in state.get("order", []) if key in keys]
-        for visual, key in enumerate(order):
-            self._header.moveSection(self._header.visualIndex(self._get_logical_index(key)), visual)
-
-        hidden = set(state.get("hidden", []))
-        for logical, table_column in enumerate(self._columns):
-            is_new = bool(order) and table_column.key not in order
-            self._header.setSectionHidden(logical, table_column.is_hidden if is_new else table_column.key in hidden)
-
-        self._user_widths = {key: int(width) for key, width in state.get("widths", {}).items() if key in keys}
-
-        if sort := state.get("sort"):
-            sort_key, is_descending = sort
-            if sort_key in keys:
-                self._view.rows_model().sort_by(sort_key, bool(is_descending))
-        self.fit()
-
-    def reset(self) -> None:
-        """Restore the default order, widths and visibility of the columns."""
-        self._user_widths.clear()
-        for logical, table_column in enumerate(self._columns):
-            self._header.moveSection(self._header.visualIndex(logical), logical)
-            self._header.setSectionHidden(logical, table_column.is_hidden)
-        self.fit()
-
-    def _on_section_resized(self, logical: int, old: int, new: int) -> None:
-        if not self._is_fitting and new > 0 and old > 0 and logical < len(self._columns):
-            self._user_widths[self._columns[logical].key] = new
-            self._view.columns_changed.emit()
-
-    def _get_logical_index(self, key: str) -> int:
-        return next(index for index, column in enumerate(self._columns) if column.key == key)
-
-
-class ColumnChooser(QFrame):
-    """Show a popup with a check box per column and a link that restores the defaults."""
-
-    def __init__(self, view: RowTableView, parent: QWidget) -> None:
-        super().__init__(parent, Qt.WindowType.Popup)
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.setProperty("popup", True)
-        self.setAccessibleName(_("Columns"))
-        self._view = view
-        self.boxes: dict[str, QCheckBox] = {}
-
-        self._body = Panel("surface", margins=(10, 6), spacing=0)
-        for table_column in view.rows_model().columns:
-            if table_column.kind != "tick":
-                box = QCheckBox(table_column.title().replace("&", "&&"))
-                self.boxes[table_column.key] = box
-                box.toggled.connect(partial(self._on_toggled, table_column.key))
-        self._body.add(self._arrange_boxes())
-
-        self._scroller = ScrollColumn(self._body)
-        self.restore_button = button(_("Restore the columns"), "link", on=self._restore)
-        self.setLayout(column((self._scroller, 1), divider_line(), self.restore_button, spacing=0, margins=(1,)))
-        self._show_columns()
-
-    def _arrange_boxes(self) -> QWidget:
-        """Spread a long list over several columns, so that it is seen without scrolling."""
-        holder = QWidget()
-        grid = QGridLayout(holder)
-        grid.setContentsMargins(0, 0, 0, 0)
-        grid.setVerticalSpacing(0)
-        row_count = max(_CHOOSER_ROWS, ceil(len(self.boxes) / _CHOOSER_COLUMNS))
-        for index, box in enumerate(self.boxes.values()):
-            grid.addWidget(box, index % row_count, index // row_count)
-        return holder
-
-    def open_at(self, position: QPoint) -> None:
-        """Open the popup at a screen position, keeping it inside the window."""
-        parent = self.parentWidget()
-        assert parent is not None
-        window = parent.window().geometry().intersected(parent.screen().availableGeometry())
-        self.ensurePolished()  # the theme changes the size of the boxes
-
-        bar = self._scroller.verticalScrollBar().sizeHint().width()
-        full_height = self._body.sizeHint().height() + self.restore_button.sizeHint().height() + 4
-        self.resize(self._body.sizeHint().width() + bar + 4, min(full_height, window.height() * 55 // 100))
-
-        left = min(position.x(), window.right() - self.width() - 8)
-        top = min(position.y(), window.bottom() - self.height() - 8)
-        self.move(max(left, window.left()), max(top, window.top()))
-        self.show()
-        next(iter(self.boxes.values())).setFocus(Qt.FocusReason.PopupFocusReason)
-
-    def _on_toggled(self, key: str, is_shown: bool) -> None:
-        self._view.column_layout.set_shown(key, is_shown)
-        self._view.columns_changed.emit()
-        self._show_columns()  # the last visible column cannot be unchecked
-
-    def _restore(self) -> None:
-        self._view.restore_columns()
-        self._show_columns()
-
-    def _show_columns(self) -> None:
-        visible_keys = {column.key for column in self._view.column_layout.visible_columns()}
-        for key, box in self.boxes.items():
-            box.blockSignals(True)
-            box.setChecked(key in visible_keys)
-            box.blockSignals(False)
-
-
-class TableHeader(QHeaderView):
-    """Paint the column titles. A click sorts; a right click opens the column chooser."""
-
-    def __init__(self, view: RowTableView) -> None:
-        super().__init__(Qt.Orientation.Horizontal, view)
-        self._view = view
-        self.setSectionsClickable(True)
-        self.setSectionsMovable(True)
-        self.setHighlightSections(False)
-        self.setMinimumSectionSize(28)
-        self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-
-    def sizeHint(self) -> QSize:
-        # Called on every change of rows, and Qt's own measurement does not match what is painted here.
-        return QSize(self.length(), theme.current().px(32))
-
-    def paintEvent(self, event: QPaintEvent) -> None:
-        look = theme.current()
-        painter = QPainter(self.viewport())
-        painter.fillRect(self.viewport().rect(), look.color("surface"))
-        for logical in range(self.count()):
-            if not self.isSectionHidden(logical):
-                left = self.sectionViewportPosition(logical)
-                self._paint_section(painter, QRect(left, 0, self.sectionSize(logical), self.height()), logical)
-        painter.fillRect(0, self.height() - 1, self.viewport().width(), 1, look.color("border"))
-        painter.end()
-
-    def _paint_section(self, painter: QPainter, rect: QRect, logical: int) -> None:
-        model = self._view.rows_model()
-        column = model.columns[logical]
-        look = theme.current()
-        if column.kind == "tick" and not column.title():
-            if self._view.has_ticks():
-                painter.drawPixmap(
-                    rect.left() + 12,
-                    (rect.height() - 16) // 2,
-                    indicator_painting.checkbox_pixmap(self._view.is_all_selected(), self.devicePixelRatioF()),
-                )
-            return
-
-        font = look.font("small", 500)
-        sorted_key, is_descending = model.sorted_by or (None, False)
-        is_sorted = sorted_key == column.key
-        lead = self._view.left_padding(logical)
-        inner = rect.adjusted(lead, 0, -PADDING, 0)
-        arrow_width = 16 if is_sorted else 0
-        metrics = QFontMetrics(font)
-        title = metrics.elidedText(column.title(), Qt.TextElideMode.ElideRight, inner.width() - arrow_width)
-        width = metrics.horizontalAdvance(title)
-
-        painter.setFont(font)
-        painter.setPen(look.color("text" if is_sorted else "text2"))
-        if column.alignment == "right":
-            left = inner.right() + 1 - width - arrow_width
-        elif column.alignment == "center":
-            left = inner.left() + (inner.width() - width - arrow_width) // 2
-        else:
-            left = inner.left()
-        painter.drawText(QRect(left, 0, width + 2, rect.height()), int(Qt.AlignmentFlag.AlignVCenter), title)
-
-        if is_sorted:
-            sign = icon_pixmap("down" if is_descending else "up", "text2", 12, self.devicePixelRatioF())
-            painter.drawPixmap(left + width + 4, (rect.height() - 12) // 2, sign)
-
-    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
-        ColumnChooser(self._view, self).open_at(event.globalPos())
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        event.ignore()
 
 
 class RowTableView(QTableView):
@@ -618,7 +209,9 @@ class RowTableView(QTableView):
         self._keeps_ticks = keeps_ticks
         self._several = several
         self._row_height = row_height
-        self._painter = TablePainter(self, lead)
+        self._painter = TablePainter(
+            self, model, lead, left_padding=self.left_padding, is_selection_unticked=self.is_selection_unticked
+        )
         self._selection_state = TableSelectionState(self)
         self._headings: set[int] = set()
         self._keyboard_search = TableKeyboardSearch(self)
@@ -627,7 +220,12 @@ class RowTableView(QTableView):
         self.notes: Callable[[Sequence[Any]], tuple[str, ...]] = lambda _rows: ()
 
         self.set_title(name)
-        self.setHorizontalHeader(TableHeader(self))
+        header = TableHeader(
+            self, model, left_padding=self.left_padding, has_ticks=self.has_ticks, is_all_selected=self.is_all_selected
+        )
+        header.chooser_requested.connect(self._open_chooser_from_header)
+        self.setHorizontalHeader(header)
+
         self.setShowGrid(False)
         self.setWordWrap(False)
         self.setCornerButtonEnabled(False)
@@ -646,7 +244,7 @@ class RowTableView(QTableView):
         row_header.setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
 
         self.setModel(model)
-        self.column_layout = ColumnLayout(self, model.columns)
+        self.column_layout = ColumnLayout(self, model)
         self._connect(model)
         self._restyle()
 
@@ -658,6 +256,7 @@ class RowTableView(QTableView):
         self.doubleClicked.connect(self._activate)
         self.horizontalHeader().sectionClicked.connect(self._on_header_clicked)
         self.horizontalHeader().sectionMoved.connect(self.columns_changed)
+        self.column_layout.changed_by_user.connect(self.columns_changed)
         theme.current().changed.connect(self._restyle)
 
     # Interface for pages
@@ -761,7 +360,10 @@ class RowTableView(QTableView):
 
     def show_columns_menu(self, anchor: QWidget) -> None:
         """Open the column chooser below a button."""
-        ColumnChooser(self, anchor).open_at(anchor.mapToGlobal(QPoint(0, anchor.height() + 4)))
+        ColumnChooser(self.column_layout, anchor).open_at(anchor.mapToGlobal(QPoint(0, anchor.height() + 4)))
+
+    def _open_chooser_from_header(self, position: QPoint) -> None:
+        ColumnChooser(self.column_layout, self.horizontalHeader()).open_at(position)
 
     def set_title(self, title: str) -> None:
         """Name the list for screen readers, exports and prints."""
@@ -934,7 +536,7 @@ class RowTableView(QTableView):
         self._painter.set_hovered(self.rowAt(event.position().toPoint().y()))
         super().mouseMoveEvent(event)
 
-    def leaveEvent(self, event: Any) -> None:
+    def leaveEvent(self, event: QEvent) -> None:
         """Clear the hover highlight."""
         self._painter.set_hovered(-1)
         super().leaveEvent(event)

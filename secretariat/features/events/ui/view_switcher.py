@@ -18,7 +18,8 @@ from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend
 from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
-from secretariat.ui.widgets.table_model import GroupFunction, RowTableModel
+from secretariat.ui.widgets.table_groups import GroupFunction
+from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
 _OPTIONAL_COLUMNS = {"place", "registered", "present"}

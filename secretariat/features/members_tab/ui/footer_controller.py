@@ -21,7 +21,7 @@ from secretariat.features.members_tab.ui.side_panel import MembersPageLayout
 from secretariat.ui.actions import act
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.list_footer import BulkActionBar, ListFooterStack, StatusFooter
-from secretariat.ui.widgets.table_model import LARGE_TABLE_ROWS
+from secretariat.ui.widgets.table_search import LARGE_TABLE_ROWS
 
 
 class _ListCounts(NamedTuple):
