@@ -13,7 +13,8 @@ from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListPage
 from secretariat.ui.kit.record_inspector import RecordSummary
-from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+from secretariat.ui.widgets.control_values import set_control_value
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.windows import settle
 
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]

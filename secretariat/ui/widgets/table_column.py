@@ -64,6 +64,11 @@ class TableColumn:
             object.__setattr__(self, "text", attrgetter(self.key))
 
     @property
+    def is_tick(self) -> bool:
+        """Return whether the cells are check boxes."""
+        return self.kind == "tick"
+
+    @property
     def alignment(self) -> ColumnAlign:
         """Return the alignment: by default right for amounts and numbers, else left."""
         return self.align or ("right" if self.kind in ("amount", "number") else "left")

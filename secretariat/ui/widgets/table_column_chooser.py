@@ -39,7 +39,7 @@ class ColumnChooser(QFrame):
 
         self._body = Panel("surface", margins=(10, 6), spacing=0)
         for table_column in column_layout.model.columns:
-            if table_column.kind != "tick":
+            if not table_column.is_tick:
                 box = QCheckBox(table_column.title().replace("&", "&&"))
                 self.boxes[table_column.key] = box
                 box.toggled.connect(partial(self._on_toggled, table_column.key))

@@ -49,7 +49,7 @@ class ColumnLayout(QObject):
         return tuple(
             self._columns[logical]
             for logical in order
-            if not self._header.isSectionHidden(logical) and self._columns[logical].kind != "tick"
+            if not self._header.isSectionHidden(logical) and not self._columns[logical].is_tick
         )
 
     def first_visual(self) -> int:

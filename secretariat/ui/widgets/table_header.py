@@ -73,7 +73,7 @@ class TableHeader(QHeaderView):
 
     def _paint_section(self, painter: QPainter, rect: QRect, logical: int) -> None:
         column = self._model.columns[logical]
-        if column.kind != "tick" or column.title():
+        if not column.is_tick or column.title():
             self._paint_title(painter, rect.adjusted(self._left_padding(logical), 0, -PADDING, 0), column)
         elif self._has_ticks():
             box = indicator_painting.checkbox_pixmap(self._is_all_selected(), self.devicePixelRatioF())

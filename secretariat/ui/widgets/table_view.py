@@ -526,7 +526,7 @@ class RowTableView(QTableView):
                 title = model.heading_at(index.row())
                 self._set_group_collapsed(index.row(), not model.is_collapsed(title or ""))
                 return
-            if model.columns[index.column()].kind == "tick" and not event.modifiers():
+            if model.columns[index.column()].is_tick and not event.modifiers():
                 self._toggle(index.row())
                 return
         self._selection_state.handle_input(super().mousePressEvent, event)
@@ -569,13 +569,13 @@ class RowTableView(QTableView):
 
     def _activate(self, index: QModelIndex) -> None:
         row = self.rows_model().row_at(index.row())
-        if row is not None and self.rows_model().columns[index.column()].kind != "tick":
+        if row is not None and not self.rows_model().columns[index.column()].is_tick:
             self.activated_row.emit(row)
 
     def _on_header_clicked(self, logical: int) -> None:
         model = self.rows_model()
         column = model.columns[logical]
-        if column.kind == "tick" and self.has_ticks():
+        if column.is_tick and self.has_ticks():
             if self.is_all_selected():
                 self.clearSelection()
             else:

@@ -15,7 +15,6 @@ from PySide6.QtWidgets import (
     QGridLayout,
     QLineEdit,
     QPlainTextEdit,
-    QSpinBox,
     QTextEdit,
     QVBoxLayout,
     QWidget,
@@ -30,6 +29,14 @@ from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import column, divider_line, label, set_layout_spacing
 from secretariat.ui.widgets.combo_field import ComboField, EnumField
 from secretariat.ui.widgets.commune_completer import CommuneCompleter
+from secretariat.ui.widgets.control_values import (
+    describe_control_value,
+    get_control_raw_input,
+    get_control_value,
+    list_change_signals,
+    set_control_raw_input,
+    set_control_value,
+)
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
 from secretariat.ui.widgets.field_row import FieldRow
@@ -74,59 +81,6 @@ class FieldOptions(TypedDict, total=False):
     check: FieldCheck | None
 
 
-def get_control_value(control: QWidget) -> Any:
-    """Return a control's value: its ``value()``, its stripped text, or its checked state."""
-    value = getattr(control, "value", None)
-    if callable(value):
-        return value()
-    if isinstance(control, QLineEdit):
-        return control.text().strip()
-    if isinstance(control, (QPlainTextEdit, QTextEdit)):
-        return control.toPlainText().strip()
-    if isinstance(control, QCheckBox):
-        return control.isChecked()
-    raise TypeError(f"a form cannot read a {type(control).__name__}")
-
-
-def set_control_value(control: QWidget, value: Any) -> None:
-    """Set the value shown by an input control."""
-    setter = getattr(control, "set_value", None)
-    if callable(setter):
-        setter(value)
-    elif isinstance(control, QLineEdit):
-        control.setText("" if value is None else str(value))
-    elif isinstance(control, (QPlainTextEdit, QTextEdit)):
-        control.setPlainText("" if value is None else str(value))
-    elif isinstance(control, QCheckBox):
-        control.setChecked(bool(value))
-    elif isinstance(control, QSpinBox):
-        control.setValue(int(value or 0))
-    else:
-        raise TypeError(f"a form cannot write a {type(control).__name__}")
-
-
-def _get_raw_input(control: QWidget) -> Any:
-    """Return a control's unparsed content. One made of several inputs has its own ``get_raw_input``."""
-    if hasattr(control, "get_raw_input"):
-        return control.get_raw_input()
-    return control.text() if isinstance(control, QLineEdit) else get_control_value(control)
-
-
-def _set_raw_input(control: QWidget, raw_input: Any) -> None:
-    if hasattr(control, "set_raw_input"):
-        control.set_raw_input(raw_input)
-    elif isinstance(control, QLineEdit):
-        control.setText(str(raw_input or ""))
-    else:
-        set_control_value(control, raw_input)
-
-
-def _describe_value(control: QWidget, raw_input: Any) -> str:
-    if hasattr(control, "describe_value"):
-        return str(control.describe_value())
-    return control.currentText() if isinstance(control, QComboBox) else str(raw_input or "")
-
-
 def build_draft_diff(initial: Mapping[str, Any], typed: Mapping[str, Any]) -> dict[str, Any]:
     """Return the changed fields for a draft, with their initial values under ``ORIGINAL_VALUES_KEY``.
 
@@ -138,15 +92,13 @@ def build_draft_diff(initial: Mapping[str, Any], typed: Mapping[str, Any]) -> di
     return changed | {ORIGINAL_VALUES_KEY: {key: initial.get(key) for key in changed}}
 
 
-def make_field_validator(
-    parse: Callable[[str], Any], describe: Callable[[Any], str] | None = None
-) -> Callable[[Any], Any]:
+def make_field_validator(parse: Callable[[str], T], describe: Callable[[T], str] | None = None) -> FieldCheck:
     """Build a field validator from a parser that raises ``UserError``.
 
     ``describe`` formats the parsed value as a confirmation message.
     """
 
-    def validate(value: Any) -> tuple[str, str] | None:
+    def validate(value: object) -> tuple[str, str] | None:
         try:
             parsed = parse(str(value))
         except UserError as error:
@@ -382,7 +334,7 @@ class FormWidget(QWidget):
         return self._add_control(key, label, ComboField(choices), value, False, options)
 
     def _link_town_to_postcode(self, key: str) -> None:
-        """Complete a town field from the matching postcode field, for French addresses."""
+        """Complete the field ``<prefix>city`` from ``<prefix>postcode``, unless ``<prefix>country`` is abroad."""
         prefix = key.removesuffix("city")
 
         def towns_of(postcode: str) -> Sequence[str]:
@@ -437,7 +389,7 @@ class FormWidget(QWidget):
             control = field.control
             if isinstance(control, QLineEdit) and control.echoMode() == QLineEdit.EchoMode.Password:
                 continue  # a draft is written to the disk
-            value = _get_raw_input(control)
+            value = get_control_raw_input(control)
             if value is None or isinstance(value, (str, int, bool)):
                 raw[key] = value
             elif isinstance(value, tuple):
@@ -469,8 +421,8 @@ class FormWidget(QWidget):
             if field is None:
                 continue
 
-            saved_text = _describe_value(field.control, saved_input.get(key))
-            _set_raw_input(field.control, value)
+            saved_text = describe_control_value(field.control, saved_input.get(key))
+            set_control_raw_input(field.control, value)
 
             if key in originals and saved_input.get(key) not in (originals[key], value):
                 self._conflict_messages[key] = _("Somebody else saved: “{text}”", text=saved_text or "—")
@@ -550,7 +502,8 @@ class FormWidget(QWidget):
 
         if not is_enter or self._needs_enter(key, watched):
             return False
-        if not self._focus_field_after(key):
+        has_moved_on = self._focus_field_after(key)
+        if not has_moved_on:
             self.submitted.emit()
         return True
 
@@ -580,7 +533,10 @@ class FormWidget(QWidget):
         picker = self.sender()
         key = self._keys.get(picker)
         has_focus = picker is self.window().focusWidget()  # the choice may have moved it already
-        if key is not None and has_focus and self.validate(key):
+        if key is None or not has_focus:
+            return
+        is_valid = self.validate(key)
+        if is_valid:
             self._focus_field_after(key)
 
     def _compute_state(self, key: str) -> tuple[str, str]:
@@ -614,10 +570,8 @@ class FormWidget(QWidget):
         return isinstance(control, QLineEdit) and bool(control.text().strip())
 
     def _connect_change_signals(self, control: QWidget) -> None:
-        for name in ("textEdited", "value_changed", "activated", "toggled", "textChanged", "valueChanged"):
-            signal = getattr(control, name, None)
-            if signal is not None and not (name == "textChanged" and isinstance(control, QLineEdit)):
-                signal.connect(self._on_control_changed)
+        for signal in list_change_signals(control):
+            signal.connect(self._on_control_changed)
 
     def _on_control_changed(self, *_values: object) -> None:
         sender = self.sender()

@@ -117,9 +117,10 @@ from secretariat.features.volunteering.ui.rate_editor import RateEditor
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.kit.settings_card import RecordEditCard
 from secretariat.ui.kit.settings_section import FormSection
+from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.name_picker import NamePicker
-from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 from tests.helpers.ui import project_forms as projects
 from tests.helpers.ui import registration_forms

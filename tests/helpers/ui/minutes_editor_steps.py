@@ -11,8 +11,8 @@ from shiboken6 import isValid
 from secretariat.features.meetings.ui.minutes.background_painting import find_fact_bounds, get_block_rect
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.name_picker import NamePicker
-from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.ui.signing_steps import dialog
 from tests.helpers.ui.simulated_user import SimulatedUser
 

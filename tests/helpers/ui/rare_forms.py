@@ -55,7 +55,7 @@ from secretariat.features.projects.ui.schedule_form import ProjectScheduleForm
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.startup.ui.main_window import MainWindow
-from secretariat.ui.widgets.validated_form_grid import set_control_value
+from secretariat.ui.widgets.control_values import set_control_value
 from tests.helpers.services import event_tickets
 from tests.helpers.ui import registration_forms
 from tests.helpers.ui.forms import (

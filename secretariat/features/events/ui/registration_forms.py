@@ -27,8 +27,9 @@ from secretariat.features.events.rules.tickets import YES, ZERO, TicketType, is_
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _LONGEST_LABEL = 40

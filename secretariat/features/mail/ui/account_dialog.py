@@ -74,9 +74,10 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.segmented_control import SegmentedControl
-from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator, set_control_value
+from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 from secretariat.ui.widgets.value_edits import CountEdit
 
 _SIZE = QSize(888, 680)  # the most that a 1366 × 768 screen allows

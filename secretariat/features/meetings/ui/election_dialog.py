@@ -42,10 +42,11 @@ from secretariat.ui.actions import act
 from secretariat.ui.page_base import find_parent_page
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.enter_key_filter import EnterKeyFilter
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
-from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit
 
 _SPARE_LINES = 24

@@ -22,9 +22,10 @@ from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.form_panel import FormPanel
-from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _COMMITTEE_KINDS = {
     MeetingKind.BOARD: (CommitteeKind.BOARD,),

@@ -20,8 +20,9 @@ from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.editor_data import MemberEditorData
 from secretariat.features.members_tab.ui.name_choices import describe_member
 from secretariat.ui.widgets.basic_controls import set_shown
+from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
-from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _GUARDIAN_DETAIL_KEYS = ("guardian_email", "guardian_phone")
 _SECOND_EMAIL_KEY = f"extra.{SECOND_EMAIL.name}"

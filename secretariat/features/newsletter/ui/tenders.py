@@ -35,13 +35,14 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.draft_autosave_badge import FormDraft
 from secretariat.ui.widgets.form_footer import FormFooter
 from secretariat.ui.widgets.form_frame import format_edit_conflict_message
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.inspector_items import ListEntry, ListEntryButton
 from secretariat.ui.widgets.tags_edit import TagsEdit
-from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 def format_tender_summary(tender: TenderRow) -> str:

@@ -29,8 +29,9 @@ from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListPage
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
+from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.name_picker import build_text_picker
-from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 class PressContactList(ListPage[PressContactRow]):

@@ -10,7 +10,7 @@ from secretariat.features.gifts.routes import NewGiftRoute, TaxReceiptsRoute
 from secretariat.features.gifts.rules import BeneficiaryQuality
 from secretariat.features.gifts.ui.page import GiftsPage
 from secretariat.startup.ui.main_window import MainWindow
-from secretariat.ui.widgets.validated_form_grid import set_control_value
+from secretariat.ui.widgets.control_values import set_control_value
 from tests.helpers.services.gifts import ADDRESS, DONOR
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.money_received import save_payment

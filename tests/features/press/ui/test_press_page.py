@@ -6,7 +6,7 @@ import pytest
 
 from secretariat.features.press.routes import NewPressReleaseRoute
 from secretariat.startup.ui.main_window import MainWindow
-from secretariat.ui.widgets.validated_form_grid import set_control_value
+from secretariat.ui.widgets.control_values import set_control_value
 from tests.helpers.ui.forms import find_open_form, open_press_page
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
