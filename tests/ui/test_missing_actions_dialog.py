@@ -15,8 +15,8 @@ from secretariat.db.writer_note import get_note_file
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.missing_actions import MissingActionsBanner
 from secretariat.startup.ui.missing_actions_dialog import MissingActionsDialog
+from secretariat.startup.ui.read_only_banner import ReadOnlyBanner
 from secretariat.startup.ui.settings.backups import BackupsSection
-from secretariat.startup.ui.sharing import ReadOnlyBanner
 from tests.helpers.cli.runner import Run
 from tests.helpers.ui.windows import settle
 from tests.helpers.versions import (

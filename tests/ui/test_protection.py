@@ -30,11 +30,12 @@ from secretariat.db.errors import ReadOnlyError
 from secretariat.db.file_encryption import change_file_key
 from secretariat.features.association.models import Association
 from secretariat.features.members.models import Party
+from secretariat.startup.ui.key_steps_dialog import KeyStepsDialog
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.new_key_dialog import NewKeyDialog
 from secretariat.startup.ui.protection import ProtectionDialog
 from secretariat.startup.ui.sharing import SharingDialog, share_through
-from secretariat.startup.ui.unlock import KeyStepsDialog, UnlockDialog
+from secretariat.startup.ui.unlock import UnlockDialog
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.open_external import write_temporary_copy
 from tests.helpers.cli.runner import Run

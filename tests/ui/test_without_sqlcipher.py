@@ -10,8 +10,8 @@ import pytest
 from PySide6.QtWidgets import QDialog
 
 from secretariat.startup.ui.database_recovery import offer_repair
+from secretariat.startup.ui.key_steps_dialog import KeyStepsDialog
 from secretariat.startup.ui.main_window import MainWindow
-from secretariat.startup.ui.unlock import KeyStepsDialog
 from tests.helpers.encrypted_files import protect_then_hide_sqlcipher
 from tests.helpers.ui.windows import settle
 

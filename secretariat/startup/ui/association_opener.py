@@ -42,8 +42,8 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.startup.ui.cloud_backups import CloudBackupBanner
     from secretariat.startup.ui.database_recovery import AlteredFileBanner
-    from secretariat.startup.ui.server_dialog import MovedFileBanner
-    from secretariat.startup.ui.sharing import ReadOnlyBanner
+    from secretariat.startup.ui.moved_file_banner import MovedFileBanner
+    from secretariat.startup.ui.read_only_banner import ReadOnlyBanner
     from secretariat.startup.ui.unsafe_database_location_banner import UnsafeLocationBanner
     from secretariat.ui.background_jobs import Job
 
@@ -540,7 +540,7 @@ class AssociationOpener(QObject):
         show_missing_actions(self._window)
 
         if opened.app.store.target in self._window.settings.moved_files:
-            from secretariat.startup.ui.server_dialog import MovedFileBanner
+            from secretariat.startup.ui.moved_file_banner import MovedFileBanner
 
             self._file_warning = MovedFileBanner(self._window)
         elif opened.app.store.is_altered:
@@ -548,7 +548,7 @@ class AssociationOpener(QObject):
 
             self._file_warning = AlteredFileBanner(self._window)
         elif opened.app.shared_folder is not None or opened.app.store.read_only_error is not None:
-            from secretariat.startup.ui.sharing import ReadOnlyBanner
+            from secretariat.startup.ui.read_only_banner import ReadOnlyBanner
 
             self._file_warning = ReadOnlyBanner(self._window)
         elif opened.location_warning:

@@ -189,7 +189,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
     def show_opened(self, opened: OpenedAssociation) -> None:
         """Switch the window to a newly opened association and show its dashboard."""
         from secretariat.core.draft_storage import drafts_file
-        from secretariat.startup.ui.tabs import preload_pages
+        from secretariat.startup.ui.page_preloading import preload_pages
 
         app = opened.app
         self._save_drafts()

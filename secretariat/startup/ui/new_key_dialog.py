@@ -20,7 +20,8 @@ from secretariat.core.i18n import N_, _, for_document
 from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import documents_folder
 from secretariat.startup.ui.key_change import change_association_key
-from secretariat.startup.ui.unlock import NOT_THE_PASSWORD, KeyStepsDialog
+from secretariat.startup.ui.key_steps_dialog import KeyStepsDialog
+from secretariat.startup.ui.unlock import NOT_THE_PASSWORD
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.widgets.basic_controls import button, label
 

@@ -13,8 +13,8 @@ from secretariat.core.encryption import (
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.startup.ui.key_change import change_association_key, encrypt_older_copies
+from secretariat.startup.ui.key_steps_dialog import KeyStepsDialog
 from secretariat.startup.ui.new_key_dialog import NewKeyDialog
-from secretariat.startup.ui.unlock import KeyStepsDialog
 from secretariat.ui.widgets.basic_controls import button, divider_line, label
 
 

@@ -8,7 +8,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from PySide6.QtCore import QObject, QSize
+from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit
 
 from secretariat.core.credentials import save_password
@@ -47,7 +47,7 @@ class ServerDialog(ModalDialog):
         self._window = window
         self._context = window.context
         self._job: Job | None = None
-        self._moved_file = ""  # set while the association is closed for its move
+        self._moved_file = ""  # the file that is closed for its move, while that lasts
         recent = next((target for target in window.settings.recent_files if "://" in target), None)
         self._address = ServerAddress.parse(recent) if recent else ServerAddress()
 
@@ -77,8 +77,8 @@ class ServerDialog(ModalDialog):
         self.password.setEchoMode(QLineEdit.EchoMode.Password)
         self.port = QLineEdit(str(address.port or DEFAULT_PORT))
         self.certificate = QLineEdit(address.options.get("sslrootcert", ""))
-        self.allows_plain = QCheckBox(_("Accept an unencrypted connection"))
-        self.allows_plain.setChecked(address.options.get("sslmode") in OPTIONAL_TLS_MODES)
+        self.unencrypted_box = QCheckBox(_("Accept an unencrypted connection"))
+        self.unencrypted_box.setChecked(address.options.get("sslmode") in OPTIONAL_TLS_MODES)
 
         self._rows = {
             field: FieldRow(title, field)
@@ -97,7 +97,7 @@ class ServerDialog(ModalDialog):
         risk = _("Anybody on the same network could then read or change your members’ data.")
         host, database, user, password, port = self._rows.values()
         self.options = wrap_layout(
-            column(row((port, 1), (column(), 3)), certificate, self.allows_plain, label(risk, "small", wrap=True))
+            column(row((port, 1), (column(), 3)), certificate, self.unencrypted_box, label(risk, "small", wrap=True))
         )
         self.options_button = button(_("More options"), "link", compact=True, on=self._show_options)
 
@@ -105,12 +105,12 @@ class ServerDialog(ModalDialog):
         self.form.add(row(host, database, spacing=16), row(user, password, spacing=16))
         self.form.add(row(self.options_button, None), self.options, None)
         self.options.hide()
-        if self.allows_plain.isChecked():  # a risk accepted for one server must not pass unseen to another
+        if self.unencrypted_box.isChecked():  # a risk accepted for one server must not pass unseen to another
             self._show_options()
 
         for field in (*self._rows, self.certificate):
             field.textChanged.connect(self._clear_answer)
-        self.allows_plain.toggled.connect(self._clear_answer)
+        self.unencrypted_box.toggled.connect(self._clear_answer)
 
     def _show_options(self) -> None:
         self.options.show()
@@ -161,7 +161,7 @@ class ServerDialog(ModalDialog):
     def _build_address(self, host: str, port: int) -> ServerAddress:
         options = dict(self._address.options) if host == self._address.host else {}
         options["sslrootcert"] = self.certificate.text().strip()
-        if self.allows_plain.isChecked():
+        if self.unencrypted_box.isChecked():
             options["sslmode"] = "prefer"
         elif options.get("sslmode") != "verify-full":
             options["sslmode"] = ""
@@ -320,36 +320,7 @@ def _move_file(file: str, url: str, progress: Progress) -> CopyReport:
     from secretariat.db.sharing_links import announce_move
 
     report = _copy(file, url, progress)
-    # She is also asked to tell the others.
+    # The user is also asked to tell the others, so a failure here is only logged.
     with suppress_and_log("the move to a server was not announced", InfrastructureError):
         announce_move(Path(file), format_recent_target(report.destination))
     return report
-
-
-class MovedFileBanner(QObject):
-    """Say that the open file was moved to a server, and offer to go there or to work in the file again."""
-
-    def __init__(self, window: Any) -> None:
-        store = window.context.app.store
-        self.strip = ResultStrip("warn", str(store.read_only_error))
-        super().__init__(self.strip)
-        self._window = window
-        self._file = store.target
-        go_to_server = partial(window.open_target, window.settings.moved_files[self._file])
-        self.server_button = button(_("Open it on the server"), "secondary", compact=True, on=go_to_server)
-        self.file_button = button(_("Work in this file…"), compact=True, on=self._use_file_again)
-        self.strip.add_action(self.server_button)
-        self.strip.add_action(self.file_button)
-        window.show_banner(self.strip)
-
-    def _use_file_again(self) -> None:
-        window = self._window
-        risk = _("It lacks everything done on the server since the move. What you do here will not reach the server.")
-        if window.context.ask(window, _("Work in the old file?"), risk, verb=_("Work in this file")):
-            window.settings.moved_files.pop(self._file, None)
-            window.settings.save()
-            window.open_target(self._file)
-
-    def dismiss(self) -> None:
-        self.strip.hide()
-        self.strip.deleteLater()

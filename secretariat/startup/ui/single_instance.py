@@ -23,6 +23,11 @@ _STEP_MS = 40
 _MAX_MESSAGE_SIZE = 65_536
 _SYNCHRONIZE = 0x0010_0000  # the right to wait for another process on Windows
 _ANY_PROCESS = -1
+_UNKNOWN_PROCESS = 0
+
+# The replies of the running instance.
+_TAKEN = "taken"
+_LEAVING = "leaving"
 
 
 def _get_server_name() -> str:
@@ -61,7 +66,7 @@ class SingleInstance(QObject):
 
         lock = QLockFile(str(file))
         lock.setStaleLockTime(0)  # a window may be open for days; a process that has died never holds the lock
-        if not _get_lock_owner(file):
+        if _get_lock_owner(file) == _UNKNOWN_PROCESS:
             # Qt would keep for ever a file whose process died before writing its id. One that is held is not removed.
             lock.removeStaleLockFile()
 
@@ -77,9 +82,9 @@ class SingleInstance(QObject):
         """
         _allow_foreground_switch()
         answer = _send_request({"ask": "show", "target": _make_absolute(target)}, ANSWER_MS)
-        if answer != "taken":
-            self.claim(CLOSING_MS if answer == "leaving" else _STEP_MS)
-        return answer == "taken"
+        if answer != _TAKEN:
+            self.claim(CLOSING_MS if answer == _LEAVING else _STEP_MS)
+        return answer == _TAKEN
 
     # In the first instance
 
@@ -124,7 +129,8 @@ class SingleInstance(QObject):
             return
 
         is_closing = self._window.is_closing
-        socket.write(b"leaving\n" if is_closing else b"taken\n")
+        reply = _LEAVING if is_closing else _TAKEN
+        socket.write(f"{reply}\n".encode())
         socket.flush()
         socket.disconnectFromServer()
 
@@ -176,8 +182,9 @@ def ask_to_quit(limit_ms: int = CLOSING_MS) -> bool:
     deadline = time.monotonic() + limit_ms / 1000
     process = _get_lock_owner(instance_lock_file())
     _send_request({"ask": "quit"}, limit_ms)
-    # A new instance may take the lock before this process does.
-    while not instance.claim(_STEP_MS) and process in (0, _get_lock_owner(instance_lock_file())):
+    while not instance.claim(_STEP_MS):
+        if process not in (_UNKNOWN_PROCESS, _get_lock_owner(instance_lock_file())):
+            break  # a new instance took the lock before this process did
         if not _remaining_ms(deadline):
             return False
 
@@ -248,14 +255,14 @@ def _allow_foreground_switch() -> None:
 
 
 def _get_lock_owner(lock: Path) -> int:
-    """Return the id of the process that holds a lock, or 0 if unknown."""
+    """Return the id of the process that holds a lock, or ``_UNKNOWN_PROCESS``."""
     lock_info = QLockFile(str(lock)).getLockInfo()
-    return int(lock_info[0]) if isinstance(lock_info, tuple) else 0
+    return int(lock_info[0]) if isinstance(lock_info, tuple) else _UNKNOWN_PROCESS
 
 
 def _wait_for_exit(process: int, limit_ms: int) -> bool:
     """Wait for a process to exit. Only needed on Windows, where files in use cannot be replaced."""
-    if sys.platform == "win32" and process:
+    if sys.platform == "win32" and process != _UNKNOWN_PROCESS:
         import ctypes
 
         kernel = ctypes.windll.kernel32

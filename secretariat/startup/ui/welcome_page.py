@@ -3,26 +3,23 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
-from PySide6.QtCore import QPointF, QRectF, QSize, Qt, QTimer, Signal
-from PySide6.QtGui import QKeyEvent, QKeySequence, QPainter, QPaintEvent, QPen, QResizeEvent, QShortcut, QShowEvent
+from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut, QShowEvent
 from PySide6.QtWidgets import (
-    QAbstractButton,
     QFrame,
     QHBoxLayout,
     QPushButton,
-    QSizePolicy,
     QWidget,
 )
 
 from secretariat.core.i18n import _, get_language, list_languages
 from secretariat.core.server_address import ServerAddress, format_recent_target
-from secretariat.core.tones import Tone
 from secretariat.startup.ui.discovered_backups import DiscoveredBackupList
 from secretariat.startup.ui.loading_page import HEADER_HEIGHT
+from secretariat.startup.ui.welcome_choice_card import CARD_SIZE, WelcomeChoiceCard
+from secretariat.startup.ui.welcome_illustration import WelcomeIllustration
 from secretariat.startup.ui.window_header import AppLogo
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
@@ -30,8 +27,6 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
-    IconTile,
-    KeyCap,
     ThemedIcon,
     button,
     column,
@@ -43,11 +38,8 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _RECENT_COUNT = 3
-_CARD_SIZE = QSize(328, 272)
 _CARD_SPACING = 24
-_CARDS_WIDTH = 3 * _CARD_SIZE.width() + 2 * _CARD_SPACING
-_NARROWEST_CARD = 244
-_MIN_WIDTH_FOR_SHORTCUT = 310
+_CARDS_WIDTH = 3 * CARD_SIZE.width() + 2 * _CARD_SPACING
 _MIN_HEIGHT_FOR_DRAWING = 620
 
 
@@ -157,7 +149,7 @@ class WelcomePage(Page):
 
     def _build_recent_files(self) -> QWidget | None:
         settings = self.context.settings
-        files = [file for file in getattr(settings, "recent_files", ()) if "://" in file or os.path.exists(file)]
+        files = [file for file in settings.recent_files if "://" in file or os.path.exists(file)]
         if not files:
             return None
         holder = QWidget()
@@ -197,146 +189,6 @@ class WelcomePage(Page):
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
         return [self.create_card, self.language]
-
-
-class WelcomeChoiceCard(QAbstractButton):
-    """Offer one way to start. A click anywhere on the card, Enter or Space activates it."""
-
-    def __init__(
-        self,
-        icon: str,
-        tone: Tone,
-        title: str,
-        text: str,
-        verb: str,
-        key: str,
-        on: Callable[[], Any],
-        *,
-        is_primary: bool = False,
-    ) -> None:
-        super().__init__()
-        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
-        self.setAttribute(Qt.WidgetAttribute.WA_Hover)
-        self.setAccessibleName(title)
-        self.setAccessibleDescription(text)
-        self.clicked.connect(lambda _checked=False: on())
-
-        self.verb = button(verb, "primary" if is_primary else "secondary", on=on)
-        self.verb.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self._cap = KeyCap(key)
-        title_label = label(title, "sub", wrap=True)
-        description_label = label(text, "muted", wrap=True)
-        for text_label in (title_label, description_label):
-            text_label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
-            text_label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-        tile = IconTile(icon, tone, 48)
-        tile.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-
-        self._choices = column(row(self.verb, None, self._cap))
-        self.setLayout(
-            column(tile, 12, title_label, 8, description_label, None, self._choices, spacing=0, margins=(24,))
-        )
-
-        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
-        self.setMaximumWidth(_CARD_SIZE.width())
-        self._update_minimum_height()
-        theme.current().changed.connect(self._update_minimum_height)
-
-    def add_choice(self, choice: QPushButton) -> None:
-        """Add a second button below the card's own."""
-        self._choices.addLayout(row(choice, None))
-
-    def _update_minimum_height(self) -> None:
-        # A layout of wrapped labels computes its own height, so only a minimum can make the card taller.
-        self.setMinimumHeight(theme.current().px(_CARD_SIZE.height()))
-
-    def sizeHint(self) -> QSize:
-        return QSize(_CARD_SIZE.width(), theme.current().px(_CARD_SIZE.height()))
-
-    def minimumSizeHint(self) -> QSize:
-        return QSize(max(_NARROWEST_CARD, self.verb.sizeHint().width() + 48), self.sizeHint().height())
-
-    def paintEvent(self, event: QPaintEvent) -> None:
-        """Paint the card's background and border, highlighted on hover and focus."""
-        current_theme = theme.current()
-        painter = QPainter(self)
-        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        width = 2 if self.hasFocus() else 1
-        painter.setPen(QPen(current_theme.color("focus" if self.hasFocus() else "border"), width))
-        painter.setBrush(current_theme.color("hover" if self.underMouse() else "surface"))
-        half = width / 2
-        painter.drawRoundedRect(self.rect().toRectF().adjusted(half, half, -half, -half), 8, 8)
-        painter.end()
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Click the card, or its focused button, on Enter."""
-        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
-            focused = self.focusWidget()
-            if isinstance(focused, QPushButton) and focused.hasFocus():
-                focused.click()
-            else:
-                self.click()
-        else:
-            super().keyPressEvent(event)
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Hide the shortcut hint when the card is too narrow."""
-        super().resizeEvent(event)
-        self._cap.setVisible(self.width() >= theme.current().px(_MIN_WIDTH_FOR_SHORTCUT))
-
-
-class WelcomeIllustration(QWidget):
-    """Paint a decoration of three pages with a tick on the middle one."""
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.setFixedSize(240, 132)
-
-    def paintEvent(self, event: QPaintEvent) -> None:
-        """Paint three fanned-out pages and a check mark."""
-        painter = QPainter(self)
-        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        self._draw_page(painter, QPointF(75, 63), -9, "ok_fill")
-        self._draw_page(painter, QPointF(165, 63), 9, "")
-        self._draw_page(painter, QPointF(120, 55), 0, "accent")
-
-        painter.setPen(Qt.PenStyle.NoPen)
-        painter.setBrush(theme.current().color("ok_fill"))
-        painter.drawEllipse(QPointF(150, 94), 15, 15)
-        painter.setPen(_make_round_pen("surface", 2))
-        painter.drawPolyline([QPointF(144, 94.5), QPointF(148, 98.5), QPointF(156, 90)])
-        painter.end()
-
-    def _draw_page(self, painter: QPainter, centre: QPointF, angle: float, token: str) -> None:
-        current_theme = theme.current()
-        is_front = angle == 0
-        width, height = (92, 107) if is_front else (76, 98)
-
-        painter.save()
-        painter.translate(centre)
-        painter.rotate(angle)
-        painter.setPen(QPen(current_theme.color("border_strong"), 1.5))
-        painter.setBrush(current_theme.color("surface"))
-        painter.drawRoundedRect(QRectF(-width / 2, -height / 2, width, height), 6, 6)
-
-        left = -width / 2 + 12
-        top = -height / 2 + (17 if is_front else 15)
-        if token:
-            painter.setPen(_make_round_pen(token, 4))
-            painter.drawLine(QPointF(left, top), QPointF(left + 22, top))
-
-        painter.setPen(_make_round_pen("border_strong", 1.5))
-        for index in range(4 if is_front else 5):
-            end = width / 2 - (11 if index % 2 == 0 else 27)
-            painter.drawLine(QPointF(left, top + 12 + 10 * index), QPointF(end, top + 12 + 10 * index))
-        painter.restore()
-
-
-def _make_round_pen(token: str, width: float) -> QPen:
-    pen = QPen(theme.current().color(token), width)
-    pen.setCapStyle(Qt.PenCapStyle.RoundCap)
-    pen.setJoinStyle(Qt.PenJoinStyle.RoundJoin)
-    return pen
 
 
 def _truncate(name: str, limit: int = 28) -> str:

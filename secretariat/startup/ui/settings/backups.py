@@ -36,6 +36,9 @@ if TYPE_CHECKING:
 
 _SAME_DISK = N_("This backup is on the same disk as your file. Make one on a USB stick too.")
 
+_COPY_DAYS_SETTING = "copies"  # by target, the ISO day of the last copy to another disk
+_LATEST_ACTION_COUNT = 5
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BackupLine:
@@ -173,7 +176,7 @@ class BackupsSection(SettingsSection):
         self._update_buttons()
 
     def _show_copy_status(self, state: _BackupsState) -> None:
-        day = self.context.settings.ui.get("copies", {}).get(state.target)
+        day = self.context.settings.ui.get(_COPY_DAYS_SETTING, {}).get(state.target)
         mirror = state.copies.mirror
         self.stop_button.setVisible(mirror is not None)
 
@@ -260,7 +263,7 @@ class BackupsSection(SettingsSection):
                 self.context.notify(_(_SAME_DISK), kind="warning", written=target)
                 return
             settings = self.context.settings
-            settings.ui.setdefault("copies", {})[state.target] = today.isoformat()
+            settings.ui.setdefault(_COPY_DAYS_SETTING, {})[state.target] = today.isoformat()
             settings.save()
             self.context.notify(_("Copied to {name}", name=target.name), written=target)
 
@@ -341,6 +344,6 @@ def _load_state(app: Application, _progress: Progress | None = None) -> _Backups
         member_count=app.overview.counts().members,
         target=app.store.target,
         versions=tuple(list_other_versions(app.store.file)) if app.store.file is not None else (),
-        latest={entry.id: entry.sentence for entry in app.history(limit=5)},
+        latest={entry.id: entry.sentence for entry in app.history(limit=_LATEST_ACTION_COUNT)},
         copies=app.backup_manager.status(),
     )

@@ -161,9 +161,9 @@ class SettingsDialog(ModalDialog):
     def showEvent(self, event: QShowEvent) -> None:
         """Focus the button of the current section."""
         super().showEvent(event)
-        current = self._group.checkedButton()
-        if current is not None:
-            current.setFocus(Qt.FocusReason.OtherFocusReason)
+        section_button = self._group.checkedButton()
+        if section_button is not None:
+            section_button.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Leave Enter to the section's fields, and let Escape step back in the section before it closes the dialog."""
