@@ -104,7 +104,7 @@ class WindowPagesMixin:
         if spec.tab is not None:
             self._last_page_keys[spec.tab] = spec.key
             self.header.show_tab(spec.tab)
-            subtabs = self._get_subtab_row(spec.tab)
+            subtabs = self._get_or_build_subtab_row(spec.tab)
 
         if self.subtabs is not None and self.subtabs is not subtabs:
             self.subtabs.hide()
@@ -115,7 +115,7 @@ class WindowPagesMixin:
             subtabs.mark(spec.key if spec in listed else listed[0].key)
             subtabs.show()
 
-    def _get_subtab_row(self, tab: str) -> SubTabs | None:
+    def _get_or_build_subtab_row(self, tab: str) -> SubTabs | None:
         """Return a tab's row of sub-tabs, building it if needed, or None if the tab has a single page."""
         from secretariat.startup.ui.tabs import build_subtabs
 
@@ -141,7 +141,7 @@ class WindowPagesMixin:
         self._show_page(self._previous_page_key if self._previous_page_key in self._specs else "home")
 
     def page(self, key: str) -> Page:
-        """Return the page with this key, building it if needed."""
+        """Return the page with this key, building it if needed, or again if it is outdated and not in use."""
         page = self._pages.get(key)
         if page in self._outdated_pages and page is not self.stack.currentWidget() and not _holds_typed_input(page):
             self._close_page(page)
