@@ -100,7 +100,7 @@ def _iter_registration_lines(
         .order_by(Event.starts_at, Registration.id)
     )
 
-    first_by_event: dict[tuple[str, datetime], Row[Any]] = {}
+    first_by_event: dict[tuple[str, datetime], Row[*tuple[Any, ...]]] = {}
     for row in sorted(session.execute(query), key=lambda row: row.person_id != caller_id):
         first_by_event.setdefault((row.title, row.starts_at), row)
 
@@ -110,7 +110,7 @@ def _iter_registration_lines(
         yield CallerBriefingLine("calendar", "info", text, format_short_day_month(day, today))
 
 
-def _format_registration(row: Row[Any], *, is_caller: bool) -> str:
+def _format_registration(row: Row[*tuple[Any, ...]], *, is_caller: bool) -> str:
     is_expected = row.state in EXPECTED
     if is_caller and is_expected:
         return _("Registered for “{title}”", title=row.title)
