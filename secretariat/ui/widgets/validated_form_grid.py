@@ -92,7 +92,7 @@ def build_draft_diff(initial: Mapping[str, Any], typed: Mapping[str, Any]) -> di
     return changed | {ORIGINAL_VALUES_KEY: {key: initial.get(key) for key in changed}}
 
 
-def make_field_validator(parse: Callable[[str], T], describe: Callable[[T], str] | None = None) -> FieldCheck:
+def make_field_validator(parse: Callable[[str], Any], describe: Callable[[Any], str] | None = None) -> FieldCheck:
     """Build a field validator from a parser that raises ``UserError``.
 
     ``describe`` formats the parsed value as a confirmation message.
