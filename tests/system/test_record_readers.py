@@ -46,7 +46,7 @@ ALLOWED = {
         "dues/service/activities.py",
         "dues/service/enrolment_saving.py",
         "dues/service/member_list_enrolments.py",
-        "dues/service/rates.py",
+        "dues/service/rate_saving.py",
         "dues/service/record_following.py",
         "dues/service/renewal_choices.py",
     ),
