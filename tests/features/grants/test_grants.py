@@ -164,7 +164,10 @@ def test_each_step_moves_a_grant_on_and_can_be_undone(app: Application) -> None:
     for kind, step in zip(GrantStepKind, steps, strict=True):
         assert row(app, id_).current is kind
         assert_undoable(app, step)
-    assert (row(app, id_).standing, row(app, id_).received, row(app, id_).awaited) == (GrantStatus.SETTLED, 95_000, 0)
+    settled = row(app, id_)
+    assert settled.standing == GrantStatus.SETTLED
+    assert settled.received == 60_000 + 35_000
+    assert settled.awaited == 0
 
 
 def test_a_settled_grant_is_read_only_until_its_report_is_reopened(app: Application) -> None:
@@ -289,7 +292,7 @@ def test_a_payment_in_francs_cannot_have_decimals(app: Application) -> None:
 
 def test_the_threshold_for_a_written_agreement_is_converted_to_francs_with_a_warning(app: Application) -> None:
     change_settings(app, currency="XPF")
-    id_ = granted(app, 2_744_630)
+    id_ = granted(app, 2_744_630)  # the threshold of 23 000 €, in francs
     assert not row(app, id_).needs_convention
     assert row(app, granted(app, 1, action="Salon")).needs_convention
     assert "Vérifiez qu’il s’applique chez vous" in read_warnings(app, id_)
@@ -335,8 +338,8 @@ def test_shares_above_a_hundred_percent_warn_that_the_expense_is_claimed_twice(a
     # Back at 100 % in all, the warning goes.
     spend(app, id_, "Salles", 30_500, shares=(*shares[:2], ("Siège", 10)))
     assert read_warnings(app, id_) == ""
-    assert service.detail(id_).actual_cost == 18_300
-    assert service.detail(fair).actual_cost == 9150
+    assert service.detail(id_).actual_cost == 18_300  # 60 % of 30 500
+    assert service.detail(fair).actual_cost == 9150  # 30 % of 30 500
 
     # Removing the expense from one grant leaves it on the other.
     assert_undoable(app, lambda: service.remove_expense(id_, cost_id))
@@ -355,6 +358,7 @@ def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Applicati
     )
     assert assert_undoable(app, lambda: service.import_expenses(id_, file)) == 2
     lines = [(line.ledger_number, line.charged, line.planned) for line in service.detail(id_).lines]
+    # The grant bears 60 % of the 1 000,50 € of salaries.
     assert lines == [("613000", 300, 0), ("641000", Decimal("600.30"), 7)]
     assert "Salaires (montant payé : 1 000,50 € au lieu de 1,00 €)" in normalise_spaces(
         " ".join(entry.label for entry in app.history(limit=3))
@@ -385,7 +389,7 @@ def test_an_invalid_table_of_expenses_is_refused_and_changes_nothing(app: Applic
 
 def test_funding_above_the_cost_of_an_action_warns_that_expenses_are_claimed_twice(app: Application) -> None:
     id_ = granted(app, 8000)
-    granted(app, 6000, funder="État", year_to=2027)
+    granted(app, 6000, funder="État", year_to=2027)  # over two years, so 3 000 a year
     spend(app, id_, "Salles", 10_000)
     assert read_warnings(app, id_) == (
         "Les mêmes dépenses sont présentées deux fois aux financeurs, pour 1 000 € "
@@ -402,10 +406,10 @@ def test_a_grant_above_its_ceiling_warns_of_a_reduced_balance_then_of_a_refund(a
     assert message == "Région : subvention égale à 72 % du coût (plafond : 75 %)"
     assert read_warnings(app, id_) == ""
 
-    spend(app, id_, "Salaires", 150_000)
+    spend(app, id_, "Salaires", 150_000)  # the ceiling is now 75 % of 150 000 = 112 500
     assert read_warnings(app, id_).startswith("Le montant restant à recevoir est réduit à 112 500 €")
 
-    pay(app, id_, 115_000)
+    pay(app, id_, 112_500 + 2500)
     assert read_warnings(app, id_).startswith("Vous risquez de devoir rembourser 2 500 €")
 
 
@@ -438,7 +442,7 @@ def test_only_public_money_counts_for_the_thresholds(app: Application) -> None:
         pay(app, granted(app, amount, funder=funder, aid=aid), amount)
 
     overview = service.overview()
-    assert overview.totals[0].received == 153_000
+    assert overview.totals[0].received == 60_000 + 80_000 + 13_000  # exactly the threshold for an auditor
     assert not overview.totals[0].needs_auditor
     needing_agreement = [(grant.funder, grant.amount) for grant in overview.rows if grant.needs_convention]
     assert needing_agreement == [("État", 60_000), ("Région", 80_000)]
@@ -448,8 +452,11 @@ def test_only_public_money_counts_for_the_thresholds(app: Application) -> None:
 
 
 def test_de_minimis_aid_is_added_up_over_three_years(app: Application) -> None:
-    ids = [asked(app, 110_000, year_from=year, aid=AidType.DE_MINIMIS) for year in (2023, 2025, 2026, 2027)]
-    assert ["de minimis" in read_warnings(app, grant_id) for grant_id in ids] == [False, False, False, True]
+    ids = {year: asked(app, 110_000, year_from=year, aid=AidType.DE_MINIMIS) for year in (2023, 2025, 2026, 2027)}
+
+    # Only 2025 to 2027 holds three of them, and 3 * 110 000 is above the threshold of 300 000.
+    years_with_warning = [year for year, grant_id in ids.items() if "de minimis" in read_warnings(app, grant_id)]
+    assert years_with_warning == [2027]
 
 
 def test_the_financial_report_gives_the_gaps_with_the_budget_and_the_share_of_the_grant(app: Application) -> None:
@@ -471,7 +478,7 @@ def test_the_financial_report_gives_the_gaps_with_the_budget_and_the_share_of_th
         "18 000 € 19 350 € 108 % +1 350 € · +7,5 %",
         "3 000 € 3 150 € 105 % +150 € · +5 %",
         "33 000 € 32 700 € 99 % −300 € · −0,9 %",
-        "Total 33 931 €",
+        "Total 33 931 €",  # 32 700 paid + 1 231 of volunteering
         "15 000 € représente 44,2 % du total",
     ):
         assert line in text
@@ -489,6 +496,7 @@ def unreported_grant(app: Application) -> int:
 
 
 def test_an_assembly_too_late_for_the_report_gives_a_warning(app: Application, unreported_grant: int) -> None:
+    # The report needs five spare days after the assembly, and has one.
     expected = "L’AG a lieu 4 jours trop tard pour le compte rendu. Prévenez le financeur (Région)"
     assert read_warnings(app, unreported_grant) == expected
 
@@ -509,7 +517,7 @@ def test_the_todo_of_a_report_appears_then_becomes_urgent_as_its_deadline_nears(
     assert tones == [[], ["warn"], ["warn"], ["bad"]]
 
 
-def test_renewing_a_grant_keeps_the_budget_and_the_answers_but_no_expense(app: Application) -> None:
+def test_renewing_a_grant_keeps_the_budget_and_the_answers_but_no_expense_and_works_only_once(app: Application) -> None:
     service = app.service(GrantsService)
     id_ = granted(app)
     spend(app, id_, "Salaires", 900, 500, shares=(("Animation", 60), ("Salon", 40)))
@@ -633,7 +641,8 @@ def test_receipts_are_numbered_like_their_expenses_and_a_sent_dossier_is_kept_un
     spend(app, id_, "Loyer", 5)
     service.save_dossier(id_, target)
     (stored,) = (file for file in service.detail(id_).files if file.paper is GrantDocumentKind.DOSSIER)
-    assert service.file_content(stored.id) == sent != target.read_bytes()
+    assert service.file_content(stored.id) == sent
+    assert target.read_bytes() != sent
 
     with pytest.raises(UserError, match="envoyé"):
         service.remove_file(stored.id)
@@ -662,8 +671,9 @@ def test_the_amount_and_share_in_a_sent_report_cannot_be_changed_from_another_gr
 
     # The other grant's own share can still change.
     spend(app, fair, "Salles", 10_000, shares=(("Animation", 60), ("Salon", 70)))
-    assert service.detail(fair).claimed_twice == 3000
+    assert service.detail(fair).claimed_twice == 3000  # (60 % + 70 % - 100 %) of 10 000
 
+    # A third grant of the reported action cannot remove the expense.
     with pytest.raises(GrantSettledError):
         service.remove_expense(granted(app, 1, funder="Ville"), cost_id)
 
@@ -697,10 +707,11 @@ def test_funding_that_is_only_requested_is_in_the_request_but_not_in_the_report(
 def test_grant_income_linked_to_no_grant_is_mentioned_with_the_total_of_its_year(app: Application) -> None:
     book(app, 160_000, CategoryKey.GRANTS)
     overview = app.service(GrantsService).overview()
-    sentences = [
+    with_income, without_income = (
         normalise_spaces(" ".join(grants_text.format_year_total(total, overview.currency))) for total in overview.totals
-    ]
-    assert ["160 000 €" in sentence for sentence in sentences] == [True, False]
+    )
+    assert "160 000 €" in with_income
+    assert "160 000 €" not in without_income
 
 
 def test_the_granted_amount_cannot_be_less_than_what_was_received(app: Application) -> None:
@@ -743,10 +754,12 @@ def test_warnings_about_the_figures_come_first_in_the_dossier_checklist(app: App
     assert claimed_twice.startswith(
         "À vérifier : Les mêmes dépenses sont présentées deux fois aux financeurs, pour 100 € (Salle"
     )
+    # The ceiling is 20 % of (58 000 + half of 1 000).
     assert over_ceiling.startswith("À vérifier : Le montant restant à recevoir est réduit à 11 700 €")
     assert over_ceiling in normalise_spaces(ZipFile(target).read("00-a-fournir.txt").decode())
     assert "Explication de l’écart avec le budget pour « Loyers et salles »" in form
 
+    # Explaining the gap takes it off the checklist.
     service.save_answers(SaveGrantAnswers(subsidy_id=id_, answers={f"{GAP_KEY_PREFIX}{hall}": "Prêtée"}))
     assert "salles" not in " ".join(service.dossier(id_).documents[0].lacks)
 
@@ -811,6 +824,7 @@ def test_once_the_report_is_sent_the_ceiling_follows_the_paid_expenses(app: Appl
     assert [caution.tone for caution in iter_grant_warnings(service.detail(id_))] == ["info"]
 
     send_report(app, id_)
+    # The ceiling is 70 % of the 15 000 paid.
     assert read_warnings(app, id_).startswith("Le montant restant à recevoir est réduit à 10 500 €")
 
 
@@ -860,7 +874,7 @@ def test_a_last_payment_reduced_to_the_ceiling_leaves_nothing_to_refund(app: App
     spend(app, id_, "Salles", 10_000)
 
     pay(app, id_, 5000)
-    assert "réduit à 3 000 €" in read_warnings(app, id_)
+    assert "réduit à 3 000 €" in read_warnings(app, id_)  # 80 % of 10 000, less the 5 000 received
 
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
     assert read_warnings(app, id_) == read_warnings(app, other) == ""
@@ -889,7 +903,9 @@ def test_a_truncated_pdf_cannot_be_attached(app: Application, tmp_path: Path) ->
     assert service.detail(id_).files == ()
 
 
-def test_an_import_that_brings_nothing_says_why(app: Application, tmp_path: Path) -> None:
+def test_an_import_that_brings_nothing_says_why_and_a_partial_one_leaves_the_other_lines_alone(
+    app: Application, tmp_path: Path
+) -> None:
     service = app.service(GrantsService)
     id_ = granted(app)
     fair = granted(app, action="Salon")
@@ -906,23 +922,40 @@ def test_an_import_that_brings_nothing_says_why(app: Application, tmp_path: Path
     assert service.detail(id_).actual_cost == Decimal("1200.50")
 
 
-@pytest.mark.parametrize("is_cut", [False, True])
-def test_a_balance_paid_before_any_advance_leaves_the_rest_awaited(app: Application, is_cut: bool) -> None:
+@pytest.fixture
+def grant_with_early_balance(app: Application) -> int:
+    """Return a grant of 9 000 whose balance of 3 000 was paid before any advance."""
     id_ = granted(app, 9000)
     spend(app, id_, "Salles", 10_000)
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
-    assert row(app, id_).awaited == 6000
-    assert "74 · Région 9 000 €" in normalise_spaces(read_dossier_form(app, id_))
+    return id_
 
-    if is_cut:
-        app.service(GrantsService).record_decision(
-            RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(3000))
-        )
-    else:
-        pay(app, id_, 6000)
 
-    assert read_warnings(app, id_) == ""
-    assert row(app, id_).funding == (3000 if is_cut else 9000)
+def test_a_balance_paid_before_any_advance_leaves_the_rest_awaited(
+    app: Application, grant_with_early_balance: int
+) -> None:
+    assert row(app, grant_with_early_balance).awaited == 9000 - 3000
+    assert "74 · Région 9 000 €" in normalise_spaces(read_dossier_form(app, grant_with_early_balance))
+
+
+def test_an_advance_paid_after_the_balance_completes_the_funding(
+    app: Application, grant_with_early_balance: int
+) -> None:
+    pay(app, grant_with_early_balance, 6000)
+
+    assert read_warnings(app, grant_with_early_balance) == ""
+    assert row(app, grant_with_early_balance).funding == 9000
+
+
+def test_a_grant_cut_to_its_early_balance_funds_only_that_balance(
+    app: Application, grant_with_early_balance: int
+) -> None:
+    app.service(GrantsService).record_decision(
+        RecordGrantDecision(subsidy_id=grant_with_early_balance, done_on=NOTIFIED, granted=Decimal(3000))
+    )
+
+    assert read_warnings(app, grant_with_early_balance) == ""
+    assert row(app, grant_with_early_balance).funding == 3000
 
 
 def test_a_balance_below_what_was_left_says_what_is_no_longer_awaited(app: Application) -> None:
@@ -935,6 +968,8 @@ def test_a_balance_below_what_was_left_says_what_is_no_longer_awaited(app: Appli
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
     balance = row(app, id_).step(GrantStepKind.BALANCE)
     pay(app, id_, 2500, kind=GrantStepKind.BALANCE, id=balance.id, transaction_id=balance.transaction_id)
+
+    # What is left is 9 000 - 4 000 - 3 000, then 9 000 - 4 000 - 2 500.
     assert [normalise_spaces(notice).partition(" n’est plus attendu")[0] for notice in notices] == [
         f"Le reste de la subvention ({amount})" for amount in ("2 000,00 €", "2 500,00 €")
     ]
@@ -947,6 +982,8 @@ def test_the_page_gives_the_same_ceiling_warning_as_the_dossier(app: Application
     spend(app, id_, "Salaires", 58_500, 63_000, year=2027)
     (page,) = iter_funding_warnings(service.detail(id_))
     (dossier,) = list_dossier_warnings(service.dossier(id_))
+
+    # The grant of 12 000 is 300 above 20 % of 58 500.
     assert (
         normalise_spaces(page.text)
         == "D’après les dépenses payées à ce jour, la subvention dépasse son plafond de 300 €"
@@ -958,8 +995,11 @@ def test_the_page_gives_the_same_ceiling_warning_as_the_dossier(app: Application
 def test_warnings_of_a_request_follow_the_budget_and_those_of_a_report_the_expenses(app: Application) -> None:
     id_ = granted(app, 9000)
     spend(app, id_, "Salles", 8000, 10_000)
-    steps = (GrantStepKind.REQUEST, GrantStepKind.REPORT)
-    assert [len(list_dossier_warnings(app.service(GrantsService).dossier(id_, step))) for step in steps] == [0, 1]
+    service = app.service(GrantsService)
+
+    # The grant is below the 10 000 planned, but above the 8 000 paid.
+    assert len(list_dossier_warnings(service.dossier(id_, GrantStepKind.REQUEST))) == 0
+    assert len(list_dossier_warnings(service.dossier(id_, GrantStepKind.REPORT))) == 1
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
@@ -987,11 +1027,12 @@ def test_a_grant_warns_of_expenses_to_justify_then_of_a_refund_once_reported(app
     pay(app, id_, 1500)
     spend(app, id_, "Étude", 900, year=2027)
 
+    # Of the 4 000 granted, only 900 are spent.
     detail = app.service(GrantsService).detail(id_)
     assert read_warnings(app, id_).startswith("Il reste 3 100 € de dépenses à justifier auprès du financeur")
-    assert detail.expected_balance == 2500
+    assert detail.expected_balance == 4000 - 1500
     assert grants_text.format_funder_share(detail) == ""
 
     send_report(app, id_)
-    assert read_warnings(app, id_).startswith("Vous risquez de devoir rembourser 600 €")
+    assert read_warnings(app, id_).startswith("Vous risquez de devoir rembourser 600 €")  # 1 500 received - 900 spent
     assert "Vos comptes prévoient toujours de recevoir toute la subvention (4 000 €)" in read_warnings(app, id_)

@@ -96,25 +96,11 @@ def assert_usable(dialog: EvotingDialog) -> None:
     assert_no_cut_text(dialog, allow_elided=True)
 
 
-@pytest.mark.parametrize(
-    ("name", "keys", "totals"),
-    [
-        ("google-forms.csv", (), [(4, 0, 1), (3, 1, 1)]),
-        ("framadate-virgule.csv", (ENTER,), [(4, 2, 0), (3, 3, 0)]),
-        ("limesurvey-codes.csv", (ENTER,), [(3, 1, 1), (2, 3, 0)]),
-        ("nextcloud-forms.csv", (DELETE,), [(2, 1, 1), (2, 1, 0)]),
-        ("zoom-sondage.csv", ("f", "kerm", ENTER), [(3, 1, 1)]),
-    ],
-)
-def test_a_dropped_file_is_imported_with_at_most_one_choice(
-    sitting: LiveMeetingDriver, name: str, keys: tuple[Qt.Key | str, ...], totals: list[tuple[int, int, int]]
+def assert_recorded_only_on_request(
+    sitting: LiveMeetingDriver, dialog: EvotingDialog, totals: list[tuple[int, int, int]]
 ) -> None:
-    dialog = drop(sitting.page, sitting.settle, FILES / name)
-    assert_usable(dialog)
-    if keys:
-        assert not record(dialog, sitting.settle), "a file that needs a choice cannot be recorded yet"
-
-    press(dialog, sitting.settle, *keys, ENTER)  # one Entrée too many records nothing
+    """Check that Entrée records nothing, that the main button records ``totals``, and that undo removes them."""
+    press(dialog, sitting.settle, ENTER)
     assert load_stored_totals(sitting) == []
     assert "masqué jusqu’au vote en séance" in read_labels(dialog.import_view.result)
 
@@ -123,6 +109,33 @@ def test_a_dropped_file_is_imported_with_at_most_one_choice(
 
     sitting.app.undo()
     assert load_stored_totals(sitting) == []
+
+
+def test_a_dropped_file_without_ambiguity_is_imported_without_a_choice(sitting: LiveMeetingDriver) -> None:
+    dialog = drop(sitting.page, sitting.settle, FILES / "google-forms.csv")
+    assert_usable(dialog)
+
+    assert_recorded_only_on_request(sitting, dialog, [(4, 0, 1), (3, 1, 1)])
+
+
+@pytest.mark.parametrize(
+    ("name", "keys", "totals"),
+    [
+        ("framadate-virgule.csv", (ENTER,), [(4, 2, 0), (3, 3, 0)]),
+        ("limesurvey-codes.csv", (ENTER,), [(3, 1, 1), (2, 3, 0)]),
+        ("nextcloud-forms.csv", (DELETE,), [(2, 1, 1), (2, 1, 0)]),
+        ("zoom-sondage.csv", ("f", "kerm", ENTER), [(3, 1, 1)]),
+    ],
+)
+def test_a_dropped_file_that_needs_a_choice_is_imported_only_once_it_is_made(
+    sitting: LiveMeetingDriver, name: str, keys: tuple[Qt.Key | str, ...], totals: list[tuple[int, int, int]]
+) -> None:
+    dialog = drop(sitting.page, sitting.settle, FILES / name)
+    assert_usable(dialog)
+    assert not record(dialog, sitting.settle)
+
+    press(dialog, sitting.settle, *keys)
+    assert_recorded_only_on_request(sitting, dialog, totals)
 
 
 def test_the_result_shows_at_once_unless_an_unresolved_line_could_change_it(
@@ -251,14 +264,20 @@ def test_importing_is_not_offered_if_the_statutes_allow_no_advance_vote(sitting:
     assert load_stored_totals(sitting) == []
 
 
+def show_next_assembly(window: MainWindow) -> Any:
+    """Show the coming ordinary assembly, and return the page of meetings."""
+    window.show_tab("meetings")
+    settle(window)
+    page: Any = window.page("meetings")
+    page.show_record(next(row.id for row in page.list.shown_rows() if "AGO" in row.reference and not row.is_past))
+    settle(window)
+    return page
+
+
 def test_the_vote_step_of_a_meeting_and_a_file_dropped_on_it_open_the_dialog(demo_window: MainWindow) -> None:
     app = demo_window.context.opened
     set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)
-    demo_window.show_tab("meetings")
-    settle(demo_window)
-    page: Any = demo_window.page("meetings")
-    page.show_record(next(row.id for row in page.list.shown_rows() if "AGO" in row.reference and not row.is_past))
-    settle(demo_window)
+    page = show_next_assembly(demo_window)
 
     page.go_to_step(MeetingStep.VOTE)
     settle(demo_window)
@@ -278,11 +297,7 @@ def test_a_file_dropped_anywhere_on_a_meeting_opens_the_vote_import_whatever_the
 ) -> None:
     for name in ("electronic_vote_allowed", "postal_vote_allowed"):
         set_rule(demo_window.context.opened, name, False, MeetingKind.ORDINARY)
-    demo_window.show_tab("meetings")
-    settle(demo_window)
-    page: Any = demo_window.page("meetings")
-    page.show_record(next(row.id for row in page.list.shown_rows() if "AGO" in row.reference and not row.is_past))
-    settle(demo_window)
+    page = show_next_assembly(demo_window)
 
     if where == "editor":
         page.edit_record()
@@ -294,7 +309,10 @@ def test_a_file_dropped_anywhere_on_a_meeting_opens_the_vote_import_whatever_the
     assert "statuts" in read_labels(dialog.import_view)
     dialog.reject()
 
-    # The form of a new meeting does not count as being on a meeting.
+
+def test_the_form_of_a_new_meeting_does_not_count_as_being_on_a_meeting(demo_window: MainWindow) -> None:
+    page = show_next_assembly(demo_window)
+
     page.new_record()
     settle(demo_window)
     assert not page.is_on_meeting()
@@ -442,25 +460,58 @@ def test_before_the_vote_ends_the_dialog_says_that_any_unresolved_line_may_chang
     )
 
 
-@pytest.mark.parametrize("is_on", [True, False])
-def test_meetings_offer_online_voting_only_if_it_is_switched_on(sitting: LiveMeetingDriver, is_on: bool) -> None:
+def switch_online_voting(sitting: LiveMeetingDriver, *, is_on: bool) -> None:
     sitting.app.association.set_feature_enabled("evoting", is_on)
-    context = sitting.page.context
-    context.features = sitting.app.enabled_features
+    sitting.page.context.features = sitting.app.enabled_features
 
-    for meetings in show_page(MeetingsPage(context), sitting.settle):
+
+def test_the_page_of_meetings_offers_online_voting_when_it_is_switched_on(sitting: LiveMeetingDriver) -> None:
+    switch_online_voting(sitting, is_on=True)
+
+    for meetings in show_page(MeetingsPage(sitting.page.context), sitting.settle):
         meetings.show_record(sitting.meeting)
         sitting.settle()
         entries = [action.text() for action in list_entries(meetings.record_menus.build_menu())]
-        assert any("en ligne" in entry for entry in entries) is is_on
-        assert meetings.acceptDrops() is is_on
+        assert any("en ligne" in entry for entry in entries)
+        assert meetings.acceptDrops()
 
-    for live in show_page(LiveMeetingPage(context), sitting.settle):
+
+def test_the_page_of_meetings_offers_no_online_voting_when_it_is_switched_off(sitting: LiveMeetingDriver) -> None:
+    switch_online_voting(sitting, is_on=False)
+
+    for meetings in show_page(MeetingsPage(sitting.page.context), sitting.settle):
+        meetings.show_record(sitting.meeting)
+        sitting.settle()
+        entries = [action.text() for action in list_entries(meetings.record_menus.build_menu())]
+        assert not any("en ligne" in entry for entry in entries)
+        assert not meetings.acceptDrops()
+
+
+def test_a_live_meeting_offers_the_vote_import_when_online_voting_is_switched_on(sitting: LiveMeetingDriver) -> None:
+    switch_online_voting(sitting, is_on=True)
+
+    for live in show_page(LiveMeetingPage(sitting.page.context), sitting.settle):
         live.show_record(sitting.meeting)
         sitting.settle()
-        assert live.opening.import_button.isVisible() is is_on
-        assert live.acceptDrops() is is_on
+        assert live.opening.import_button.isVisible()
+        assert live.acceptDrops()
+
         sitting.app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=sitting.meeting, chaired_by="Claire Aubert"))
         sitting.settle()
-        assert live.vote.card.import_button.isVisible() is is_on
-        assert live.vote.card.allows_import == is_on
+        assert live.vote.card.import_button.isVisible()
+        assert live.vote.card.allows_import
+
+
+def test_a_live_meeting_offers_no_vote_import_when_online_voting_is_switched_off(sitting: LiveMeetingDriver) -> None:
+    switch_online_voting(sitting, is_on=False)
+
+    for live in show_page(LiveMeetingPage(sitting.page.context), sitting.settle):
+        live.show_record(sitting.meeting)
+        sitting.settle()
+        assert not live.opening.import_button.isVisible()
+        assert not live.acceptDrops()
+
+        sitting.app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=sitting.meeting, chaired_by="Claire Aubert"))
+        sitting.settle()
+        assert not live.vote.card.import_button.isVisible()
+        assert not live.vote.card.allows_import
