@@ -54,8 +54,7 @@ def load_newsletter_readers(app: Application) -> set[str]:
     return {name for name, member in load_members(app).items() if member.id in ids}
 
 
-@pytest.mark.parametrize("are_members", [False, True])
-@pytest.mark.parametrize(
+WITH_EACH_REFUSAL_COLUMN = pytest.mark.parametrize(
     ("header", "reading", "refusing"),
     [
         ("Accepte la newsletter", "Oui", "Non"),
@@ -67,21 +66,36 @@ def load_newsletter_readers(app: Application) -> set[str]:
         ("Décédé", "non", "oui"),
     ],
 )
-def test_a_member_who_refused_or_died_gets_no_newsletter(
-    app: Application, tmp_path: Path, header: str, reading: str, refusing: str, are_members: bool
-) -> None:
-    if are_members:
-        import_text(app, tmp_path, PEOPLE.rpartition("\n")[0])
-    text = (
-        f"Nom;Prénom;E-mail;{header}\nAubert;Alice;alice@a.example;{reading}\nBernard;Bruno;bruno@b.example;{refusing}"
-    )
 
-    report = import_text(app, tmp_path, text)
+
+def build_list_with_column(header: str, alice: str, bruno: str) -> str:
+    return f"Nom;Prénom;E-mail;{header}\nAubert;Alice;alice@a.example;{alice}\nBernard;Bruno;bruno@b.example;{bruno}"
+
+
+@WITH_EACH_REFUSAL_COLUMN
+def test_a_new_member_who_refused_or_died_gets_no_newsletter_and_the_import_can_be_undone(
+    app: Application, tmp_path: Path, header: str, reading: str, refusing: str
+) -> None:
+    report = import_text(app, tmp_path, build_list_with_column(header, alice=reading, bruno=refusing))
     assert load_newsletter_readers(app) == {"Aubert"}
     assert any("Bruno Bernard" in note for note in report.notes)
 
     app.undo()
-    assert load_newsletter_readers(app) == ({"Aubert", "Bernard"} if are_members else set())
+    assert load_newsletter_readers(app) == set()
+
+
+@WITH_EACH_REFUSAL_COLUMN
+def test_a_known_member_who_refused_or_died_gets_no_newsletter_until_the_import_is_undone(
+    app: Application, tmp_path: Path, header: str, reading: str, refusing: str
+) -> None:
+    import_text(app, tmp_path, "Nom;Prénom;E-mail\nAubert;Alice;alice@a.example\nBernard;Bruno;bruno@b.example")
+
+    report = import_text(app, tmp_path, build_list_with_column(header, alice=reading, bruno=refusing))
+    assert load_newsletter_readers(app) == {"Aubert"}
+    assert any("Bruno Bernard" in note for note in report.notes)
+
+    app.undo()
+    assert load_newsletter_readers(app) == {"Aubert", "Bernard"}
 
 
 def test_a_date_of_death_ends_the_membership_on_that_day(app: Application, tmp_path: Path) -> None:
@@ -184,15 +198,21 @@ def test_a_list_of_unsubscribed_addresses_records_refusals_and_adds_nobody(
     assert load_newsletter_readers(app) == {"Aubert", "Caron"}
 
 
-@pytest.mark.parametrize(("unsubscribed_on", "is_reader"), [("01/02/2026", True), ("01/08/2026", False)])
+@pytest.mark.parametrize(
+    ("unsubscribed_on", "readers"),
+    [
+        pytest.param("01/02/2026", {"Aubert", "Bernard", "Caron"}, id="consent is later"),
+        pytest.param("01/08/2026", {"Bernard", "Caron"}, id="refusal is later"),
+    ],
+)
 def test_the_later_of_a_consent_and_a_refusal_wins(
-    app: Application, tmp_path: Path, unsubscribed_on: str, is_reader: bool
+    app: Application, tmp_path: Path, unsubscribed_on: str, readers: set[str]
 ) -> None:
     import_text(app, tmp_path, PEOPLE)
     alice = load_members(app)["Aubert"].id
     app.members.add_consent(AddConsent(party_id=alice, purpose=Purpose.NEWSLETTER, given_on=date(2026, 5, 1)))
     import_text(app, tmp_path, f"Nom;Prénom;Désinscrit le\nAubert;Alice;{unsubscribed_on}")
-    assert ("Aubert" in load_newsletter_readers(app)) is is_reader
+    assert load_newsletter_readers(app) == readers
 
 
 def test_an_undated_yes_does_not_undo_a_refusal(app: Application, tmp_path: Path) -> None:
@@ -206,10 +226,17 @@ def test_the_later_of_two_lines_gives_the_state(app: Application, tmp_path: Path
     assert load_members(app)["Aubert"].membership.state is State.RESIGNED
 
 
-@pytest.mark.parametrize("are_members", [False, True])
-@pytest.mark.parametrize(("answer", "owes", "payments"), [("", True, 1), ("paid", False, 2), ("exempt", False, 1)])
+@pytest.mark.parametrize("are_members", [False, True], ids=["new members", "known members"])
+@pytest.mark.parametrize(
+    ("answer", "debtors", "payments"),
+    [
+        pytest.param("", {"Caron"}, 1, id="unanswered"),
+        pytest.param("paid", set(), 2, id="paid"),
+        pytest.param("exempt", set(), 1, id="exempt"),
+    ],
+)
 def test_a_payment_column_with_an_exemption_and_an_unknown_value_gives_the_balances_that_the_answer_implies(
-    app: Application, tmp_path: Path, answer: str, owes: bool, payments: int, are_members: bool
+    app: Application, tmp_path: Path, answer: str, debtors: set[str], payments: int, are_members: bool
 ) -> None:
     if are_members:
         import_text(app, tmp_path, PEOPLE)
@@ -218,7 +245,7 @@ def test_a_payment_column_with_an_exemption_and_an_unknown_value_gives_the_balan
         app, tmp_path, "Nom;Prénom;Payé\nAubert;Alice;oui\nBernard;Bruno;exonéré\nCaron;Chloé;promis", answer
     )
     assert [question.value for question in report.value_questions] == ["promis"]
-    assert {row.last_name for row in app.overview.rows() if row.balance} == ({"Caron"} if owes else set())
+    assert {row.last_name for row in app.overview.rows() if row.balance} == debtors
     assert len(app.dues.payments()) == payments
 
 
@@ -252,7 +279,7 @@ def test_a_cancelled_application_status_is_asked_about(app: Application, tmp_pat
 def test_amount_received_outweighs_not_paid(received: int) -> None:
     table = read_table(f"Nom;Montant;Montant reçu;Payé\nRoy;250;{received};Non".encode())
     year = MembershipPeriod(year=2026, starts_on=date(2026, 1, 1), ends_on=date(2026, 12, 31), label="2026")
-    columns = DuesColumns(table, ("last_name", *["extra"] * 3), (year,), EUR, date(2026, 11, 24), year)
+    columns = DuesColumns(table, ("last_name", "extra", "extra", "extra"), (year,), EUR, date(2026, 11, 24), year)
     (entry,) = columns.parse_line(table.rows[0].cells, {})
     assert entry.amount == received
     assert entry.is_paid

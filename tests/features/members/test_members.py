@@ -159,35 +159,51 @@ def test_caledonian_members_have_six_digit_phones_and_a_ridet(app: Application, 
 
 def test_automatic_numbers_continue_after_the_highest_supplied_number(app: Application, category_id: int) -> None:
     numbers = []
-    for supplied in ("", "0041", "", "A-7", ""):
-        party = app.members.add_member(
-            build_member(category_id, name=f"Société {supplied or len(numbers)}", number=supplied)
-        )
+    for index, supplied in enumerate(("", "0041", "", "A-7", "")):
+        party = app.members.add_member(build_member(category_id, name=f"Société {supplied or index}", number=supplied))
         membership = app.members.member(party).membership
         numbers.append(membership.number if membership else "")
     assert numbers == ["0001", "0041", "0042", "A-7", "0043"]
     assert app.members.next_number() == "0044"
 
 
-@pytest.mark.parametrize("number", ["90708947800016", "9223372036854775807", "612345678", "5412345678901"])
-def test_an_implausibly_long_imported_number_does_not_shift_the_next_numbers(
-    app: Application, category_id: int, tmp_path: Path, number: str
-) -> None:
-    """Test the next number after the import is undone and, for a very long number, before that too."""
+def import_second_member(app: Application, category_id: int, folder: Path, number: str) -> list[str]:
+    """Add a first member, import another with the given number, and return the warnings of the import."""
     app.members.add_member(build_member(category_id, name="Première"))
-    file = tmp_path / "liste.csv"
+    file = folder / "liste.csv"
     file.write_text(f"Raison sociale;Numéro adhérent\nTest A;{number}\n", encoding="utf-8")
 
     report = app.imports.import_file(file)
     assert report.new == 1
-    if len(number) >= 14:
-        assert any(number in reason for line in report.lines for reason in line.warnings)
-    if len(number) > 9:
-        assert app.members.next_number() in ("0002", "0003")
+    return [warning for line in report.lines for warning in line.warnings]
+
+
+@pytest.mark.parametrize("number", ["90708947800016", "9223372036854775807"])
+def test_an_imported_number_of_fourteen_digits_or_more_gets_a_warning(
+    app: Application, category_id: int, tmp_path: Path, number: str
+) -> None:
+    warnings = import_second_member(app, category_id, tmp_path, number)
+    assert any(number in warning for warning in warnings)
+
+
+@pytest.mark.parametrize("number", ["90708947800016", "9223372036854775807", "5412345678901"])
+def test_an_imported_number_of_more_than_nine_digits_does_not_shift_the_next_number(
+    app: Application, category_id: int, tmp_path: Path, number: str
+) -> None:
+    import_second_member(app, category_id, tmp_path, number)
+    assert app.members.next_number() in ("0002", "0003")
+
+
+@pytest.mark.parametrize("number", ["90708947800016", "9223372036854775807", "612345678", "5412345678901"])
+def test_numbering_resumes_after_the_import_of_a_long_number_is_undone(
+    app: Application, category_id: int, tmp_path: Path, number: str
+) -> None:
+    import_second_member(app, category_id, tmp_path, number)
 
     app.undo()
+
     assert app.members.next_number() in ("0002", "0003")
-    app.members.add_member(build_member(category_id, name="Deuxième"))
+    app.members.add_member(build_member(category_id, name="Deuxième"))  # the number is free: this does not raise
 
 
 def test_a_member_number_cannot_be_used_twice(app: Application, category_id: int) -> None:

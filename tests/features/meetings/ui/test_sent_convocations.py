@@ -63,36 +63,51 @@ def page(window: MainWindow, home: Path) -> MeetingsPage:
     return window.findChildren(MeetingsPage)[0]
 
 
-@pytest.mark.parametrize("was_finished", [False, True], ids=["draft", "correction"])
-def test_the_day_of_sending_is_corrected_from_the_minutes(
-    window: MainWindow, page: MeetingsPage, was_finished: bool
-) -> None:
+def check_correction_of_sending_day(window: MainWindow, page: MeetingsPage, meeting_id: int) -> None:
+    """Enter 13 January in the open dialog, and check that the minutes take that day and can be finished."""
     app = window.context.opened
-    (meeting,) = app.meetings.meetings()
-    if was_finished:
-        app.minute_book.finish(meeting.id)
-        app.minute_book.correct(meeting.id)
-    window.go_to(MeetingRoute(meeting.id, MeetingStep.MINUTES))
-    settle(window)
-
-    view = page.minutes
-    if was_finished:
-        view.text.go_to_fact("convocation")
-        view.actions_.correct_current_fact()
-    else:
-        view.guide.open_fix(next(check for check in view.guide.missing if "délai" in check.text))
 
     # A day before the letters were written, or after the meeting, keeps the dialog open.
     for impossible in (date(2026, 1, 11), date(2026, 2, 6)):
         assert submit_fact_dialog(lambda: settle(window), sent_on_0=impossible).isVisible()
     submit_fact_dialog(lambda: settle(window), sent_on_0=date(2026, 1, 13))
 
-    detail = app.meetings.detail(meeting.id)
+    detail = app.meetings.detail(meeting_id)
     assert detail.convened_on == detail.last_sent_on == date(2026, 1, 13)
-    assert "13 janvier" in flat(read_rendered_minutes(app, meeting.id))
-    assert not any("délai" in check.text for check in view.guide.missing)
-    app.minute_book.finish(meeting.id)
+    assert "13 janvier" in flat(read_rendered_minutes(app, meeting_id))
+    assert not any("délai" in check.text for check in page.minutes.guide.missing)
+
+    app.minute_book.finish(meeting_id)
     assert app.minute_book.verify() is None
+
+
+def test_the_day_of_sending_is_corrected_from_the_checks_of_draft_minutes(
+    window: MainWindow, page: MeetingsPage
+) -> None:
+    (meeting,) = window.context.opened.meetings.meetings()
+    window.go_to(MeetingRoute(meeting.id, MeetingStep.MINUTES))
+    settle(window)
+
+    guide = page.minutes.guide
+    guide.open_fix(next(check for check in guide.missing if "délai" in check.text))
+
+    check_correction_of_sending_day(window, page, meeting.id)
+
+
+def test_the_day_of_sending_is_corrected_from_the_text_of_reopened_minutes(
+    window: MainWindow, page: MeetingsPage
+) -> None:
+    app = window.context.opened
+    (meeting,) = app.meetings.meetings()
+    app.minute_book.finish(meeting.id)
+    app.minute_book.correct(meeting.id)
+    window.go_to(MeetingRoute(meeting.id, MeetingStep.MINUTES))
+    settle(window)
+
+    page.minutes.text.go_to_fact("convocation")
+    page.minutes.actions_.correct_current_fact()
+
+    check_correction_of_sending_day(window, page, meeting.id)
 
 
 def test_the_documents_of_a_held_assembly_lead_to_the_letters_sent(window: MainWindow, page: MeetingsPage) -> None:
@@ -117,7 +132,7 @@ def test_the_letters_sent_are_not_hidden_by_an_earlier_filter(window: MainWindow
     assert [row.id for row in window.current_page().table.selected_rows()] == [mailing.id]
 
 
-def test_sent_convocations_stay_accessible_after_the_meeting_date_is_corrected(
+def test_after_the_meeting_date_is_corrected_the_convocations_stay_accessible_and_keep_the_first_date(
     window: MainWindow, page: MeetingsPage
 ) -> None:
     app = window.context.opened

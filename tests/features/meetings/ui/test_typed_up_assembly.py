@@ -377,7 +377,8 @@ def test_resolution_texts_follow_their_titles_and_a_new_head_office_is_to_be_dec
         app.minutes.write_topic(SaveAgendaItem(meeting_id=meeting.id, title=title, details=details, ballot=Ballot.OPEN))
     wait()
     for _vote in range(3):
-        view.missing.item_selected.emit([check.is_required for check in view.guide.missing].index(True))
+        first_required = next(index for index, check in enumerate(view.guide.missing) if check.is_required)
+        view.missing.item_selected.emit(first_required)
         submit_fact_dialog(wait, is_unanimous=True)
     assert re.search("entendu le rapport moral, .*donne quitus", editor_text(view))
 
@@ -470,21 +471,19 @@ def test_going_to_the_next_vote_includes_the_election(club: MainWindow) -> None:
     dialog(FactDialog).reject()
 
 
-@pytest.mark.parametrize("gesture", ["none", "empty space", "unsteady click"])
-def test_a_proxy_never_goes_to_the_row_that_replaces_a_ticked_one(club: MainWindow, gesture: str) -> None:
-    view = create_past_assembly(club).attendance
+def press_first_tick_box(club: MainWindow, page: MeetingsPage) -> QPoint:
+    """Press the mouse on the box of the first of two unmarked members, and return where it is pressed."""
+    view = page.attendance
     view.chips.chip("missing").click()
     view.model.set_search("Caron")
-    viewport = view.table.viewport()
     box = view.table.visualRect(view.model.index(0, 0)).center()
-    QTest.mousePress(viewport, Qt.MouseButton.LeftButton, pos=box)
+    QTest.mousePress(view.table.viewport(), Qt.MouseButton.LeftButton, pos=box)
     settle(club)
-    if gesture == "unsteady click":
-        QTest.mouseMove(viewport, box + QPoint(2, 1))
-    QTest.mouseRelease(viewport, Qt.MouseButton.LeftButton, pos=box)
-    if gesture == "empty space":
-        QTest.mouseClick(viewport, Qt.MouseButton.LeftButton, pos=box + QPoint(200, 80))
+    return box
 
+
+def check_typed_holder_gets_no_proxy(club: MainWindow, page: MeetingsPage) -> None:
+    view = page.attendance
     view.holder.setFocus()
     view.holder.setText("Anne Vid")
     QTest.keyClick(view.holder, Qt.Key.Key_Return)
@@ -492,6 +491,35 @@ def test_a_proxy_never_goes_to_the_row_that_replaces_a_ticked_one(club: MainWind
 
     assert not [line.row.name for line in view.model.rows if line.row.proxy]
     assert view.holder.text().startswith("Anne Vid")
+
+
+def test_a_proxy_does_not_go_to_the_row_that_replaces_a_ticked_one(club: MainWindow) -> None:
+    page = create_past_assembly(club)
+    box = press_first_tick_box(club, page)
+    QTest.mouseRelease(page.attendance.table.viewport(), Qt.MouseButton.LeftButton, pos=box)
+
+    check_typed_holder_gets_no_proxy(club, page)
+
+
+def test_a_proxy_does_not_go_to_the_row_that_replaces_one_ticked_with_an_unsteady_click(club: MainWindow) -> None:
+    page = create_past_assembly(club)
+    viewport = page.attendance.table.viewport()
+    box = press_first_tick_box(club, page)
+    QTest.mouseMove(viewport, box + QPoint(2, 1))
+    QTest.mouseRelease(viewport, Qt.MouseButton.LeftButton, pos=box)
+
+    check_typed_holder_gets_no_proxy(club, page)
+
+
+def test_a_proxy_does_not_go_to_the_remaining_row_after_a_click_on_empty_space(club: MainWindow) -> None:
+    page = create_past_assembly(club)
+    viewport = page.attendance.table.viewport()
+    box = press_first_tick_box(club, page)
+    QTest.mouseRelease(viewport, Qt.MouseButton.LeftButton, pos=box)
+    below_the_rows = box + QPoint(200, 80)
+    QTest.mouseClick(viewport, Qt.MouseButton.LeftButton, pos=below_the_rows)
+
+    check_typed_holder_gets_no_proxy(club, page)
 
 
 def test_select_all_then_a_letter_marks_every_shown_row_alike(club: MainWindow) -> None:
@@ -510,8 +538,8 @@ def test_the_notice_names_who_was_marked(club: MainWindow) -> None:
     assert "Anne Caron : Représenté" in " ".join(visible_text(club).split())
 
 
-@pytest.mark.parametrize("deletes", [False, True], ids=["proxy kept", "proxy deleted"])
-def test_marking_a_represented_member_absent_asks_about_the_proxy(club: MainWindow, deletes: bool) -> None:
+def mark_proxy_giver_absent(club: MainWindow, *, answer: bool) -> MeetingAttendanceRow:
+    """Mark a represented member absent, answer the one question about her proxy, and return her attendance."""
     page = create_past_assembly(club)
     view = page.attendance
     view.tick_all.click()
@@ -520,13 +548,27 @@ def test_marking_a_represented_member_absent_asks_about_the_proxy(club: MainWind
     giver = view.table.current_row().row
     meetings = club.context.opened.meetings
     command = RecordPresence(meeting_id=page.view.detail.id, presence=AttendanceStatus.ABSENT, party_id=giver.party_id)
-
     asked = []
-    with answering(lambda question: asked.append(question) or deletes):
+
+    def reply(question: ActionQuestion) -> bool:
+        asked.append(question)
+        return answer
+
+    with answering(reply):
         meetings.record_presences([giver.party_id], command)
 
     (question,) = asked
     assert "Anne Caron" in question.text
-    after = next(row for row in meetings.attendance(command.meeting_id) if row.party_id == giver.party_id)
-    assert after.presence is (AttendanceStatus.ABSENT if deletes else AttendanceStatus.REPRESENTED)
-    assert (after.proxy is None) == deletes
+    return next(row for row in meetings.attendance(command.meeting_id) if row.party_id == giver.party_id)
+
+
+def test_marking_a_represented_member_absent_deletes_the_proxy_once_confirmed(club: MainWindow) -> None:
+    giver = mark_proxy_giver_absent(club, answer=True)
+    assert giver.presence is AttendanceStatus.ABSENT
+    assert giver.proxy is None
+
+
+def test_a_member_stays_represented_if_deleting_the_proxy_is_declined(club: MainWindow) -> None:
+    giver = mark_proxy_giver_absent(club, answer=False)
+    assert giver.presence is AttendanceStatus.REPRESENTED
+    assert giver.proxy is not None

@@ -67,6 +67,10 @@ def read_text(widget: QWidget) -> str:
 
 @pytest.fixture
 def club(app: Application) -> DanceClub:
+    """Return the club where Bea paid 370: 20 for the household's rate, 300 for Jazz and 50 for the licence.
+
+    Éveil costs 200, and the rate « Soutien » 60.
+    """
     return DanceClub(app)
 
 
@@ -91,36 +95,43 @@ def test_stopping_a_class_with_a_part_refund_takes_six_clicks(club: DanceClub, s
     assert screen.click_count == 6
     assert club.asked() == {2026: 170}
     assert club.app.dues.payment_draft(club.bea).credit == 0
-    assert club.renewal() == 70
+    assert club.renewal() == 20 + 50
 
 
 def test_the_main_button_charges_an_added_class_this_season(club: DanceClub, screen: Screen) -> None:
     dialog = screen.open_first_member()
     screen.click(dialog.fields.activities.boxes[club.eveil])
     screen.click(dialog.record)
-    assert club.asked() == {2026: 570}
-    assert club.renewal() == 570
+    assert club.asked() == {2026: 370 + 200}
+    assert club.renewal() == 370 + 200
 
 
-@pytest.mark.parametrize("enrols", [True, False])
-def test_in_june_the_season_is_asked_with_both_amounts(club: DanceClub, screen: Screen, enrols: bool) -> None:
+def stop_jazz_for_next_season(club: DanceClub, screen: Screen) -> EnrolmentDialog:
+    """Untick Jazz in June, check that the season is asked with both amounts, and choose the next one."""
     club.open_next_season()
     dialog = screen.open_first_member()
     seasons = dialog.fields.season.buttons
     screen.click(dialog.fields.activities.boxes[club.jazz])
     screen.click(dialog.record)
     assert dialog.form.invalid_keys() == ("season_year",)
-    assert list(map(read_text, seasons.values())) == ["2026-2027 (70,00 €)", "2027-2028 (70,00 €)"]
+    assert [read_text(button) for button in seasons.values()] == ["2026-2027 (70,00 €)", "2027-2028 (70,00 €)"]
 
     screen.click(seasons[2027])
     assert read_text(dialog.record) == "Inscrire"
-    if enrols:
-        screen.click(dialog.record)
-        assert club.asked() == {2026: 370, 2027: 70}
-    else:
-        screen.click(dialog.save_choice)
-        assert club.asked() == {2026: 370}
-        assert club.renewal() == 70
+    return dialog
+
+
+def test_in_june_the_main_button_enrols_for_the_chosen_season(club: DanceClub, screen: Screen) -> None:
+    dialog = stop_jazz_for_next_season(club, screen)
+    screen.click(dialog.record)
+    assert club.asked() == {2026: 370, 2027: 20 + 50}
+
+
+def test_in_june_saving_the_choice_changes_the_renewal_without_enrolling(club: DanceClub, screen: Screen) -> None:
+    dialog = stop_jazz_for_next_season(club, screen)
+    screen.click(dialog.save_choice)
+    assert club.asked() == {2026: 370}
+    assert club.renewal() == 20 + 50
 
 
 def test_a_season_that_has_ended_asks_for_the_date(club: DanceClub, screen: Screen) -> None:
@@ -144,7 +155,8 @@ def test_editing_several_enrolments_keeps_the_fields_that_were_not_changed(club:
     dialog = QApplication.activeModalWidget()
     screen.click(dialog.fields.activities.boxes[club.licence])
     screen.click(dialog.record)
-    assert (club.asked(), club.asked(anne)) == ({2026: 370}, {2026: 310})
+    assert club.asked() == {2026: 370}
+    assert club.asked(anne) == {2026: 60 + 200 + 50}
 
 
 def test_a_new_sister_has_a_running_total_and_owes_her_class(club: DanceClub, screen: Screen) -> None:
@@ -152,7 +164,7 @@ def test_a_new_sister_has_a_running_total_and_owes_her_class(club: DanceClub, sc
     total = read_text(editor.member_form.enrolment.total.text)
     assert total == "Total du foyer pour 2026-2027 : 570,00 € au lieu de 370,00 €"
     screen.click(editor.record)
-    assert club.asked() == {2026: 570}
+    assert club.asked() == {2026: 370 + 200}
 
 
 def test_a_new_member_for_next_season_is_not_enrolled_in_this_one(club: DanceClub, screen: Screen) -> None:
@@ -164,7 +176,8 @@ def test_a_new_member_for_next_season_is_not_enrolled_in_this_one(club: DanceClu
     screen.click(editor.member_form.enrolment.season.buttons[2027])
     screen.click(editor.record)
     (mia,) = (row.id for row in club.app.overview.rows(year=2027) if row.first_name == "Mia")
-    assert (club.asked(), club.asked(mia)) == ({2026: 370}, {2027: 220})
+    assert club.asked() == {2026: 370}
+    assert club.asked(mia) == {2027: 20 + 200}
 
 
 def test_a_childs_birth_date_replaces_the_proposed_adult_rate(club: DanceClub, screen: Screen) -> None:

@@ -51,25 +51,34 @@ def test_the_list_and_the_inspector_are_accessible_and_uncut(
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("size", SIZES)
-@pytest.mark.parametrize("is_new", [True, False])
-def test_the_editor_is_accessible_and_uncut(
-    page: MembersPage, app_theme: Theme, qtbot: Any, size: tuple[int, int], scheme: str, is_new: bool
+def test_the_editor_of_a_member_is_accessible_and_uncut(
+    page: MembersPage, app_theme: Theme, qtbot: Any, size: tuple[int, int], scheme: str
 ) -> None:
     app_theme.choose(scheme=scheme)
     page.resize(*size)
-    if is_new:
-        page.new_record()
-    else:
-        page.edit_record()
+    page.edit_record()
+    settle(page, qtbot)
+    assert page.editing.editor is not None
+    assert_accessible_and_uncut(page)
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("size", SIZES)
+def test_the_editor_of_a_new_member_is_accessible_and_uncut_even_with_errors(
+    page: MembersPage, app_theme: Theme, qtbot: Any, size: tuple[int, int], scheme: str
+) -> None:
+    app_theme.choose(scheme=scheme)
+    page.resize(*size)
+    page.new_record()
     settle(page, qtbot)
     editor = page.editing.editor
     assert editor is not None
     assert_accessible_and_uncut(page)
-    if is_new:
-        # Submitting the empty form shows its errors.
-        editor.submit()
-        settle(page, qtbot)
-        assert_accessible_and_uncut(page)
+
+    # Submitting the empty form shows its errors.
+    editor.submit()
+    settle(page, qtbot)
+    assert_accessible_and_uncut(page)
 
 
 def test_larger_text_cuts_nothing(page: MembersPage, app_theme: Theme, qtbot: Any) -> None:
