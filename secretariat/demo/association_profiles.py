@@ -7,12 +7,21 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from random import Random
+from typing import NamedTuple
 
 from secretariat.core.working_days import is_working_day
 from secretariat.demo import sample_names
 from secretariat.features.association.rules import Territory
 
 BOARD_RESERVE_COUNT = 22  # candidates and former members of the board
+
+
+class DuesBracket(NamedTuple):
+    """Hold the yearly dues of the companies whose headcount is in a range; the last range has no upper limit."""
+
+    from_headcount: int
+    to_headcount: int | None
+    amount: Decimal
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,7 +42,7 @@ class DemoProfile:
     events: int
     board: int
     domains: int
-    brackets: tuple[tuple[int, int | None, Decimal], ...]  # (lowest headcount, highest or None, yearly dues)
+    brackets: tuple[DuesBracket, ...]
     flat_dues: Decimal
     summer_month: int
     local_names: Mapping[str, str]
@@ -61,7 +70,12 @@ METROPOLE = DemoProfile(
     events=110,
     board=16,
     domains=24,
-    brackets=((0, 9, Decimal(300)), (10, 25, Decimal(600)), (26, 50, Decimal(900)), (51, None, Decimal(1200))),
+    brackets=(
+        DuesBracket(from_headcount=0, to_headcount=9, amount=Decimal(300)),
+        DuesBracket(from_headcount=10, to_headcount=25, amount=Decimal(600)),
+        DuesBracket(from_headcount=26, to_headcount=50, amount=Decimal(900)),
+        DuesBracket(from_headcount=51, to_headcount=None, amount=Decimal(1200)),
+    ),
     flat_dues=Decimal(250),
     summer_month=8,
     local_names={},
@@ -82,10 +96,10 @@ CALEDONIE = DemoProfile(
     board=16,
     domains=32,
     brackets=(
-        (0, 9, Decimal(36_000)),
-        (10, 25, Decimal(72_000)),
-        (26, 50, Decimal(107_000)),
-        (51, None, Decimal(143_000)),
+        DuesBracket(from_headcount=0, to_headcount=9, amount=Decimal(36_000)),
+        DuesBracket(from_headcount=10, to_headcount=25, amount=Decimal(72_000)),
+        DuesBracket(from_headcount=26, to_headcount=50, amount=Decimal(107_000)),
+        DuesBracket(from_headcount=51, to_headcount=None, amount=Decimal(143_000)),
     ),
     flat_dues=Decimal(30_000),
     summer_month=1,
@@ -98,7 +112,8 @@ def generate_headcounts(random: Random, count: int, total: int) -> list[int]:
     """Generate ``count`` headcounts, many small and a few large, that add up to exactly ``total``."""
     weights = [random.lognormvariate(0.0, 1.7) for _ in range(count)]
     scale = total / sum(weights)
-    sizes = [min(int(weight * scale) + 1, max(2, total // 9)) for weight in weights]
+    largest_size = max(2, total // 9)  # about a ninth of all the jobs
+    sizes = [min(int(weight * scale) + 1, largest_size) for weight in weights]
 
     # Spread what rounding and the cap left over, starting with the largest companies.
     difference = total - sum(sizes)

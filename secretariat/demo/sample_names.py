@@ -120,24 +120,23 @@ COMPANY_SUFFIXES = (
     "Développement",
 )
 LEGAL_FORMS = ("SAS", "SARL", "SAS", "SASU", "EURL", "SA", "SCOP", "SARL", "SAS")
-PUBLIC_BODIES = (
-    "Observatoire régional des usages et des métiers du numérique",
-    "Lycée Amédée-Brossard",
-    "École du Pixel",
-    "Institut de formation aux métiers du logiciel et de la donnée",
-    "Communauté de communes du Val d’Arvenne",
-    "Agglomération du Haut-Estuaire",
-    "Université libre des Deux-Rives",
-    "Fab-lab La Fabrique d’à côté",
-    "Syndicat mixte Arvenne Très Haut Débit",
-    "Centre hospitalier Sainte-Ondine",
-    "Laboratoire Calcul et Langages",
-    "Chambre des métiers d’Arvenne",
-    "Campus connecté de la Boutonne",
-    "Association Numérique pour tous",
-)
-PUBLIC_STAFF = (6, 90, 13, 40, 41, 250, 400, 3, 8, 550, 30, 60, 4, 2)
-"""Approximate headcount of each entry of ``PUBLIC_BODIES``."""
+PUBLIC_BODY_HEADCOUNTS = {
+    "Observatoire régional des usages et des métiers du numérique": 6,
+    "Lycée Amédée-Brossard": 90,
+    "École du Pixel": 13,
+    "Institut de formation aux métiers du logiciel et de la donnée": 40,
+    "Communauté de communes du Val d’Arvenne": 41,
+    "Agglomération du Haut-Estuaire": 250,
+    "Université libre des Deux-Rives": 400,
+    "Fab-lab La Fabrique d’à côté": 3,
+    "Syndicat mixte Arvenne Très Haut Débit": 8,
+    "Centre hospitalier Sainte-Ondine": 550,
+    "Laboratoire Calcul et Langages": 30,
+    "Chambre des métiers d’Arvenne": 60,
+    "Campus connecté de la Boutonne": 4,
+    "Association Numérique pour tous": 2,
+}
+PUBLIC_BODIES = tuple(PUBLIC_BODY_HEADCOUNTS)
 FIRST_NAMES = (
     ("Mme", "Claire"),
     ("M.", "Thomas"),

@@ -38,34 +38,127 @@ class DemoEventSeries(NamedTuple):
         return self.pattern.format(theme=themes[position % len(themes)])
 
 
+BREAKFAST_SERIES = DemoEventSeries(
+    EventKind.BREAKFAST,
+    "Petit déjeuner {theme}",
+    times=11,
+    rank=NthWeekday(2, calendar.THURSDAY),
+    starts=time(8, 30),
+    minutes=90,
+    capacity=60,
+    room="Salle Lavande",
+)
 SERIES = (
+    BREAKFAST_SERIES,
     DemoEventSeries(
-        EventKind.BREAKFAST, "Petit déjeuner {theme}", 11, NthWeekday(2, 3), time(8, 30), 90, 60, "Salle Lavande"
+        EventKind.WORKSHOP,
+        "Atelier {theme}",
+        times=11,
+        rank=NthWeekday(3, calendar.WEDNESDAY),
+        starts=time(14),
+        minutes=180,
+        capacity=20,
+        room="Salle des Ateliers",
     ),
     DemoEventSeries(
-        EventKind.WORKSHOP, "Atelier {theme}", 11, NthWeekday(3, 2), time(14), 180, 20, "Salle des Ateliers"
+        EventKind.CLUB,
+        "Club Cybersécurité : {theme}",
+        times=11,
+        rank=NthWeekday(1, calendar.TUESDAY),
+        starts=time(14),
+        minutes=120,
+        capacity=40,
+        room="Salle Tilleul",
     ),
     DemoEventSeries(
-        EventKind.CLUB, "Club Cybersécurité : {theme}", 11, NthWeekday(1, 1), time(14), 120, 40, "Salle Tilleul"
+        EventKind.TRAINING,
+        "Formation {theme}, niveau 1",
+        times=11,
+        rank=NthWeekday(2, calendar.MONDAY),
+        starts=time(9),
+        minutes=420,
+        capacity=12,
+        room="Salle Tilleul",
     ),
     DemoEventSeries(
-        EventKind.TRAINING, "Formation {theme}, niveau 1", 11, NthWeekday(2, 0), time(9), 420, 12, "Salle Tilleul"
-    ),
-    DemoEventSeries(EventKind.AFTERWORK, "Afterwork {theme}", 11, NthWeekday(3, 1), time(18), 150, 80, "Le Préau"),
-    DemoEventSeries(EventKind.AFTERWORK, "Afterwork {theme}", 11, NthWeekday(1, 2), time(18), 150, 80, "La Fabrique"),
-    DemoEventSeries(
-        EventKind.CONFERENCE, "Conférence {theme}", 6, NthWeekday(4, 1), time(18, 30), 120, 150, "Amphi Cassin"
-    ),
-    DemoEventSeries(
-        EventKind.COMMISSION, "Label : audition des porteurs", 10, NthWeekday(3, 0), time(16), 120, 15, "Siège"
-    ),
-    DemoEventSeries(EventKind.WEBINAR, "Webinaire {theme}", 10, NthWeekday(2, 1), time(11), 60, 200, ""),
-    DemoEventSeries(EventKind.WEBINAR, "Webinaire {theme}", 6, NthWeekday(4, 4), time(11), 60, 200, ""),
-    DemoEventSeries(
-        EventKind.VISIT, "Visite d’entreprise : {theme}", 10, NthWeekday(4, 3), time(14), 150, 25, "Chez un adhérent"
+        EventKind.AFTERWORK,
+        "Afterwork {theme}",
+        times=11,
+        rank=NthWeekday(3, calendar.TUESDAY),
+        starts=time(18),
+        minutes=150,
+        capacity=80,
+        room="Le Préau",
     ),
     DemoEventSeries(
-        EventKind.FAIR, "Salon du numérique : {theme}", 2, NthWeekday(1, 3), time(9), 540, None, "Parc des expositions"
+        EventKind.AFTERWORK,
+        "Afterwork {theme}",
+        times=11,
+        rank=NthWeekday(1, calendar.WEDNESDAY),
+        starts=time(18),
+        minutes=150,
+        capacity=80,
+        room="La Fabrique",
+    ),
+    DemoEventSeries(
+        EventKind.CONFERENCE,
+        "Conférence {theme}",
+        times=6,
+        rank=NthWeekday(4, calendar.TUESDAY),
+        starts=time(18, 30),
+        minutes=120,
+        capacity=150,
+        room="Amphi Cassin",
+    ),
+    DemoEventSeries(
+        EventKind.COMMISSION,
+        "Label : audition des porteurs",
+        times=10,
+        rank=NthWeekday(3, calendar.MONDAY),
+        starts=time(16),
+        minutes=120,
+        capacity=15,
+        room="Siège",
+    ),
+    DemoEventSeries(
+        EventKind.WEBINAR,
+        "Webinaire {theme}",
+        times=10,
+        rank=NthWeekday(2, calendar.TUESDAY),
+        starts=time(11),
+        minutes=60,
+        capacity=200,
+        room="",
+    ),
+    DemoEventSeries(
+        EventKind.WEBINAR,
+        "Webinaire {theme}",
+        times=6,
+        rank=NthWeekday(4, calendar.FRIDAY),
+        starts=time(11),
+        minutes=60,
+        capacity=200,
+        room="",
+    ),
+    DemoEventSeries(
+        EventKind.VISIT,
+        "Visite d’entreprise : {theme}",
+        times=10,
+        rank=NthWeekday(4, calendar.THURSDAY),
+        starts=time(14),
+        minutes=150,
+        capacity=25,
+        room="Chez un adhérent",
+    ),
+    DemoEventSeries(
+        EventKind.FAIR,
+        "Salon du numérique : {theme}",
+        times=2,
+        rank=NthWeekday(1, calendar.THURSDAY),
+        starts=time(9),
+        minutes=540,
+        capacity=None,
+        room="Parc des expositions",
     ),
 )
 

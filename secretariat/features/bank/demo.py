@@ -22,7 +22,7 @@ _TRANSFERS = (
     "VIR SEPA RECU {name} COTISATION",
     "VIR SEPA RECU HOLDING DES TROIS RIVES",
 )
-_OTHER_LINES = (("VIR SEPA RECU REGION SUBVENTION", 8_000), ("PRLV SEPA SCI DES ATELIERS LOYER", -820), ("FRAIS", -12))
+_OTHER_AMOUNTS = {"VIR SEPA RECU REGION SUBVENTION": 8_000, "PRLV SEPA SCI DES ATELIERS LOYER": -820, "FRAIS": -12}
 
 
 def import_sample_statement(app: Application) -> BankImportResult:
@@ -32,15 +32,15 @@ def import_sample_statement(app: Application) -> BankImportResult:
         (text.format(name=normalize(due.name).upper().replace(";", " "), reference=due.reference), due.balance)
         for text, due in zip(_TRANSFERS, overdue_by_party.values(), strict=False)
     ]
-    lines += ((text, Decimal(amount)) for text, amount in _OTHER_LINES)
+    lines += ((text, Decimal(amount)) for text, amount in _OTHER_AMOUNTS.items())
 
     # There is one line a day, and the last one is of today.
-    today = app.today
+    first_on = app.today - timedelta(days=len(lines) - 1)
     rows = ["Date;Libellé;Montant;Solde"]
-    balance = compute_sample_opening(app, today - timedelta(days=len(lines) - 1))
-    for days, (text, amount) in enumerate(lines, 1 - len(lines)):
+    balance = compute_sample_opening(app, first_on)
+    for days_after, (text, amount) in enumerate(lines):
         balance += amount
-        rows.append(f"{today + timedelta(days=days)};{text};{amount:.2f};{balance:.2f}")
+        rows.append(f"{first_on + timedelta(days=days_after)};{text};{amount:.2f};{balance:.2f}")
 
     return app.service(BankService).import_file("\n".join(rows).encode(), file_name="exemple.csv")
 

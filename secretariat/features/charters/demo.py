@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 from random import Random
+from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
@@ -38,10 +39,40 @@ _DEMANDS = (
     "2. de découper les marchés publics en lots à la portée des petites entreprises ;",
     "3. de raccorder à la fibre toutes les zones d’activité d’ici trois ans.",
 )
+
+
+class _OutsideSignatory(NamedTuple):
+    name: str
+    signer: str
+    capacity: str
+    email: str
+    days_ago: int
+    is_signer_public: bool = False
+
+
 _OUTSIDE_SIGNATORIES = (
-    ("Club des entreprises du Port", "Maëlle Rocheteau", "présidente", "bureau@club-du-port.example"),
-    ("Fédération des artisans réunis", "Tanguy Lervier", "secrétaire général", "contact@artisans-reunis.example"),
-    ("Lycée professionnel des Salines", "Odile Vauquelin", "proviseure", "direction@lycee-salines.example"),
+    _OutsideSignatory(
+        "Club des entreprises du Port",
+        signer="Maëlle Rocheteau",
+        capacity="présidente",
+        email="bureau@club-du-port.example",
+        days_ago=100,
+        is_signer_public=True,
+    ),
+    _OutsideSignatory(
+        "Fédération des artisans réunis",
+        signer="Tanguy Lervier",
+        capacity="secrétaire général",
+        email="contact@artisans-reunis.example",
+        days_ago=91,
+    ),
+    _OutsideSignatory(
+        "Lycée professionnel des Salines",
+        signer="Odile Vauquelin",
+        capacity="proviseure",
+        email="direction@lycee-salines.example",
+        days_ago=82,
+    ),
 )
 
 
@@ -138,17 +169,17 @@ def _create_manifesto(charters: ChartersService, member_ids: list[int], today: d
     )
 
     _sign(charters, manifesto_id, member_ids, dated_on + timedelta(days=9), SigningMethod.FORM)
-    for rank, (name, signer, capacity, email) in enumerate(_OUTSIDE_SIGNATORIES):
+    for signatory in _OUTSIDE_SIGNATORIES:
         charters.save_signature(
             SaveSignature(
                 pledge_id=manifesto_id,
-                name=name,
-                signer=signer,
-                capacity=capacity,
-                email=email,
-                signed_on=today - timedelta(days=100 - 9 * rank),
+                name=signatory.name,
+                signer=signatory.signer,
+                capacity=signatory.capacity,
+                email=signatory.email,
+                signed_on=today - timedelta(days=signatory.days_ago),
                 is_public=True,
-                is_signer_public=rank == 0,
+                is_signer_public=signatory.is_signer_public,
             )
         )
     return manifesto_id
@@ -156,12 +187,12 @@ def _create_manifesto(charters: ChartersService, member_ids: list[int], today: d
 
 def _record_approaches(charters: ChartersService, manifesto_id: int, territory: Territory, today: date) -> None:
     if territory is Territory.METROPOLE:
-        officials = ["Présidence du conseil régional", "Députée de la circonscription"]
+        days_ago_by_official = {"Présidence du conseil régional": 60, "Députée de la circonscription": 39}
     else:
-        officials = ["Présidence de la province Sud"]
+        days_ago_by_official = {"Présidence de la province Sud": 60}
 
-    for rank, official in enumerate(officials):
-        made_on = today - timedelta(days=60 - 21 * rank)
+    for official, days_ago in days_ago_by_official.items():
+        made_on = today - timedelta(days=days_ago)
         charters.record_approach(
             RecordLobbyingApproach(
                 pledge_id=manifesto_id, made_on=made_on, made_by="La coprésidente", official=official

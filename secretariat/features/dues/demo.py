@@ -49,8 +49,13 @@ def create_demo_scale(app: Application, profile: DemoProfile, categories: Mappin
     Companies pay by headcount, public bodies a flat amount, and honorary members nothing.
     """
     lines = [
-        ScaleLineRow(category_id=categories["company"], from_headcount=low, to_headcount=high, amount=amount)
-        for low, high, amount in profile.brackets
+        ScaleLineRow(
+            category_id=categories["company"],
+            from_headcount=bracket.from_headcount,
+            to_headcount=bracket.to_headcount,
+            amount=bracket.amount,
+        )
+        for bracket in profile.brackets
     ]
     for kind, amount in (("public", profile.flat_dues), ("honorary", Decimal(0))):
         lines.append(ScaleLineRow(category_id=categories[kind], from_headcount=0, to_headcount=None, amount=amount))
@@ -125,7 +130,8 @@ def _generate_payment(random: Random, row: DueRow, year: int, today: date, calle
     bank = ""
     if method is PaymentMethod.CHEQUE:
         # The number ends with the year, because a cheque of an earlier year would be refused as a duplicate.
-        cheque_number = str(random.randint(1_000_000, 9_999_999) // 100 * 100 + year % 100)
+        drawn_number = str(random.randint(1_000_000, 9_999_999))
+        cheque_number = f"{drawn_number[:-2]}{year % 100:02d}"
         bank = random.choice(BANKS)
 
     return RecordPayment(

@@ -15,7 +15,13 @@ from secretariat.application import Application
 from secretariat.core.field_copying import copy_fields
 from secretariat.demo.association_profiles import METROPOLE, DemoProfile
 from secretariat.demo.context import DemoContext
-from secretariat.demo.schedule import SERIES, DemoEventSeries, compute_report_year, is_year_end_break, schedule_events
+from secretariat.demo.schedule import (
+    BREAKFAST_SERIES,
+    DemoEventSeries,
+    compute_report_year,
+    is_year_end_break,
+    schedule_events,
+)
 from secretariat.features.events import FEATURE
 from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, EventFields
 from secretariat.features.events.rules.events import CHARGED_STATES, EventKind, EventMode, EventState, RegistrationState
@@ -57,11 +63,10 @@ def generate_demo_events(
     schedule = schedule_events(profile, today.year, profile.events)
     if has_one_today:
         # Move the nearest breakfast to today, so that check-in and the dashboard have something to show.
-        breakfast = SERIES[0]
-        breakfast_days = [day for day, series in schedule if series is breakfast]
+        breakfast_days = [day for day, series in schedule if series is BREAKFAST_SERIES]
         nearest_day = min(breakfast_days, key=lambda day: abs(day - today))
-        schedule.remove((nearest_day, breakfast))
-        schedule = sorted([(today, breakfast), *schedule], key=itemgetter(0))
+        schedule.remove((nearest_day, BREAKFAST_SERIES))
+        schedule = sorted([(today, BREAKFAST_SERIES), *schedule], key=itemgetter(0))
 
     next_schedule = schedule_events(profile, today.year + 1, profile.events)
     schedule += [(day, series) for day, series in next_schedule if day <= today + _LOOKAHEAD]
@@ -223,7 +228,7 @@ def apply_attendance_habits(events: Sequence[BulkEvent], guests: Sequence[DemoAt
             if available:
                 guest = random.choice(available)
                 registered_ids.add(guest.person_id)
-                yield replace(registration, **guest._asdict())
+                yield _reassign(registration, guest)
             else:
                 yield registration
 
@@ -233,14 +238,24 @@ def apply_attendance_habits(events: Sequence[BulkEvent], guests: Sequence[DemoAt
     ]
 
 
+def _reassign(registration: BulkRegistration, guest: DemoAttendee) -> BulkRegistration:
+    """Return the same registration in another guest's name."""
+    return replace(
+        registration,
+        person_id=guest.person_id,
+        organisation_id=guest.organisation_id,
+        name=guest.name,
+        organisation_name=guest.organisation_name,
+        email=guest.email,
+    )
+
+
 def restrict_to_commission(event: BulkEvent, commission: Sequence[DemoAttendee]) -> BulkEvent:
     """Replace a commission event's attendees with the commission's members; return other events unchanged."""
     if event.details.kind is not EventKind.COMMISSION:
         return event
     pairs = zip(event.registrations, commission, strict=False)
-    return replace(
-        event, registrations=tuple(replace(registration, **guest._asdict()) for registration, guest in pairs)
-    )
+    return replace(event, registrations=tuple(_reassign(registration, guest) for registration, guest in pairs))
 
 
 def generate_past_events(
@@ -329,7 +344,13 @@ def create_demo_events(demo: DemoContext) -> dict[int, BulkEvent]:
     profile = demo.profile
     today = demo.today
     guests = [
-        DemoAttendee(person.person_id, person.organisation_id, person.name, person.organisation, "")
+        DemoAttendee(
+            person_id=person.person_id,
+            organisation_id=person.organisation_id,
+            name=person.name,
+            organisation_name=person.organisation,
+            email="",
+        )
         for person in demo.people
         if person.organisation_id is not None
     ]

@@ -107,7 +107,7 @@ def _adjust_public_headcounts(members: list[NewMemberData], counts: list[int], l
     public_indexes = [index for index in range(len(counts)) if _get_category_key(index) == "public"]
     company_indexes = [index for index in range(len(counts)) if _get_category_key(index) == "company"]
 
-    for public_index, staff in zip(public_indexes, sample_names.PUBLIC_STAFF, strict=False):
+    for public_index, staff in zip(public_indexes, sample_names.PUBLIC_BODY_HEADCOUNTS.values(), strict=False):
         wanted = min(staff, largest)
         _gap, company_index = min((abs(counts[index] - wanted), index) for index in company_indexes)
         counts[public_index], counts[company_index] = counts[company_index], counts[public_index]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 from random import Random
+from typing import NamedTuple
 
 from secretariat.features.committees.demo_board import DemoBoard
 from secretariat.features.meetings.commands import SaveMinutes
@@ -22,16 +23,29 @@ BOARD_NOTES = (
 )
 
 
-# (text, days until due); two per board meeting, earliest meeting first.
+class _Decision(NamedTuple):
+    text: str
+    due_in_days: int
+
+
+# The decisions of each fully simulated meeting, earliest meeting first.
 DECISIONS = (
-    ("Renouveler la convention de financement", 45),
-    ("Relancer les cotisations en retard de plus de soixante jours", 20),
-    ("Choisir le lieu de l’assemblée générale", 40),
-    ("Rédiger la charte des clubs", 200),
-    ("Mettre à jour la page des adhérents du site", 15),
-    ("Étudier une offre de formation mutualisée", 150),
-    ("Préparer l’appel à candidatures au conseil", 30),
-    ("Demander trois devis pour l’impression de l’annuaire", 12),
+    (
+        _Decision("Renouveler la convention de financement", due_in_days=45),
+        _Decision("Relancer les cotisations en retard de plus de soixante jours", due_in_days=20),
+    ),
+    (
+        _Decision("Choisir le lieu de l’assemblée générale", due_in_days=40),
+        _Decision("Rédiger la charte des clubs", due_in_days=200),
+    ),
+    (
+        _Decision("Mettre à jour la page des adhérents du site", due_in_days=15),
+        _Decision("Étudier une offre de formation mutualisée", due_in_days=150),
+    ),
+    (
+        _Decision("Préparer l’appel à candidatures au conseil", due_in_days=30),
+        _Decision("Demander trois devis pour l’impression de l’annuaire", due_in_days=12),
+    ),
 )
 
 
@@ -63,16 +77,17 @@ def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board:
     chair_id = board.people[0].person_id
     absent = random.sample([member_id for member_id in member_ids if member_id != chair_id], k=5)
     present = [member_id for member_id in member_ids if member_id not in absent]
+    proxy_giver_id, excused_id, *_other_absent_ids = absent
     app.proxies.record(
         RecordProxy(
             meeting_id=meeting_id,
-            giver_id=absent[0],
+            giver_id=proxy_giver_id,
             holder_id=present[-1],
             dated_on=meeting.held_on - timedelta(days=1),
             received_at=meeting.time_at(9, 30) - timedelta(days=1),
         )
     )
-    meeting.excuse([absent[1]])
+    meeting.excuse([excused_id])
 
     meeting.check_in(present, meeting.time_at(11, 52))
     app.live_meeting.open_meeting(
@@ -91,13 +106,13 @@ def simulate_board_meeting(meeting: LiveMeetingSimulator, random: Random, board:
             resolution_id, meeting.time_at(12, 20) + timedelta(minutes=15 * position), abstentions=(rank + position) % 2
         )
 
-    for position, (text, days) in enumerate(DECISIONS[2 * rank : 2 * rank + 2]):
+    for position, decision in enumerate(DECISIONS[rank]):
         app.decisions.save_decision(
             SaveDecision(
                 meeting_id=meeting_id,
-                text=text,
+                text=decision.text,
                 person_id=board.people[(rank * 3 + position) % len(board.people)].person_id,
-                due_on=meeting.held_on + timedelta(days=days),
+                due_on=meeting.held_on + timedelta(days=decision.due_in_days),
             )
         )
 
@@ -119,6 +134,7 @@ def record_older_board_meeting(meeting: LiveMeetingSimulator, random: Random, bo
     )
     meeting.app.live_meeting.close_meeting(meeting_id, meeting.time_at(14, 0))
 
-    text = SHORT_MINUTES.format(subject=QUARTERLY_TOPICS[(meeting.held_on.month - 1) // 3])
+    quarter_index = (meeting.held_on.month - 1) // 3
+    text = SHORT_MINUTES.format(subject=QUARTERLY_TOPICS[quarter_index])
     meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body=text, chaired_by=chair.name, secretary=SECRETARY))
     enter_in_minute_book(meeting)
