@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import time, timedelta
 from decimal import Decimal
 from pathlib import Path
@@ -147,8 +148,8 @@ def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict
             "BC 4471",
             "Cotisation 2027, du 1er janvier 2027 au 31 décembre 2027",
             "Réduction – jeune entreprise",
-            "83,33 €",
-            "416,67 €",
+            "83,33 €",  # the tax within 500
+            "416,67 €",  # 500 / 1.2
             "TVA à 20 %",
             "Total TTC",
             "déjà reçu 200,00 € : merci de régler le reste, soit 300,00 €",
@@ -158,33 +159,77 @@ def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict
             assert phrase in text
 
 
-@pytest.mark.parametrize("code", ["EUR", "XPF"])
-def test_every_kind_of_member_gets_the_right_wording_on_an_invoice_and_its_credit_note(
-    app: Application, code: str
-) -> None:
-    members = create_debtors(app, currency=code)
-    if code == "XPF":
-        settle(app, Territory.CALEDONIE, postcode="98800", city="Nouméa", phone="")
-    pay(app, members["Awa"], "120")
+def assert_payment_wording(letters: Correspondence, members: dict[str, int]) -> None:
+    """Check that only Awa's invoice is marked as paid, that the others say how to pay, and that none shows a tax."""
+    for text in read_letter_texts(letters, members["Awa"]):
+        assert "acquittée" in text
+        assert "Comment payer" not in text
+        assert "TTC" not in text
 
-    ids = issue(app, *members.values(), taxation=Taxation.OUTSIDE if code == "EUR" else Taxation.NO_TGC)
-    assert list_invoice_numbers(app) == [f"FAC-2027-000{rank}" for rank in range(1, 6)]
-
-    service = app.service(InvoicesService)
-    letters = service.prepare_invoices(ids)
-    note_ids = [service.credit_invoice(CreditInvoice(id=invoice_id, reason="essai")) for invoice_id in ids]
-    notes = service.prepare_invoices(note_ids)
-
-    for name, party_id in members.items():
-        for text in read_letter_texts(letters, party_id):
-            assert ("acquittée" in text) == (name == "Awa")
-            assert ("Comment payer" in text) == (name != "Awa")
-            assert ("40 €" in text) == (code == "EUR" and name not in ("Awa", "Yann"))
-            assert ("€" in text) == (code == "EUR")
+    for name in members.keys() - {"Awa"}:
+        for text in read_letter_texts(letters, members[name]):
+            assert "acquittée" not in text
+            assert "Comment payer" in text
             assert "TTC" not in text
+
+
+def credit_invoices(app: Application, invoice_ids: Iterable[int]) -> Correspondence:
+    """Credit each invoice and return the letters of the credit notes."""
+    service = app.service(InvoicesService)
+    note_ids = [service.credit_invoice(CreditInvoice(id=invoice_id, reason="essai")) for invoice_id in invoice_ids]
+    return service.prepare_invoices(note_ids)
+
+
+def assert_credit_note_wording(notes: Correspondence, members: dict[str, int]) -> None:
+    for party_id in members.values():
         for text in read_letter_texts(notes, party_id):
             assert "annule en totalité notre facture FAC-2027-000" in text
             assert "Comment payer" not in text
+
+
+def test_every_kind_of_member_gets_the_right_wording_on_an_invoice_in_euros_and_its_credit_note(
+    app: Application,
+) -> None:
+    members = create_debtors(app, currency="EUR")
+    pay(app, members["Awa"], "120")
+
+    ids = issue(app, *members.values(), taxation=Taxation.OUTSIDE)
+    assert list_invoice_numbers(app) == [f"FAC-2027-000{rank}" for rank in range(1, 6)]
+    letters = app.service(InvoicesService).prepare_invoices(ids)
+    notes = credit_invoices(app, ids)
+
+    assert_payment_wording(letters, members)
+    assert_credit_note_wording(notes, members)
+
+    # The recovery fee of 40 € is stated to organisations, not to individuals.
+    for name in ("Écume", "Horizon", "Nuage"):
+        for text in read_letter_texts(letters, members[name]):
+            assert "40 €" in text
+    for name in ("Awa", "Yann"):
+        for text in read_letter_texts(letters, members[name]):
+            assert "€" in text
+            assert "40 €" not in text
+
+
+def test_every_kind_of_member_gets_the_right_wording_on_an_invoice_in_francs_and_its_credit_note(
+    app: Application,
+) -> None:
+    members = create_debtors(app, currency="XPF")
+    settle(app, Territory.CALEDONIE, postcode="98800", city="Nouméa", phone="")
+    pay(app, members["Awa"], "120")
+
+    ids = issue(app, *members.values(), taxation=Taxation.NO_TGC)
+    assert list_invoice_numbers(app) == [f"FAC-2027-000{rank}" for rank in range(1, 6)]
+    letters = app.service(InvoicesService).prepare_invoices(ids)
+    notes = credit_invoices(app, ids)
+
+    assert_payment_wording(letters, members)
+    assert_credit_note_wording(notes, members)
+
+    # Nothing is in euros, not even the recovery fee of 40 €.
+    for party_id in members.values():
+        for text in read_letter_texts(letters, party_id):
+            assert "€" not in text
 
 
 def test_an_invoices_content_does_not_change_with_a_new_address_or_a_payment(
@@ -208,7 +253,14 @@ def test_an_invoices_content_does_not_change_with_a_new_address_or_a_payment(
         assert "Comment payer" not in text
         assert earlier[earlier.index("Émetteur") : earlier.index("Comment payer")] in text
 
-    # Issuing again returns the same invoice.
+
+def test_invoicing_a_due_again_after_its_payment_returns_the_same_invoice(
+    app: Application, members: dict[str, int]
+) -> None:
+    party_id = members["Horizon"]
+    ids = issue(app, party_id)
+    pay(app, party_id, "1200")
+
     assert issue(app, party_id) == ids
     assert list_invoice_numbers(app) == ["FAC-2027-0001"]
 
@@ -266,6 +318,15 @@ def test_undoing_credits_an_invoice_and_erases_no_number(app: Application, membe
         app.undo_log.redo()
 
 
+@pytest.mark.parametrize(("tax", "net"), [("vat-10", "545.45"), ("vat-5.5", "568.72")])
+def test_an_invoice_can_use_a_reduced_vat_rate(app: Application, members: dict[str, int], tax: str, net: str) -> None:
+    settle(app, siret=SIRET)
+
+    issue(app, members["Écume"], taxation=Taxation(tax))
+
+    assert app.service(InvoicesService).invoices().rows[0].net == Decimal(net)  # out of 600 with tax
+
+
 def test_a_refused_invoice_issues_nothing_and_leaves_no_gap_in_the_numbers(
     app: Application, members: dict[str, int]
 ) -> None:
@@ -293,7 +354,6 @@ def test_a_refused_invoice_issues_nothing_and_leaves_no_gap_in_the_numbers(
 
 
 def test_no_invoice_is_issued_without_the_address_of_the_association(app: Application, members: dict[str, int]) -> None:
-
     settle(app, street="")
     with pytest.raises(CannotInvoiceError, match="siège"):
         issue(app, members["Awa"])
@@ -310,14 +370,15 @@ def test_tax_that_was_added_to_a_due_is_the_tax_of_its_invoice(app: Application,
     issue(app, members["Écume"], taxation=Taxation.VAT)
     (row,) = app.service(InvoicesService).invoices().rows
     assert [amount for _text, amount in row.lines] == [600, 50]
-    assert row.tax == 130
+    assert row.tax == 130  # 20 % of (600 + 50)
 
     # The tax follows a new amount.
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=row.id, reason="moitié"))
     due = due_of(app, members["Écume"])
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(360), reason="moitié"))
     issue(app, members["Écume"], taxation=Taxation.VAT)
-    assert [(row.net, row.tax) for row in app.service(InvoicesService).invoices().rows][-1] == (300, 60)
+    reissued = app.service(InvoicesService).invoices().rows[-1]
+    assert (reissued.net, reissued.tax) == (300, 60)
 
 
 def test_a_queued_invoice_is_not_sent_once_it_is_credited(app: Application, members: dict[str, int]) -> None:
@@ -329,7 +390,9 @@ def test_a_queued_invoice_is_not_sent_once_it_is_credited(app: Application, memb
     assert [row.reply for row in app.outbox.messages(mailing)] == [StaleReason.OWED]
 
 
-def test_crediting_an_invoice_that_waits_to_be_posted_gives_a_notice(app: Application, members: dict[str, int]) -> None:
+def test_crediting_an_invoice_that_waits_to_be_posted_gives_a_notice_and_its_letter_can_be_withdrawn(
+    app: Application, members: dict[str, int]
+) -> None:
     ids = issue(app, members["Écume"])
     mailing = queue_mailing(
         app, app.service(InvoicesService).prepare_invoices(ids), {members["Écume"]: (Channel.PAPER,)}, enclosures=[]
@@ -470,24 +533,36 @@ def test_cancelling_an_invoiced_due_issues_its_credit_note(app: Application, mem
     assert not seen[0].is_undoable
 
 
-@pytest.mark.parametrize(("is_still_owed", "owed", "vat"), [(True, 520, 120), (False, 0, 0)])
-def test_a_credit_note_ends_the_debt_and_its_vat_unless_it_is_still_owed(
-    app: Application, members: dict[str, int], is_still_owed: bool, owed: int, vat: int
-) -> None:
+def credit_partly_paid_invoice(app: Application, party_id: int, *, is_still_owed: bool) -> tuple[int, int]:
+    """Invoice 600 plus 120 of VAT, of which 200 are paid, and credit it. Return the ids of the due and the note."""
     settle(app, siret=SIRET)
-    service = app.service(InvoicesService)
-    due = due_of(app, members["Écume"])
+    due = due_of(app, party_id)
     app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
-    pay(app, members["Écume"], "200")
-    (invoice,) = issue(app, members["Écume"], taxation=Taxation.VAT)
+    pay(app, party_id, "200")
+    (invoice,) = issue(app, party_id, taxation=Taxation.VAT)
 
-    note = service.credit_invoice(CreditInvoice(id=invoice, reason="Erreur", is_still_owed=is_still_owed))
+    command = CreditInvoice(id=invoice, reason="Erreur", is_still_owed=is_still_owed)
+    return due.id, app.service(InvoicesService).credit_invoice(command)
 
-    collected = sum_vat(app)
-    assert service.debts([due.id])[0].balance == owed
-    assert collected == vat
-    for text in read_letter_texts(service.prepare_invoices([note]), members["Écume"]):
-        assert ("520,00 € reste due" in text) is is_still_owed
+
+def test_a_credit_note_ends_the_debt_and_its_vat(app: Application, members: dict[str, int]) -> None:
+    service = app.service(InvoicesService)
+    due_id, note_id = credit_partly_paid_invoice(app, members["Écume"], is_still_owed=False)
+
+    assert service.debts([due_id])[0].balance == 0
+    assert sum_vat(app) == 0
+    for text in read_letter_texts(service.prepare_invoices([note_id]), members["Écume"]):
+        assert "520,00 € reste due" not in text
+
+
+def test_a_credit_note_keeps_a_debt_that_is_still_owed_and_its_vat(app: Application, members: dict[str, int]) -> None:
+    service = app.service(InvoicesService)
+    due_id, note_id = credit_partly_paid_invoice(app, members["Écume"], is_still_owed=True)
+
+    assert service.debts([due_id])[0].balance == 600 + 120 - 200
+    assert sum_vat(app) == 120
+    for text in read_letter_texts(service.prepare_invoices([note_id]), members["Écume"]):
+        assert "520,00 € reste due" in text
 
 
 def register_for_training(app: Application, **person: object) -> RegistrationRow:
@@ -512,7 +587,7 @@ def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
 
     for text in read_letter_texts(letters, members["Écume"]):
         assert "Formation IA – Luc Roy, 10 juin 2027" in text
-        assert "375,00 €" in text
+        assert "375,00 €" in text  # the guest price without VAT: 450 / 1.2
         assert "cotisation" not in text.lower()
     assert b"20270610" in letters.build_factur_x(letters.addressees[0])
 
@@ -637,7 +712,7 @@ def test_an_invoice_names_the_activities_and_the_discount_in_its_amount(app: App
 
     ((text, amount),) = service.invoices().rows[0].lines
     assert text.endswith(f"(COT-{year}-0001) – avec Piano – après réduction")
-    assert amount == 171
+    assert amount == 171  # (40 of dues + 150 of piano) less 10 %
     assert app.ledger.report(2026, AccountingBasis.ACCRUAL).income == 171, "the next season is not accrued"
 
 
@@ -669,7 +744,7 @@ def test_colleagues_share_an_invoice_that_is_issued_again_when_one_withdraws(
     invoice = invoice_place(app, luc)
     assert invoice.receivable_ids == (ana.receivable_id, luc.receivable_id)
     assert invoice.total == 200
-    assert invoice.tax == Decimal("33.33")
+    assert invoice.tax == Decimal("33.33")  # 200 - 200 / 1.2
     assert sum_vat(app) == Decimal("33.33")
     assert flat(invoice.lines[1][0]).startswith("Stage – Luc Roy, du 1er juin 2027 au 2 juin 2027")
     assert invoice_place(app, ana) == invoice

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date, time
 from decimal import Decimal
 from io import BytesIO
@@ -17,6 +18,7 @@ from secretariat.features.events.documents.letters import EventLetters
 from secretariat.features.events.letter_templates import INVITATION
 from secretariat.features.events.letter_templates import TEMPLATES as ABOUT_EVENTS
 from secretariat.features.events.rules.events import EventMode
+from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.member_templates import TEMPLATES as TO_MEMBERS
@@ -129,27 +131,32 @@ def event_id(app: Application, members: dict[str, int]) -> int:
     return new_event_id
 
 
-@pytest.mark.parametrize("kind", TO_MEMBERS, ids=lambda kind: kind.name)
-def test_each_letter_to_members_passes_proofreading_and_greets_its_recipient(
-    app: Application, members: dict[str, int], kind: TemplateType
-) -> None:
-    letters = app.member_letters.build_letters(members.values(), kind.name)
-    assert [addressee.name for addressee in letters.addressees] == [
-        FIRM_WITH_WOMAN,
-        FIRM_WITH_MAN,
-        PERSON,
-        FIRM_WITHOUT_CONTACT,
-    ]
+FORMAL_KINDS = [kind for kind in TO_MEMBERS if kind.name != "letter"]
 
-    if kind.name == "letter":
-        first_names = [letters.readers[addressee.party_id].first_name for addressee in letters.addressees]
-        greetings = tuple(f"Bonjour {name}".strip() + "," for name in first_names)
-    else:
-        greetings = FORMAL_GREETINGS
+
+def assert_greetings(letters: Correspondence, greetings: Sequence[str]) -> None:
+    """Proofread the letter of each of the four members, and check that it starts with the greeting of that rank."""
+    names = [addressee.name for addressee in letters.addressees]
+    assert names == [FIRM_WITH_WOMAN, FIRM_WITH_MAN, PERSON, FIRM_WITHOUT_CONTACT]
 
     for addressee, greeting in zip(letters.addressees, greetings, strict=True):
         _subject, body = proofread_letter(letters, addressee)
         assert body.startswith(greeting)
+
+
+@pytest.mark.parametrize("kind", FORMAL_KINDS, ids=lambda kind: kind.name)
+def test_each_formal_letter_to_members_passes_proofreading_and_greets_its_recipient(
+    app: Application, members: dict[str, int], kind: TemplateType
+) -> None:
+    letters = app.member_letters.build_letters(members.values(), kind.name)
+    assert_greetings(letters, FORMAL_GREETINGS)
+
+
+def test_a_free_letter_passes_proofreading_and_greets_its_recipient_by_first_name(
+    app: Application, members: dict[str, int]
+) -> None:
+    letters = app.member_letters.build_letters(members.values(), "letter")
+    assert_greetings(letters, ("Bonjour Claire,", "Bonjour Hugo,", "Bonjour Inès,", "Bonjour,"))
 
 
 def test_a_free_letter_is_blocked_until_its_placeholder_text_is_replaced(
@@ -197,20 +204,29 @@ def test_the_answer_to_a_data_request_attaches_the_members_stored_data(
 
 
 @pytest.mark.parametrize("kind", ABOUT_EVENTS, ids=lambda kind: kind.name)
-def test_each_letter_about_an_event_passes_proofreading_and_greets_its_recipient(
+def test_each_letter_about_an_event_passes_proofreading_and_names_the_event(
     app: Application, event_id: int, kind: TemplateType
 ) -> None:
     letters = app.event_letters.prepare_mailing(event_id, kind.name)
-    reached = [addressee for addressee in letters.addressees if addressee.may_be_included]
-    texts_by_name = {addressee.name: proofread_letter(letters, addressee) for addressee in reached}
+    texts = [proofread_letter(letters, addressee) for addressee in letters.addressees if addressee.may_be_included]
 
-    assert texts_by_name
-    for subject, body in texts_by_name.values():
+    assert texts
+    for subject, body in texts:
         assert "Les mots de passe" in subject
         assert "(e)" not in body
-    if kind != INVITATION:
-        assert texts_by_name["Claire Aubert"][1].startswith("Madame,")
-        assert texts_by_name["Hugo Odin"][1].startswith("Monsieur,")
+
+
+@pytest.mark.parametrize("kind", [kind for kind in ABOUT_EVENTS if kind != INVITATION], ids=lambda kind: kind.name)
+def test_each_letter_to_participants_greets_them_by_their_civility(
+    app: Application, event_id: int, kind: TemplateType
+) -> None:
+    letters = app.event_letters.prepare_mailing(event_id, kind.name)
+
+    for name, greeting in (("Claire Aubert", "Madame,"), ("Hugo Odin", "Monsieur,")):
+        addressee = find_addressee(letters, name)
+        assert addressee.may_be_included
+        _subject, body = proofread_letter(letters, addressee)
+        assert body.startswith(greeting)
 
 
 @pytest.fixture
@@ -310,7 +326,7 @@ def test_a_guest_without_a_record_gets_one_confirmation_and_is_excluded_from_the
     app: Application, event_id: int
 ) -> None:
     letters = app.event_letters.prepare_mailing(event_id, "registration")
-    guest = next(addressee for addressee in letters.addressees if addressee.name == "Paul Invité")
+    guest = find_addressee(letters, "Paul Invité")
     mailing_id = queue_mailing(
         app, letters, {guest.party_id: (Channel.EMAIL,)}, enclosures=(), sender="", letters_to=None, held_s=0
     )
@@ -363,5 +379,6 @@ def test_a_registered_letter_is_marked_as_such_in_print_and_in_the_stored_copy(
 
     stored_files = [app.outbox.message_content(message.id).files[0] for message in messages]
     stored_pages = [PdfReader(BytesIO(file.content)).pages[0] for file in stored_files]
-    for pages in (PdfReader(tmp_path / "all.pdf").pages, stored_pages):
-        assert ["recommandée" in page.extract_text() for page in pages] == [True, False]
+    for registered_page, plain_page in (PdfReader(tmp_path / "all.pdf").pages, stored_pages):
+        assert "recommandée" in registered_page.extract_text()
+        assert "recommandée" not in plain_page.extract_text()

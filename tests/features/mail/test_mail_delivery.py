@@ -7,6 +7,7 @@ import threading
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
+from dataclasses import dataclass
 from datetime import timedelta
 from pathlib import Path
 
@@ -218,7 +219,7 @@ def test_an_address_change_cannot_be_undone_once_an_email_was_sent_to_it(
     assert [message.address for message in app.outbox.messages(mailing)] == ["nouveau@asso.example"]
 
 
-def test_an_email_disconnected_before_the_reply_is_uncertain_and_not_retried(
+def test_an_email_disconnected_before_the_reply_is_not_retried_and_stays_uncertain_until_marked_as_sent(
     app: Application, serve: Serve, clock: FixedClock
 ) -> None:
     server = serve(cuts_before_answer={1})
@@ -292,7 +293,7 @@ def test_a_rate_limit_slows_then_pauses_sending_without_counting_an_attempt(
     server.behaviour.on_sender = "250 ok"
     server.behaviour.rcpt_replies = {}
     clock.instant += timedelta(minutes=15)
-    assert app.deliver().sent == 10
+    assert app.deliver().sent == 1 + 9  # « deux » and the second mailing
 
 
 SIX_NAMES = ("a", "b", "c", "d", "e", "f")
@@ -557,19 +558,25 @@ def test_delivery_adds_no_history_entry_but_other_workstations_see_it(app: Appli
         assert set(states(other.outbox.messages(mailing)).values()) == {"accepted"}
 
 
-STILL_THE_ORIGINAL = ("only closed", "renamed", "its copy was worked in", "opened by a colleague")
+sqlite_only = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 
 
-@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-@pytest.mark.parametrize(
-    "way", ["restored", "repaired", "worked in", "copied by hand", "put back", "other computer", *STILL_THE_ORIGINAL]
-)
-def test_an_email_waiting_in_a_copy_of_the_file_is_not_sent_a_second_time(
-    app: Application, serve: Serve, clock: FixedClock, way: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
+@dataclass(frozen=True)
+class WaitingEmail:
+    """An e-mail that waits in an association's file, in its backup and in a copy made by hand."""
+
+    server: MailServer
+    mailing_id: int
+    file: Path
+    backup: Path
+    copy: Path
+
+
+@pytest.fixture
+def waiting(app: Application, serve: Serve) -> WaitingEmail:
     server = serve()
     file = Path(app.store.target)
-    mailing = write_to(app, "abeille")
+    mailing_id = write_to(app, "abeille")
 
     backup = app.backup_now()
     assert backup is not None
@@ -577,47 +584,124 @@ def test_an_email_waiting_in_a_copy_of_the_file_is_not_sent_a_second_time(
     with raw_connection(file) as original, closing(sqlite3.connect(by_hand)) as copy:
         original.backup(copy)
         copy.execute("PRAGMA journal_mode=WAL")  # as the file manager leaves it
+    return WaitingEmail(server, mailing_id, file, backup.path, by_hand)
 
-    if way not in STILL_THE_ORIGINAL:
-        app.deliver()
+
+@pytest.fixture
+def sent(app: Application, waiting: WaitingEmail) -> WaitingEmail:
+    """Send the e-mail from the original file and close it; the e-mail still waits in the copies."""
+    app.deliver()
     app.close_without_backup()
+    return waiting
 
-    if way == "restored":
-        restore_backup(backup.path, file, now=clock.now())
-    elif way == "repaired":
-        file.write_bytes(bytes(4096))
-        repair_file(file, now=clock.now())
-    elif way == "worked in":
-        file = backup.path.rename(file.with_stem("copie"))
-    elif way == "copied by hand":
-        file = by_hand
-    elif way == "put back":
-        by_hand.replace(file)
-    elif way == "other computer":
-        monkeypatch.setenv("SECRETARIAT_HOME", str(file.with_name("ailleurs")))
-        file = by_hand
-    elif way == "opened by a colleague":
-        with monkeypatch.context() as elsewhere:
-            elsewhere.setenv("SECRETARIAT_HOME", str(file.with_name("ailleurs")))
-            open_association(file, Settings(seat="other"), clock=clock).close_without_backup()
-    elif way == "renamed":
-        file = file.rename(file.with_stem("nouveau nom"))
-    elif way == "its copy was worked in":
-        clock.instant += timedelta(hours=2)
-        trial = open_association(by_hand, Settings(), clock=clock)
-        trial.backup_now()
-        trial.close_without_backup()
 
-    reopened = open_association(
-        file, Settings(seat="other" if way == "other computer" else app.store.workstation), clock=clock
-    )
+@pytest.fixture
+def unsent(app: Application, waiting: WaitingEmail) -> WaitingEmail:
+    """Close the original file without sending the e-mail."""
+    app.close_without_backup()
+    return waiting
+
+
+def deliver_from(app: Application, file: Path, email: WaitingEmail, *, workstation: str = "") -> dict[str, str]:
+    """Open ``file``, by default at the workstation of ``app``, deliver, and return the states by recipient."""
+    reopened = open_association(file, Settings(seat=workstation or app.store.workstation), clock=app.clock)
     reopened.accounts = app.accounts
     reopened.deliver()
-    assert states(reopened.outbox.messages(mailing)) == {
-        "abeille": "accepted" if way in STILL_THE_ORIGINAL else "uncertain"
-    }
-    assert len(server.readers) == 1
+    states_by_name = states(reopened.outbox.messages(email.mailing_id))
     reopened.close_without_backup()
+    return states_by_name
+
+
+@sqlite_only
+def test_an_email_is_not_sent_again_from_a_restored_backup(
+    app: Application, sent: WaitingEmail, clock: FixedClock
+) -> None:
+    restore_backup(sent.backup, sent.file, now=clock.now())
+
+    assert deliver_from(app, sent.file, sent) == {"abeille": "uncertain"}
+    assert len(sent.server.readers) == 1
+
+
+@sqlite_only
+def test_an_email_is_not_sent_again_from_a_repaired_file(
+    app: Application, sent: WaitingEmail, clock: FixedClock
+) -> None:
+    sent.file.write_bytes(bytes(4096))
+    repair_file(sent.file, now=clock.now())
+
+    assert deliver_from(app, sent.file, sent) == {"abeille": "uncertain"}
+    assert len(sent.server.readers) == 1
+
+
+@sqlite_only
+def test_an_email_is_not_sent_again_from_a_backup_opened_as_a_file(app: Application, sent: WaitingEmail) -> None:
+    moved_backup = sent.backup.rename(sent.file.with_stem("copie"))
+
+    assert deliver_from(app, moved_backup, sent) == {"abeille": "uncertain"}
+    assert len(sent.server.readers) == 1
+
+
+@sqlite_only
+def test_an_email_is_not_sent_again_from_a_copy_made_by_hand(app: Application, sent: WaitingEmail) -> None:
+    assert deliver_from(app, sent.copy, sent) == {"abeille": "uncertain"}
+    assert len(sent.server.readers) == 1
+
+
+@sqlite_only
+def test_an_email_is_not_sent_again_from_a_copy_put_back_over_the_file(app: Application, sent: WaitingEmail) -> None:
+    sent.copy.replace(sent.file)
+
+    assert deliver_from(app, sent.file, sent) == {"abeille": "uncertain"}
+    assert len(sent.server.readers) == 1
+
+
+@sqlite_only
+def test_an_email_is_not_sent_again_from_a_copy_on_another_computer(
+    app: Application, sent: WaitingEmail, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("SECRETARIAT_HOME", str(sent.file.with_name("ailleurs")))
+
+    assert deliver_from(app, sent.copy, sent, workstation="other") == {"abeille": "uncertain"}
+    assert len(sent.server.readers) == 1
+
+
+@sqlite_only
+def test_a_waiting_email_is_sent_when_the_file_is_reopened(app: Application, unsent: WaitingEmail) -> None:
+    assert deliver_from(app, unsent.file, unsent) == {"abeille": "accepted"}
+    assert len(unsent.server.readers) == 1
+
+
+@sqlite_only
+def test_a_waiting_email_is_sent_from_the_renamed_file(app: Application, unsent: WaitingEmail) -> None:
+    renamed = unsent.file.rename(unsent.file.with_stem("nouveau nom"))
+
+    assert deliver_from(app, renamed, unsent) == {"abeille": "accepted"}
+    assert len(unsent.server.readers) == 1
+
+
+@sqlite_only
+def test_a_waiting_email_is_sent_from_the_file_after_somebody_worked_in_its_copy(
+    app: Application, unsent: WaitingEmail, clock: FixedClock
+) -> None:
+    clock.instant += timedelta(hours=2)
+    trial = open_association(unsent.copy, Settings(), clock=clock)
+    trial.backup_now()
+    trial.close_without_backup()
+
+    assert deliver_from(app, unsent.file, unsent) == {"abeille": "accepted"}
+    assert len(unsent.server.readers) == 1
+
+
+@sqlite_only
+def test_a_waiting_email_is_sent_from_the_file_after_a_colleague_opened_it(
+    app: Application, unsent: WaitingEmail, clock: FixedClock, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with monkeypatch.context() as elsewhere:
+        elsewhere.setenv("SECRETARIAT_HOME", str(unsent.file.with_name("ailleurs")))
+        open_association(unsent.file, Settings(seat="other"), clock=clock).close_without_backup()
+
+    assert deliver_from(app, unsent.file, unsent) == {"abeille": "accepted"}
+    assert len(unsent.server.readers) == 1
 
 
 def test_a_reply_that_only_quotes_the_sender_marks_no_address(app: Application, serve: Serve) -> None:

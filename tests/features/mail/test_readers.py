@@ -1,5 +1,6 @@
 """Test who reads a member's mail: a child's relatives, a household that moves, a company whose contact leaves."""
 
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -110,32 +111,49 @@ def test_queued_copy_is_withdrawn_with_the_second_address(app: Application, chil
     assert [email.address for email in send_emails(app)] == [MOTHER]
 
 
-@pytest.mark.parametrize("moves_alone", [False, True])
-def test_new_address_asks_whether_the_household_moves(app: Application, moves_alone: bool) -> None:
+@pytest.mark.parametrize(
+    ("moves_alone", "housemate_street", "home_count"),
+    [
+        pytest.param(False, "9 quai Neuf", 1, id="the household moves"),
+        pytest.param(True, "7 rue des Lilas", 2, id="she moves alone"),
+    ],
+)
+def test_new_address_asks_whether_the_household_moves(
+    app: Application, moves_alone: bool, housemate_street: str, home_count: int
+) -> None:
     families = add_families(app)
     with answering(lambda _question: moves_alone):
         app.members.edit_member(EditMember(party_id=families.monique, version=None, street="9 quai Neuf"))
 
     readers = app.members.addressees([families.monique, families.jean_pierre])
-    assert readers[families.jean_pierre].address.street == ("7 rue des Lilas" if moves_alone else "9 quai Neuf")
+    assert readers[families.jean_pierre].address.street == housemate_street
     home_keys = {reader.family.home_key for reader in readers.values() if reader.family}
-    assert len(home_keys) == (2 if moves_alone else 1)
+    assert len(home_keys) == home_count
+
+
+def remove_contact(app: Application, contact_id: int) -> None:
+    app.members.remove_contact(contact_id)
+
+
+def record_death(app: Application, contact_id: int) -> None:
+    app.merge.record_death(RecordDeath(contact_id=contact_id, died_on=app.today))
+
+
+def move_to_another_firm(app: Application, contact_id: int) -> None:
+    other = app.members.add_member(AddMember(category_id=app.members.categories()[0].id, name="Delta"))
+    app.merge.change_firm(ChangeFirm(contact_id=contact_id, organisation_id=other, since=app.today, email="c@d.fr"))
 
 
 @pytest.mark.parametrize("is_new", [False, True], ids=["contact for years", "contact since today"])
-@pytest.mark.parametrize("how", ["removed", "died", "moved"])
-def test_nothing_more_goes_to_a_contact_who_left(app: Application, how: str, is_new: bool) -> None:
+@pytest.mark.parametrize("leave", [remove_contact, record_death, move_to_another_firm])
+def test_nothing_more_goes_to_a_contact_who_left(
+    app: Application, leave: Callable[[Application, int], None], is_new: bool
+) -> None:
     firm, contact = add_firm(app, since=app.today if is_new else LONG_AGO)
     app.members.add_contact(AddContact(organisation_id=firm, contact=NewContact(last_name="Poupard", email=CHLOE)))
     write_to(app, [firm])
 
-    if how == "removed":
-        app.members.remove_contact(contact)
-    elif how == "died":
-        app.merge.record_death(RecordDeath(contact_id=contact, died_on=app.today))
-    else:
-        other = app.members.add_member(AddMember(category_id=app.members.categories()[0].id, name="Delta"))
-        app.merge.change_firm(ChangeFirm(contact_id=contact, organisation_id=other, since=app.today, email="c@d.fr"))
+    leave(app, contact)
 
     assert send_emails(app) == []
     assert find_email(app, firm) == CHLOE
