@@ -60,8 +60,13 @@ def test_each_format_reads_back(tmp_path: Path, extension: str) -> None:
     assert [_parse_amount(row.cells[3]) for row in table.rows] == [Decimal("-1234.50"), Decimal(0), None]
     assert [_parse_day(row.cells[4]) for row in table.rows] == [date(2026, 1, 9), date(1850, 1, 1), None]
     assert [row.cells[5] for row in table.rows] == ["Oui", "Non", ""]
-    if extension != ".csv":
-        assert table.sheet == "Adhérents 2026 27"
+
+
+@pytest.mark.parametrize("extension", [".xlsx", ".ods"])
+def test_a_sheet_is_named_after_the_title_without_its_slash(tmp_path: Path, extension: str) -> None:
+    target = tmp_path / f"liste{extension}"
+    write_table(target, HEADERS, ROWS, title="Adhérents 2026/27")
+    assert read_table(target).sheet == "Adhérents 2026 27"
 
 
 def test_a_text_that_looks_like_a_number_stays_text_in_xlsx(tmp_path: Path) -> None:

@@ -97,13 +97,15 @@ def test_text_is_black_and_clear_of_the_edges(build: Callable[[], bytes]) -> Non
     assert not find_print_defects(build())
 
 
-@pytest.mark.parametrize("sheet", LABEL_SHEETS)
-def test_every_sheet_format_is_clear_of_the_edges(sheet: str) -> None:
-    if LABEL_SHEETS[sheet].is_cards:
-        assert not find_print_defects(build_cards(sheet))
-        assert not find_print_defects(build_badges(sheet))
-    else:
-        assert not find_print_defects(build_labels(sheet))
+@pytest.mark.parametrize("sheet", [name for name, layout in LABEL_SHEETS.items() if layout.is_cards])
+def test_cards_and_badges_are_clear_of_the_edges_on_every_card_sheet(sheet: str) -> None:
+    assert not find_print_defects(build_cards(sheet))
+    assert not find_print_defects(build_badges(sheet))
+
+
+@pytest.mark.parametrize("sheet", [name for name, layout in LABEL_SHEETS.items() if not layout.is_cards])
+def test_labels_are_clear_of_the_edges_on_every_label_sheet(sheet: str) -> None:
+    assert not find_print_defects(build_labels(sheet))
 
 
 @pytest.mark.release

@@ -75,8 +75,22 @@ JUNE_ORDER = SampleOrder(
 )
 AUGUST_ORDER = SampleOrder(602, date(2027, 8, 26), "Hana Henry", [OrderedMember("Hana Henry", "Adulte", 65)])
 FIGURES = {
-    2026: YearFigures(*map(Decimal, ("811", "300", "673.80", "1989.80", "130", "65"))),
-    2027: YearFigures(*map(Decimal, ("853.80", "320", "0", "1829.80", "215", "0"))),
+    2026: YearFigures(
+        income=Decimal(811),
+        expenses=Decimal(300),
+        advance=Decimal("673.80"),
+        bank=Decimal("1989.80"),
+        cash=Decimal(130),
+        online=Decimal(65),
+    ),
+    2027: YearFigures(
+        income=Decimal("853.80"),
+        expenses=Decimal(320),
+        advance=Decimal(0),
+        bank=Decimal("1829.80"),
+        cash=Decimal(215),
+        online=Decimal(0),
+    ),
 }
 CHEQUE = PaymentMethod.CHEQUE
 CASH = PaymentMethod.CASH
@@ -238,7 +252,7 @@ def test_three_seasons_give_the_figures_worked_out_by_hand(school: School, tmp_p
         assert sum(row.amount for row in report.categories if row.key is CategoryKey.GIFTS) == gifts
         assert read_report_figures(app, year) == FIGURES[year]
         assert read_fec_figures(app, year, tmp_path) == FIGURES[year]
-    assert [app.ledger.report(year).result for year in FIGURES] == [511, Decimal("533.80")]
+    assert [app.ledger.report(year).result for year in FIGURES] == [811 - 300, Decimal("853.80") - 320]
 
 
 def play_first_season(school: School) -> None:
@@ -257,6 +271,7 @@ def play_first_season(school: School) -> None:
         app.members.set_guardian(school.find_member_id(child), school.find_member_id("Alice"))
     record_statutes_and_officers(school)
 
+    # Each amount is the rate plus the activities. Zoé has 10 % off, Bruno 100 %, and Carla is asked for her household.
     asked = {"Alice": 90, "Léo": 190, "Zoé": 171, "Bruno": 0, "Carla": 130, "Denis": 0, "Emma": 190, "Farid": 60}
     assert school.list_asked(2026) == asked
     check_screens_agree(app, asked=Decimal(831), received=ZERO, earlier=ZERO, to_renew=set())
@@ -276,7 +291,7 @@ def play_first_season(school: School) -> None:
     assert [row.name for row in app.dues.debts_detail().list_debtors_to_remind(is_notice=False)] == ["Farid Faure"]
 
     # The household's cheque is one line of the slip, in the name of its payer.
-    assert school.deposit("2026-09-20") == 451
+    assert school.deposit("2026-09-20") == 90 + 190 + 171
     (slip,) = school.app.dues.deposit_slips()
     document = BytesIO()
     school.app.dues.write_deposit_slip(slip.id, document)
@@ -568,7 +583,7 @@ def test_held_cheques_leave_only_what_they_do_not_cover_to_remind(school: School
 
     school.pay("Emma", 5, year=2027)
     debtor = app.dues_letters.prepare_reminders().debtors[emma]
-    assert [(due.year, due.balance) for due in debtor.dues] == [(2027, 55)]
+    assert [(due.year, due.balance) for due in debtor.dues] == [(2027, 60 - 5)]
     assert debtor.find_hold(app.today, is_notice=False) is None
 
     # Depositing the cheques later does not change the standing of a past day.
@@ -576,19 +591,24 @@ def test_held_cheques_leave_only_what_they_do_not_cover_to_remind(school: School
     assert school.app.dues.dues_status(emma, date(2027, 1, 1)).standing is DuesStatus.CHEQUES_HELD
 
 
-@pytest.mark.parametrize("day", ["2026-09-01", "2026-11-20"])
-@pytest.mark.parametrize("is_balance_first", [False, True])
-def test_undated_payments_are_part_of_the_opening_balance_of_that_day(
-    school: School, day: str, is_balance_first: bool
-) -> None:
-    app = start_school(school, day)
-    opening = SaveAccount(name="Courant", opening_balance=Decimal(1360), opened_on=app.today)
+PAID_LIST = "Prénom;Nom;Tarif;Cotisation payée\nEmma;Durand;Adulte;oui\n"
 
-    if is_balance_first:
-        app.ledger.save_account(opening)
-    school.import_list("Prénom;Nom;Tarif;Cotisation payée\nEmma;Durand;Adulte;oui\n")
-    if not is_balance_first:
-        app.ledger.save_account(opening)
+
+@pytest.mark.parametrize("day", ["2026-09-01", "2026-11-20"])
+def test_undated_payments_are_part_of_an_opening_balance_entered_earlier_that_day(school: School, day: str) -> None:
+    app = start_school(school, day)
+    app.ledger.save_account(SaveAccount(name="Courant", opening_balance=Decimal(1360), opened_on=app.today))
+    school.import_list(PAID_LIST)
+
+    assert app.ledger.accounts()[0].balance == 1360
+    assert app.ledger.report().income == 60
+
+
+@pytest.mark.parametrize("day", ["2026-09-01", "2026-11-20"])
+def test_undated_payments_are_part_of_an_opening_balance_entered_later_that_day(school: School, day: str) -> None:
+    app = start_school(school, day)
+    school.import_list(PAID_LIST)
+    app.ledger.save_account(SaveAccount(name="Courant", opening_balance=Decimal(1360), opened_on=app.today))
 
     assert app.ledger.accounts()[0].balance == 1360
     assert app.ledger.report().income == 60
@@ -605,5 +625,5 @@ def test_a_season_paid_on_both_merged_records_pays_the_next_one(school: School) 
     assert app.dues.season_list().totals.credit == 5
 
     app.merge.unmerge(merge_id)
-    assert school.list_debts() == {"Emma": 55}
+    assert school.list_debts() == {"Emma": 60 - 5}
     assert app.dues.season_list().totals.credit == 0

@@ -1,5 +1,6 @@
 """Test that merging two records keeps the activities of both and the money on them, and that it can be undone."""
 
+from collections.abc import Callable
 from decimal import Decimal
 from typing import Any, NamedTuple
 
@@ -64,7 +65,7 @@ def test_paid_lessons_stay_paid_whichever_due_is_kept(app: Application, school: 
     (duplicate,) = app.merge.compare(old, new).duplicate_dues
     chosen = duplicate.calls[side]
     assert duplicate.staying == duplicate.calls[1].id
-    assert chosen.amount + chosen.added == 190
+    assert chosen.amount + chosen.added == 40 + 150
 
     app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new, staying=frozenset({chosen.id})))
 
@@ -78,25 +79,43 @@ def test_the_comparison_shows_both_enrolments(app: Application, school: School) 
     assert " ".join(enrolment.absorbed.split()) == "Normal · Piano · Réduction : 10 %"
 
 
-@pytest.mark.parametrize("is_paid", [True, False])
-@pytest.mark.parametrize("separates", [True, False])
-def test_both_activities_are_kept_and_go_back_when_the_merge_is_undone(
-    app: Application, school: School, is_paid: bool, separates: bool
+WITH_EACH_WAY_BACK = pytest.mark.parametrize(
+    "go_back",
+    [
+        pytest.param(lambda app, merge_id: app.merge.unmerge(merge_id), id="separated"),
+        pytest.param(lambda app, _merge_id: app.undo(), id="undone"),
+    ],
+)
+
+
+@WITH_EACH_WAY_BACK
+def test_two_unpaid_activities_are_owed_together_until_the_merge_is_reversed(
+    app: Application, school: School, go_back: Callable[[Application, int], object]
 ) -> None:
     old = school.add_max("Danse")
     new = school.add_max("Piano")
-    if is_paid:
-        school.pay(old, new)
     before = (school.read(old), school.read(new))
 
     merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
-    balance, credit = (0, 40) if is_paid else (280, 0)
-    assert school.read(old) == ({"Danse", "Piano"}, [40, 90, 150], balance, credit)
+    assert school.read(old) == Enrolment({"Danse", "Piano"}, [40, 90, 150], balance=40 + 90 + 150, credit=0)
 
-    if separates:
-        app.merge.unmerge(merge_id)
-    else:
-        app.undo()
+    go_back(app, merge_id)
+    assert (school.read(old), school.read(new)) == before
+
+
+@WITH_EACH_WAY_BACK
+def test_two_paid_activities_leave_the_second_rate_as_credit_until_the_merge_is_reversed(
+    app: Application, school: School, go_back: Callable[[Application, int], object]
+) -> None:
+    old = school.add_max("Danse")
+    new = school.add_max("Piano")
+    school.pay(old, new)
+    before = (school.read(old), school.read(new))
+
+    merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
+    assert school.read(old) == Enrolment({"Danse", "Piano"}, [40, 90, 150], balance=0, credit=40)
+
+    go_back(app, merge_id)
     assert (school.read(old), school.read(new)) == before
 
 
@@ -148,6 +167,8 @@ def test_activities_stay_with_their_money_if_it_was_used_since_the_merge(app: Ap
     school.pay(old, new)
     merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
     (due,) = (due for due in app.dues.member_dues(old) if not due.is_cancelled)
+
+    # Raising the due from 40 + 90 + 150 to 290 uses 10 of the credit that the merge left.
     app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(290), reason="Costume"))
 
     app.merge.unmerge(merge_id)

@@ -10,12 +10,10 @@ from sqlalchemy import select, update
 
 from secretariat.application import Application
 from secretariat.db.change_journal import journal_change
-from secretariat.features.association.models import PeriodLock
 from secretariat.features.events.commands.events import RegisterParticipant
-from secretariat.features.ledger.models import Payment, Receivable, Transaction
+from secretariat.features.ledger.models import Payment, Transaction
 from secretariat.features.ledger.reversals import refund_credit
-from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
-from secretariat.features.ledger.rules.kinds import PaymentMethod, ReceivableKind
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.errors import InUseError
 from tests.helpers.services import event_tickets
 from tests.helpers.services.accounting_sample import pay
@@ -28,33 +26,48 @@ from tests.helpers.tables import dump_tables
 pytestmark = pytest.mark.both_databases
 
 
-@pytest.mark.parametrize("is_locked", [False, True])
-def test_a_claim_and_a_gift_follow_the_merge_and_return(app: Application, is_locked: bool) -> None:
+def check_claim_and_gift_follow_and_return(
+    app: Application, *, kept_id: int, absorbed_id: int, claim: int, gift: int, booked_to: int | None
+) -> None:
+    """Merge two records, check who holds the claim and the gift, then check that separating restores every table."""
+    before = dump_tables(app.store)
+    effects = app.merge.compare(kept_id, absorbed_id).effects
+    assert "1 somme due, 1 opération comptable" in [effect.title for effect in effects]
+
+    merge_id = merge(app, kept_id, absorbed_id)
+    others = ReceivableFilter(party_id=kept_id, kinds=(ReceivableKind.OTHER,))
+    assert [row.id for row in app.ledger.receivables(others)] == [claim]
+    assert gift in [row.id for row in app.ledger.transactions(TransactionFilter(party_id=kept_id))]
+    with app.store.read() as unit:
+        assert unit.get(Receivable, claim).booked_to == booked_to
+        assert unit.get(Transaction, gift).booked_to == booked_to
+
+    returns = app.merge.preview_unmerge(merge_id).returns
+    assert {"1 somme due", "1 opération comptable"} <= {effect.title for effect in returns}
+    app.merge.unmerge(merge_id)
+    assert dump_tables(app.store) == before
+
+
+def test_a_claim_and_a_gift_follow_the_merge_and_return(app: Application) -> None:
     duplicates = prepare_duplicates(app)
     claim = add_claim(app, duplicates.new, date(2027, 3, 2))
     gift = add_gift(app, 50, date(2027, 3, 3), party_id=duplicates.new)
-    if is_locked:
-        with app.store.write("Locked") as unit:
-            unit.add(PeriodLock(until=date(2027, 3, 31), locked_on=app.today, locked_by=""))
-    before = dump_tables(app.store)
 
-    assert "1 somme due, 1 opération comptable" in [
-        effect.title for effect in app.merge.compare(duplicates.old, duplicates.new).effects
-    ]
+    check_claim_and_gift_follow_and_return(
+        app, kept_id=duplicates.old, absorbed_id=duplicates.new, claim=claim, gift=gift, booked_to=None
+    )
 
-    merge_id = merge(app, duplicates.old, duplicates.new)
-    others = ReceivableFilter(party_id=duplicates.old, kinds=(ReceivableKind.OTHER,))
-    assert [row.id for row in app.ledger.receivables(others)] == [claim]
-    assert gift in [row.id for row in app.ledger.transactions(TransactionFilter(party_id=duplicates.old))]
-    with app.store.read() as unit:
-        booked_to = {unit.get(Receivable, claim).booked_to, unit.get(Transaction, gift).booked_to}
-    assert booked_to == {duplicates.new if is_locked else None}
 
-    assert {"1 somme due", "1 opération comptable"} <= {
-        effect.title for effect in app.merge.preview_unmerge(merge_id).returns
-    }
-    app.merge.unmerge(merge_id)
-    assert dump_tables(app.store) == before
+def test_a_claim_and_a_gift_of_a_locked_period_follow_but_stay_booked_to_the_absorbed_record(app: Application) -> None:
+    duplicates = prepare_duplicates(app)
+    claim = add_claim(app, duplicates.new, date(2027, 3, 2))
+    gift = add_gift(app, 50, date(2027, 3, 3), party_id=duplicates.new)
+    with app.store.write("Locked") as unit:
+        unit.add(PeriodLock(until=date(2027, 3, 31), locked_on=app.today, locked_by=""))
+
+    check_claim_and_gift_follow_and_return(
+        app, kept_id=duplicates.old, absorbed_id=duplicates.new, claim=claim, gift=gift, booked_to=duplicates.new
+    )
 
 
 def test_a_held_cheque_returns_to_its_own_due(app: Application) -> None:

@@ -1,5 +1,7 @@
 """Test merging, deleting, exporting and erasing the members of households, children and guardians."""
 
+from collections import Counter
+from collections.abc import Callable
 from datetime import timedelta
 from typing import NamedTuple
 
@@ -37,8 +39,9 @@ def load_links(app: Application) -> FamilyLinks:
     """Return the households and guardians, after checking the file and that no household has one person."""
     with app.store.read() as unit:
         households = load_household_ids(unit.session)
-        assert unit.session.scalar(select(func.count(Household.id))) == len({*households.values()})
-        assert all([*households.values()].count(id_) > 1 for id_ in households.values())
+        sizes = Counter(households.values())
+        assert unit.session.scalar(select(func.count(Household.id))) == len(sizes)
+        assert all(size > 1 for size in sizes.values())
         guardians = load_guardian_ids(unit.session)
     assert app.store.check_integrity() == "ok"
     return FamilyLinks(households, guardians)
@@ -98,15 +101,26 @@ def test_deleting_the_last_child_deletes_the_guardian_and_undo_restores(app: App
     assert load_links(app) == before
 
 
-@pytest.mark.parametrize("action", ["delete", "organisation", "death"])
-def test_child_loses_a_guardian_who_is_gone(app: Application, families: Families, action: str) -> None:
+def delete(app: Application, party_id: int) -> None:
+    app.members.delete_members([party_id])
+
+
+def turn_into_organisation(app: Application, party_id: int) -> None:
+    app.members.toggle_member_kind(party_id)
+
+
+def record_death(app: Application, party_id: int) -> None:
+    app.members.change_state(ChangeState(party_id=party_id, state=State.DECEASED, since=app.today))
+
+
+@pytest.mark.parametrize("remove", [delete, turn_into_organisation, record_death])
+def test_a_person_who_is_gone_is_no_longer_a_guardian_or_a_housemate(
+    app: Application, families: Families, remove: Callable[[Application, int], None]
+) -> None:
     app.members.set_guardian(families.hugo, families.monique)
-    if action == "delete":
-        app.members.delete_members([families.monique])
-    elif action == "organisation":
-        app.members.toggle_member_kind(families.monique)
-    else:
-        app.members.change_state(ChangeState(party_id=families.monique, state=State.DECEASED, since=app.today))
+
+    remove(app, families.monique)
+
     assert load_links(app).guardians == {families.lea: families.mother}
     assert app.members.member(families.jean_pierre).household == ()
 

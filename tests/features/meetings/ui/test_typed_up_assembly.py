@@ -15,11 +15,12 @@ from PySide6.QtWidgets import QAbstractButton
 
 from secretariat import bootstrap
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.questions import answering
+from secretariat.core.questions import ActionQuestion, answering
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, NewMeetingRoute
+from secretariat.features.meetings.rows import MeetingAttendanceRow
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.ui.meeting_labels import format_short_title
 from secretariat.features.meetings.ui.meeting_steps import build_meeting_steps

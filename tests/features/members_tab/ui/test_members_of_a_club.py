@@ -267,6 +267,7 @@ def test_the_merge_dialog_shows_both_enrolments_and_the_resulting_due(club: Memb
     dialog = find_dialog(club, MergeDialog)
     shown = " ".join(" ".join(label.text() for label in dialog.findChildren(QLabel)).split())
     dialog.reject()
+    # The due is 40 + 90 + 150, and the rate of 40 was paid on both records.
     for text in ("Normal · Danse", "Normal · Piano", "sera de 280,00 €", " 40,00 € payés en trop"):
         assert text in shown
 
@@ -315,6 +316,8 @@ def test_the_footer_counts_the_dues_of_a_household_once(club: MembersPage) -> No
     club.app.members.group_into_household(ids)
     club.app.members.bulk_change(BulkChange(party_ids=ids, category_id=couple.id))
     wait(club)
+
+    # The couple owes 65 between them; Hugo and Zoé owe 40 each.
     for search, owed in (("", "145,00"), ("duval", "65,00"), ("michel", "65,00")):
         club.toolbar.search.setText(search)
         club.footer_controller.update_counts()
@@ -430,31 +433,39 @@ def test_an_activity_given_to_ticked_members_is_a_group_to_search_filter_and_pri
     assert "Piano" in club.view.notes(club.view.shown_rows())[0]
 
 
-@pytest.mark.parametrize(
-    ("key", "typed", "conflicts"), [("email", "zoe@example.org", []), ("street", "9 rue Neuve", ["street", "city"])]
-)
-def test_concurrent_edits_of_different_fields_ask_only_within_the_address(
-    club: MembersPage, key: str, typed: str, conflicts: list[str]
-) -> None:
-    members = club.app.members
-    zoe = members.member(find_row(club, "Zoé").id)
-    editor = open_form(club, "Zoé")
+def submit_after_city_changed_elsewhere(page: MembersPage, key: str, typed: str) -> int:
+    """Type in Zoé's form, submit it after another workstation changed her city, and return her id."""
+    members = page.app.members
+    zoe = members.member(find_row(page, "Zoé").id)
+    editor = open_form(page, "Zoé")
     editor.form.fields[key].control.setText(typed)
     with RetryableOperation(device="Autre poste").activate():
         members.edit_member(EditMember(party_id=zoe.id, version=zoe.version, city="Ailleurs"))
 
     editor.submit()
-    wait(club)
-    if conflicts:
-        dialog = find_dialog(club, MemberConflictDialog)
-        assert dialog.keys == conflicts
-        dialog.choose("city", mine=False)
-        dialog.resolve()
-        wait(club)
+    wait(page)
+    return zoe.id
 
-    saved = members.member(zoe.id)
-    assert getattr(saved, key) == typed
-    assert saved.city == "Ailleurs"
+
+def test_concurrent_edits_of_the_email_and_the_city_are_both_saved(club: MembersPage) -> None:
+    zoe_id = submit_after_city_changed_elsewhere(club, "email", "zoe@example.org")
+
+    saved = club.app.members.member(zoe_id)
+    assert (saved.email, saved.city) == ("zoe@example.org", "Ailleurs")
+    assert not club.editing.is_open
+
+
+def test_concurrent_edits_within_the_address_are_saved_as_the_user_chooses(club: MembersPage) -> None:
+    zoe_id = submit_after_city_changed_elsewhere(club, "street", "9 rue Neuve")
+
+    dialog = find_dialog(club, MemberConflictDialog)
+    assert dialog.keys == ["street", "city"]
+    dialog.choose("city", mine=False)
+    dialog.resolve()
+    wait(club)
+
+    saved = club.app.members.member(zoe_id)
+    assert (saved.street, saved.city) == ("9 rue Neuve", "Ailleurs")
     assert not club.editing.is_open
 
 

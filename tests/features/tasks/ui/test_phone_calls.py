@@ -135,31 +135,45 @@ def test_on_a_firm_a_search_for_death_records_the_death_of_its_contact(
     ]
 
 
-@pytest.mark.parametrize("is_wanted", [True, False])
-def test_tasks_in_the_notes_field_are_created_once_unless_dismissed(
-    demo_window: MainWindow, qtbot: Any, is_wanted: bool
-) -> None:
+def type_notes_with_one_task(window: MainWindow, qtbot: Any, notes: str) -> Any:
+    """Fill in the form of the prospect Lumen, check that it announces one new task, and return the editor."""
+    page = window.current_page()
+    until(window, lambda: page.editing.is_open, qtbot)
+    editor = page.editing.editor
+    editor.form.fields["name"].control.setText("Lumen")
+    editor.form.fields["notes"].control.setPlainText(notes)
+    assert editor.form.fields["notes"].message.count("À faire") == 1
+    return editor
+
+
+def submit_prospect(window: MainWindow, qtbot: Any, editor: Any) -> list[str]:
+    """Save the prospect Lumen, and return the texts of its tasks."""
+    page = window.current_page()
+    editor.submit()
+    until(window, lambda: not page.editing.is_open and page.view.current_row().name == "Lumen", qtbot)
+    return sorted(task.text for task in get_app(window).overview.load_record(page.view.current_row().id).tasks)
+
+
+def test_each_task_in_the_notes_field_is_created_once(demo_window: MainWindow, qtbot: Any) -> None:
     demo_window.go_to(NewMemberRoute(is_prospect=True))
-    app = get_app(demo_window)
-    page = demo_window.current_page()
+    editor = type_notes_with_one_task(demo_window, qtbot, "Rappeler mercredi")
+    assert submit_prospect(demo_window, qtbot, editor) == ["Rappeler Lumen"]
 
-    def record(notes: str) -> list[str]:
-        until(demo_window, lambda: page.editing.is_open, qtbot)
-        editor = page.editing.editor
-        editor.form.fields["name"].control.setText("Lumen")
-        editor.form.fields["notes"].control.setPlainText(notes)
-        assert editor.form.fields["notes"].message.count("À faire") == 1
-        if not is_wanted:
-            editor.note_tasks.dismiss_button.click()
-        editor.submit()
-        until(demo_window, lambda: not page.editing.is_open and page.view.current_row().name == "Lumen", qtbot)
-        return sorted(task.text for task in app.overview.load_record(page.view.current_row().id).tasks)
+    demo_window.current_page().edit_record()
+    editor = type_notes_with_one_task(demo_window, qtbot, "Rappeler mercredi. Envoyer le plan demain")
+    assert submit_prospect(demo_window, qtbot, editor) == ["Envoyer le plan", "Rappeler Lumen"]
 
-    assert record("Rappeler mercredi") == (["Rappeler Lumen"] if is_wanted else [])
 
-    page.edit_record()
-    tasks = record("Rappeler mercredi. Envoyer le plan demain")
-    assert tasks == (["Envoyer le plan", "Rappeler Lumen"] if is_wanted else [])
+def test_dismissed_tasks_in_the_notes_field_are_not_created(demo_window: MainWindow, qtbot: Any) -> None:
+    demo_window.go_to(NewMemberRoute(is_prospect=True))
+    editor = type_notes_with_one_task(demo_window, qtbot, "Rappeler mercredi")
+    editor.note_tasks.dismiss_button.click()
+    assert submit_prospect(demo_window, qtbot, editor) == []
+
+    demo_window.current_page().edit_record()
+    editor = type_notes_with_one_task(demo_window, qtbot, "Rappeler mercredi. Envoyer le plan demain")
+    editor.note_tasks.dismiss_button.click()
+    assert submit_prospect(demo_window, qtbot, editor) == []
 
 
 def test_the_search_preview_does_not_scroll_while_its_height_is_capped(
