@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 from decimal import Decimal
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
@@ -32,27 +32,70 @@ _MAIN = "Animation de la filière"
 _FAIR = "Salon du numérique"
 _FIRMS = "Accompagnement des entreprises"
 _GREEN = "Numérique responsable"
-_YEARLY_ACTIONS = (_MAIN, _FAIR, _FIRMS)
+_ASKED_BY_ACTION = {_MAIN: 120_000, _FAIR: 45_000, _FIRMS: 20_000}  # in each past year
 _FRANCS_PER_EURO = 60  # a scale for the demo's amounts, not an exchange rate
 _NOT_REPORTED = date.max  # the date of a financial report that is not sent yet
 
 
 class _DemoExpense(NamedTuple):
-    """Describe a yearly expense, with each yearly action's percentage and budget. The rest is overhead."""
+    """Describe a yearly expense, paid in April and October. What no action is charged with is overhead."""
 
     label: str
     category: CategoryKey
-    paid: int
-    percents: tuple[int, int, int]
-    budgets: tuple[int, int, int]
+    yearly_amount: int
+    day_of_month: int
+    percent_by_action: dict[str, int]
+    budget_by_action: dict[str, int]
+
+
+class _StepDates(NamedTuple):
+    """Hold the date of a step, which is either done or still due."""
+
+    done_on: date | None = None
+    due_on: date | None = None
 
 
 _EXPENSES = (
-    _DemoExpense("Salaires, 3 postes", CategoryKey.SALARIES, 168_000, (60, 25, 15), (100_000, 42_000, 25_000)),
-    _DemoExpense("Salles et traiteurs", CategoryKey.RENT, 38_500, (70, 30, 0), (30_000, 11_500, 0)),
-    _DemoExpense("Intervenants", CategoryKey.PROFESSIONAL_FEES, 24_000, (85, 0, 15), (22_000, 0, 3_500)),
-    _DemoExpense("Communication", CategoryKey.ADVERTISING, 18_000, (50, 40, 10), (8_500, 7_000, 1_800)),
-    _DemoExpense("Frais du siège", CategoryKey.OTHER_EXPENSES, 27_000, (35, 10, 20), (9_500, 2_700, 5_400)),
+    _DemoExpense(
+        label="Salaires, 3 postes",
+        category=CategoryKey.SALARIES,
+        yearly_amount=168_000,
+        day_of_month=20,
+        percent_by_action={_MAIN: 60, _FAIR: 25, _FIRMS: 15},
+        budget_by_action={_MAIN: 100_000, _FAIR: 42_000, _FIRMS: 25_000},
+    ),
+    _DemoExpense(
+        label="Salles et traiteurs",
+        category=CategoryKey.RENT,
+        yearly_amount=38_500,
+        day_of_month=21,
+        percent_by_action={_MAIN: 70, _FAIR: 30},
+        budget_by_action={_MAIN: 30_000, _FAIR: 11_500, _FIRMS: 0},
+    ),
+    _DemoExpense(
+        label="Intervenants",
+        category=CategoryKey.PROFESSIONAL_FEES,
+        yearly_amount=24_000,
+        day_of_month=22,
+        percent_by_action={_MAIN: 85, _FIRMS: 15},
+        budget_by_action={_MAIN: 22_000, _FAIR: 0, _FIRMS: 3_500},
+    ),
+    _DemoExpense(
+        label="Communication",
+        category=CategoryKey.ADVERTISING,
+        yearly_amount=18_000,
+        day_of_month=23,
+        percent_by_action={_MAIN: 50, _FAIR: 40, _FIRMS: 10},
+        budget_by_action={_MAIN: 8_500, _FAIR: 7_000, _FIRMS: 1_800},
+    ),
+    _DemoExpense(
+        label="Frais du siège",
+        category=CategoryKey.OTHER_EXPENSES,
+        yearly_amount=27_000,
+        day_of_month=24,
+        percent_by_action={_MAIN: 35, _FAIR: 10, _FIRMS: 20},
+        budget_by_action={_MAIN: 9_500, _FAIR: 2_700, _FIRMS: 5_400},
+    ),
 )
 _HALF_YEAR_SALES = 62_000  # pays for what the funders do not
 _SMALL_DEMO_HALF_YEAR_SALES = 94_000  # this year, the small demo has the same expenses but two grants fewer
@@ -87,26 +130,39 @@ def create_demo_grants(app: Application, profile: DemoProfile, today: date, *, i
         town = "Ville de Nouméa"
         europe = "Gouvernement de la Nouvelle-Calédonie"
 
-    builder = _DemoGrantBuilder(app, today, 1 if is_metropole else _FRANCS_PER_EURO)
-    funders = (region, "État", town)
-    last_main_id = _create_last_year(builder, funders, today)
+    builder = _DemoGrantBuilder(app, today, units=1 if is_metropole else _FRANCS_PER_EURO)
+    funder_by_action = {_MAIN: region, _FAIR: "État", _FIRMS: town}
+    last_main_id = _create_last_year(builder, funder_by_action, today)
     main_id = app.service(GrantsService).renew_grant(last_main_id)
     _create_this_year(builder, main_id, town, today.year, is_full_demo=is_full_demo)
     _create_next_application(builder, europe, today)
     if is_full_demo:
-        _create_settled_year(builder, funders, today.year - 2)
+        _create_settled_year(builder, funder_by_action, today.year - 2)
 
 
-def _create_last_year(builder: _DemoGrantBuilder, funders: tuple[str, ...], today: date) -> int:
+def _create_last_year(builder: _DemoGrantBuilder, funder_by_action: dict[str, str], today: date) -> int:
     """Create last year's three grants, and return the id of the main one."""
     year = today.year - 1
-    main, fair, firms = builder.create_year(funders, year, 100)
+    grant_ids = builder.create_year(funder_by_action, year, spent_percent=100)
+    main = grant_ids[_MAIN]
     builder.save_report_answers(main)
-    builder.record_steps(main, year, 120_000, 72_000, date(today.year, 6, 30), cap_percent=75, reference=f"{year}-118")
+    builder.record_steps(
+        main,
+        year,
+        granted=120_000,
+        advance=72_000,
+        reported_on=date(today.year, 6, 30),
+        cap_percent=75,
+        reference=f"{year}-118",
+    )
 
-    sent_on = max(date(today.year, 1, 1), min(date(today.year, 6, 24), today - timedelta(days=7)))
-    builder.record_steps(fair, year, 45_000, 45_000, sent_on, reference=f"FNADT-{year}-07")
-    builder.record_steps(firms, year, 20_000, 20_000, sent_on)
+    # The two other reports are already sent: a week ago, but between 1 January and 24 June.
+    week_ago = today - timedelta(days=7)
+    sent_on = max(date(today.year, 1, 1), min(date(today.year, 6, 24), week_ago))
+    builder.record_steps(
+        grant_ids[_FAIR], year, granted=45_000, advance=45_000, reported_on=sent_on, reference=f"FNADT-{year}-07"
+    )
+    builder.record_steps(grant_ids[_FIRMS], year, granted=20_000, advance=20_000, reported_on=sent_on)
 
     builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, f"Convention {year}-118")
     builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, f"Factures et paies {year}")
@@ -116,15 +172,20 @@ def _create_last_year(builder: _DemoGrantBuilder, funders: tuple[str, ...], toda
 def _create_this_year(builder: _DemoGrantBuilder, main: int, town: str, year: int, *, is_full_demo: bool) -> None:
     """Complete the renewed main grant and, in the full demo, add the two others."""
     if is_full_demo:
-        fair = builder.create_application("État", _FAIR, 45_000, year)
-        firms = builder.create_application(town, _FIRMS, 22_000, year)
-        builder.record_expenses([main, fair, firms], year, 100, _HALF_YEAR_SALES)
-        builder.record_steps(fair, year, 42_000, 42_000, _NOT_REPORTED, reference=f"FNADT-{year}-11")
-        builder.record_steps(firms, year, 22_000, 22_000, _NOT_REPORTED)
+        fair = builder.create_application("État", _FAIR, asked=45_000, year=year)
+        firms = builder.create_application(town, _FIRMS, asked=22_000, year=year)
+        grant_ids = {_MAIN: main, _FAIR: fair, _FIRMS: firms}
+        builder.record_expenses(grant_ids, year, spent_percent=100, half_year_sales=_HALF_YEAR_SALES)
+        builder.record_steps(
+            fair, year, granted=42_000, advance=42_000, reported_on=_NOT_REPORTED, reference=f"FNADT-{year}-11"
+        )
+        builder.record_steps(firms, year, granted=22_000, advance=22_000, reported_on=_NOT_REPORTED)
     else:
-        builder.record_expenses([main], year, 100, _SMALL_DEMO_HALF_YEAR_SALES)
+        builder.record_expenses({_MAIN: main}, year, spent_percent=100, half_year_sales=_SMALL_DEMO_HALF_YEAR_SALES)
 
-    builder.record_steps(main, year, 120_000, 72_000, _NOT_REPORTED, cap_percent=75, reference=f"{year}-096")
+    builder.record_steps(
+        main, year, granted=120_000, advance=72_000, reported_on=_NOT_REPORTED, cap_percent=75, reference=f"{year}-096"
+    )
     if builder.service.detail(main).row.step(GrantStepKind.CONVENTION).done_on:
         builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, f"Convention {year}-096")
         builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, f"Factures et paies {year}")
@@ -133,7 +194,7 @@ def _create_this_year(builder: _DemoGrantBuilder, main: int, town: str, year: in
 
 def _create_next_application(builder: _DemoGrantBuilder, funder: str, today: date) -> None:
     """Create an application for next year that is still to be sent."""
-    green = builder.create_application(funder, _GREEN, 54_000, today.year + 1)
+    green = builder.create_application(funder, _GREEN, asked=54_000, year=today.year + 1)
     builder.save_budget(green, today.year + 1, {CategoryKey.SALARIES: 52_000, CategoryKey.PROFESSIONAL_FEES: 38_000})
     builder.attach_placeholder(green, GrantStepKind.REQUEST, GrantDocumentKind.STATUTES, "Statuts")
     builder.attach_placeholder(green, GrantStepKind.REQUEST, GrantDocumentKind.BUDGET, f"Budget {today.year}")
@@ -143,12 +204,23 @@ def _create_next_application(builder: _DemoGrantBuilder, funder: str, today: dat
     )
 
 
-def _create_settled_year(builder: _DemoGrantBuilder, funders: tuple[str, ...], year: int) -> None:
+def _create_settled_year(builder: _DemoGrantBuilder, funder_by_action: dict[str, str], year: int) -> None:
+    """Create the three grants of an earlier year, whose reports are all sent."""
     sent_on = date(year + 1, 6, 24)
-    main, fair, firms = builder.create_year(funders, year, 98)
-    builder.record_steps(main, year, 110_000, 66_000, sent_on, cap_percent=75, reference=f"{year}-131")
-    builder.record_steps(fair, year, 40_000, 40_000, sent_on, reference=f"FNADT-{year}-04")
-    builder.record_steps(firms, year, 18_000, 18_000, sent_on)
+    grant_ids = builder.create_year(funder_by_action, year, spent_percent=98)
+    builder.record_steps(
+        grant_ids[_MAIN],
+        year,
+        granted=110_000,
+        advance=66_000,
+        reported_on=sent_on,
+        cap_percent=75,
+        reference=f"{year}-131",
+    )
+    builder.record_steps(
+        grant_ids[_FAIR], year, granted=40_000, advance=40_000, reported_on=sent_on, reference=f"FNADT-{year}-04"
+    )
+    builder.record_steps(grant_ids[_FIRMS], year, granted=18_000, advance=18_000, reported_on=sent_on)
 
 
 class _DemoGrantBuilder:
@@ -164,50 +236,55 @@ class _DemoGrantBuilder:
         self._units = Decimal(units)
         self._category_ids = {category.key: category.id for category in app.ledger.categories()}
 
-    def create_application(self, funder: str, action: str, asked: int, year: int) -> int:
+    def create_application(self, funder: str, action: str, *, asked: int, year: int) -> int:
         """Create a grant application and return its id."""
         command = SaveGrant(funder=funder, action=action, asked=asked * self._units, year_from=year)
         return int(self.service.save_grant(command))
 
-    def create_year(self, funders: tuple[str, ...], year: int, percent: int) -> list[int]:
-        """Create a grant for each of the three actions and return their ids.
+    def create_year(self, funder_by_action: dict[str, str], year: int, *, spent_percent: int) -> dict[str, int]:
+        """Create a grant for each action, with the year's expenses, and return their ids by action.
 
         Args:
-            percent: Percentage of the usual expenses that was paid that year.
+            spent_percent: Percentage of the usual expenses that was paid that year.
         """
-        ids = [
-            self.create_application(funder, action, asked, year)
-            for funder, action, asked in zip(funders, _YEARLY_ACTIONS, (120_000, 45_000, 20_000), strict=True)
-        ]
-        self.record_expenses(ids, year, percent, _HALF_YEAR_SALES)
-        return ids
+        grant_ids = {}
+        for action, funder in funder_by_action.items():
+            grant_ids[action] = self.create_application(funder, action, asked=_ASKED_BY_ACTION[action], year=year)
+        self.record_expenses(grant_ids, year, spent_percent=spent_percent, half_year_sales=_HALF_YEAR_SALES)
+        return grant_ids
 
     def save_budget(self, subsidy_id: int, year: int, amounts: dict[CategoryKey, int]) -> None:
         """Set the budget of a grant's action."""
         by_id = {self._category_ids[key]: amount * self._units for key, amount in amounts.items()}
         self.service.save_budget(SaveActionBudget(subsidy_id=subsidy_id, year=year, amounts=by_id))
 
-    def record_expenses(self, ids: list[int], year: int, percent: int, half_year_sales: int) -> None:
-        """Give the three actions' grants their budget, then pay each expense in two halves and share it.
+    def record_expenses(
+        self, grant_ids: dict[str, int], year: int, *, spent_percent: int, half_year_sales: int
+    ) -> None:
+        """Give the grants their budget, record the sales, then pay each expense in two halves and share it.
 
         Args:
-            percent: Percentage of the usual expenses that is paid that year.
+            grant_ids: The id of each action's grant, including the main one.
+            spent_percent: Percentage of the usual expenses that is paid that year.
         """
-        for index, subsidy_id in enumerate(ids):
-            self.save_budget(subsidy_id, year, {expense.category: expense.budgets[index] for expense in _EXPENSES})
+        for action, subsidy_id in grant_ids.items():
+            budget = {expense.category: expense.budget_by_action[action] for expense in _EXPENSES}
+            self.save_budget(subsidy_id, year, budget)
 
         sales = SplitDraft(half_year_sales * self._units, category_id=self._category_ids[CategoryKey.SERVICES])
         self._record_if_past(sales, "Stands et prestations", date(year, 3, 25), date(year, 9, 25))
 
-        for day, expense in enumerate(_EXPENSES, 20):
-            half = expense.paid * percent // 200
+        for expense in _EXPENSES:
+            spent = expense.yearly_amount * spent_percent // 100
+            half = spent // 2
             split = SplitDraft(-half * self._units, category_id=self._category_ids[expense.category])
+            day = expense.day_of_month
             expense_ids = self._record_if_past(split, expense.label, date(year, 4, day), date(year, 10, day))
-            shares = tuple(
-                (name, share) for name, share in zip(_YEARLY_ACTIONS, expense.percents, strict=True) if share
-            )
             if expense_ids:
-                self.service.share_expenses(ShareExpenses(subsidy_id=ids[0], expense_ids=expense_ids, shares=shares))
+                shares = tuple(expense.percent_by_action.items())
+                self.service.share_expenses(
+                    ShareExpenses(subsidy_id=grant_ids[_MAIN], expense_ids=expense_ids, shares=shares)
+                )
 
     def _record_if_past(self, split: SplitDraft, description: str, *days: date) -> tuple[int, ...]:
         """Record a transaction on each of the days up to today, and return their ids."""
@@ -223,19 +300,19 @@ class _DemoGrantBuilder:
         answers = _REPORT | {rent_key: "Des adhérents ont prêté leurs salles."}
         self.service.save_answers(SaveGrantAnswers(subsidy_id=subsidy_id, answers=answers))
 
-    def _build_step_dates(self, subsidy_id: int, day: date) -> dict[str, Any]:
+    def _build_step_dates(self, day: date) -> _StepDates:
         if day <= self._today:
-            return {"subsidy_id": subsidy_id, "done_on": day}
-        return {"subsidy_id": subsidy_id, "due_on": day}
+            return _StepDates(done_on=day)
+        return _StepDates(due_on=day)
 
     def record_steps(
         self,
         subsidy_id: int,
         year: int,
+        *,
         granted: int,
         advance: int,
         reported_on: date,
-        *,
         reference: str = "",
         cap_percent: int | None = None,
     ) -> None:
@@ -243,42 +320,54 @@ class _DemoGrantBuilder:
 
         Only a grant with a ``reference`` has an agreement.
         """
-        service = self.service
-        service.set_step_dates(
-            SetGrantStepDates(**self._build_step_dates(subsidy_id, date(year - 1, 10, 14)), kind=GrantStepKind.REQUEST)
+        request = self._build_step_dates(date(year - 1, 10, 14))
+        self.service.set_step_dates(
+            SetGrantStepDates(
+                subsidy_id=subsidy_id, kind=GrantStepKind.REQUEST, done_on=request.done_on, due_on=request.due_on
+            )
         )
 
         decided_on = date(year, 1, 12)
-        is_decided = decided_on <= self._today
-        service.record_decision(
-            RecordGrantDecision(
-                **self._build_step_dates(subsidy_id, decided_on), granted=granted * self._units if is_decided else None
-            )
-        )
-        if not is_decided:
+        if decided_on > self._today:
+            self.service.record_decision(RecordGrantDecision(subsidy_id=subsidy_id, due_on=decided_on))
             return
+        self.service.record_decision(
+            RecordGrantDecision(subsidy_id=subsidy_id, done_on=decided_on, granted=granted * self._units)
+        )
 
         if reference:
-            agreement_dates = self._build_step_dates(subsidy_id, date(year, 3, 12))
-            service.record_agreement(
-                RecordGrantAgreement(**agreement_dates, reference=reference, cap_percent=cap_percent)
+            agreement = self._build_step_dates(date(year, 3, 12))
+            self.service.record_agreement(
+                RecordGrantAgreement(
+                    subsidy_id=subsidy_id,
+                    done_on=agreement.done_on,
+                    due_on=agreement.due_on,
+                    reference=reference,
+                    cap_percent=cap_percent,
+                )
             )
-        service.save_instalment(
-            SaveGrantInstalment(**self._build_step_dates(subsidy_id, date(year, 4, 3)), amount=advance * self._units)
-        )
+        self._save_instalment(subsidy_id, GrantStepKind.ADVANCE, date(year, 4, 3), amount=advance)
 
         if reported_on <= self._today:
-            service.set_step_dates(
+            self.service.set_step_dates(
                 SetGrantStepDates(subsidy_id=subsidy_id, kind=GrantStepKind.REPORT, done_on=reported_on)
             )
             if granted > advance:
-                service.save_instalment(
-                    SaveGrantInstalment(
-                        **self._build_step_dates(subsidy_id, date(year + 1, 9, 15)),
-                        kind=GrantStepKind.BALANCE,
-                        amount=(granted - advance) * self._units,
-                    )
+                self._save_instalment(
+                    subsidy_id, GrantStepKind.BALANCE, date(year + 1, 9, 15), amount=granted - advance
                 )
+
+    def _save_instalment(self, subsidy_id: int, kind: GrantStepKind, day: date, *, amount: int) -> None:
+        dates = self._build_step_dates(day)
+        self.service.save_instalment(
+            SaveGrantInstalment(
+                subsidy_id=subsidy_id,
+                kind=kind,
+                amount=amount * self._units,
+                done_on=dates.done_on,
+                due_on=dates.due_on,
+            )
+        )
 
     def attach_placeholder(
         self, subsidy_id: int, step: GrantStepKind, document_kind: GrantDocumentKind, title: str

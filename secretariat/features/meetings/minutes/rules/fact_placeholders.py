@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import hashlib
 import re
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, time
@@ -22,10 +23,15 @@ from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.minutes.rules.paragraphs import join_paragraphs, split_paragraphs
 from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, MinutesPosition
 
-_REFERENCE = re.compile(rf"^\{{\{{(?P<key>(?:{'|'.join(MinutesEntryKind)})(?: \w+)*)\}}\}}$", re.MULTILINE)
+# Matches a line such as "{{vote 12}}". The key is a kind of entry, followed by any words that identify the fact.
+_ANY_KIND = "|".join(MinutesEntryKind)
+_REFERENCE = re.compile(r"^\{\{(?P<key>(?:" + _ANY_KIND + r")(?: \w+)*)\}\}$", re.MULTILINE)
+
+# Matches what follows the reference of a reworded fact: the line of the digest, then the quoted lines.
 _REWORDING = re.compile(r"\n\{\{(?P<digest>[0-9a-f]{8})\}\}(?P<quoted>(?:\n>.*)*)")
+
 _HEADINGS = (MinutesEntryKind.OPENING, MinutesEntryKind.ITEM, MinutesEntryKind.END)
-_HEADING_WEIGHT = 1_000
+_HEADING_WEIGHT = 1_000  # any other fact weighs 1, so facts move rather than their heading
 _SECTION_STARTS = (
     MinutesEntryKind.PART,
     MinutesEntryKind.ITEM,
@@ -114,9 +120,11 @@ def parse_fact_reference(paragraph: str) -> str:
 
 def format_rewording(entry: MinutesEntry, paragraphs: Sequence[str]) -> str:
     """Format the stored paragraph of a fact that the user worded as ``paragraphs``; none removes its text."""
-    lines = [f"> {line}" if line else ">" for line in join_paragraphs(paragraphs).split("\n")[:-1]]
+    # Every line ends with a newline, so the last piece of the split is empty and is not a line.
+    lines = join_paragraphs(paragraphs).split("\n")[:-1]
+    quoted_lines = [f"> {line}" if line else ">" for line in lines]
     digest = _compute_digest(entry.proposed or entry.blocks)
-    return "\n".join((format_fact_reference(entry.key), format_fact_reference(digest), *lines))
+    return "\n".join((format_fact_reference(entry.key), format_fact_reference(digest), *quoted_lines))
 
 
 def _compute_digest(blocks: Sequence[str]) -> str:
@@ -188,41 +196,60 @@ def sync_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
     references = [_Reference(index, ranks[key]) for index, key in enumerate(keys) if key in ranks]
     anchors = _select_anchors(references, entries)
 
-    # Attach each typed paragraph to the last reference before it that stays in place.
-    typed_after: dict[int, list[str]] = {}
-    reworded: dict[str, str] = {}
-    rank = _BEFORE_FIRST_ENTRY
-    for index, (part, key) in enumerate(zip(parts, keys, strict=True)):
-        rank = anchors.get(index, rank)
-        if not key or key in placed_keys:
-            placed_keys.discard(key)
-            reworded[key] = part
-            typed_after.setdefault(rank, []).append(part)
-        elif rewording := _parse_rewording(part):
-            if key not in reworded:
-                reworded[key] = part
-            elif part != reworded[key]:
-                typed_after.setdefault(rank, []).extend(rewording.paragraphs)
+    fact_paragraphs = _select_fact_paragraphs(parts, keys, placed_keys)
 
-    output = typed_after.get(_BEFORE_FIRST_ENTRY, [])
+    # Attach each paragraph that does not move to the last anchor before it.
+    paragraphs_after: dict[int, list[str]] = defaultdict(list)
+    anchor_rank = _BEFORE_FIRST_ENTRY
+    for position, (part, key) in enumerate(zip(parts, keys, strict=True)):
+        anchor_rank = anchors.get(position, anchor_rank)
+        is_typed_text = not key
+        is_placed_fact = key in placed_keys and position == keys.index(key)  # only its first mention
+        rewording = _parse_rewording(part)
+        if is_typed_text or is_placed_fact:
+            paragraphs_after[anchor_rank].append(part)
+        elif rewording and part != fact_paragraphs[key]:
+            # The fact already has another wording, so this one becomes typed text.
+            paragraphs_after[anchor_rank].extend(rewording.paragraphs)
+
+    output = list(paragraphs_after[_BEFORE_FIRST_ENTRY])
     for key, rank in ranks.items():
-        output += [reworded.get(key, format_fact_reference(key)), *typed_after.get(rank, ())]
+        output.append(fact_paragraphs.get(key, format_fact_reference(key)))
+        output.extend(paragraphs_after[rank])
     return join_paragraphs(output)
+
+
+def _select_fact_paragraphs(parts: Sequence[str], keys: Sequence[str], placed_keys: set[str]) -> dict[str, str]:
+    """Return by key the paragraph to keep: the first mention of a placed fact, the first rewording of any other."""
+    fact_paragraphs: dict[str, str] = {}
+    for part, key in zip(parts, keys, strict=True):
+        if key in placed_keys or _parse_rewording(part):
+            fact_paragraphs.setdefault(key, part)
+    return fact_paragraphs
 
 
 def _select_anchors(references: Sequence[_Reference], entries: Sequence[MinutesEntry]) -> dict[int, int]:
     """Select the most references that can stay in place, favouring headings, and return their ranks by position."""
     if all(before.rank < after.rank for before, after in pairwise(references)):
-        return dict(references)
+        return {reference.position: reference.rank for reference in references}
 
     # For each reference, find the heaviest chain that ends with it.
     chains: list[_Chain] = []
     for reference in references:
         extendable = [chain for chain in chains if chain.references[-1].rank < reference.rank]
-        heaviest = max(extendable, default=_Chain(0, ()))
+        heaviest = _find_heaviest_chain(extendable)
         weight = _HEADING_WEIGHT if entries[reference.rank].kind in _HEADINGS else 1
-        chains.append(_Chain(heaviest.weight + weight, (*heaviest.references, reference)))
-    return dict(max(chains).references)
+        chains.append(_Chain(weight=heaviest.weight + weight, references=(*heaviest.references, reference)))
+    return {reference.position: reference.rank for reference in _find_heaviest_chain(chains).references}
+
+
+def _find_heaviest_chain(chains: Sequence[_Chain]) -> _Chain:
+    """Return the heaviest chain, or an empty one. On a tie, the chain whose references come later wins."""
+    return max(
+        chains,
+        key=lambda chain: (chain.weight, [reference.position for reference in chain.references]),
+        default=_Chain(weight=0, references=()),
+    )
 
 
 def split_sections(body: str) -> list[list[str]]:
@@ -264,29 +291,51 @@ def _is_annex_key(key: str) -> bool:
 def insert_fact_reference(body: str, entries: Sequence[MinutesEntry], key: str, spot: MinutesPosition) -> str:
     """Synchronise the minutes' references and put a new fact at ``spot``, if its time allows that."""
     parts = split_paragraphs(sync_fact_references(body, entries))
-    new_reference = format_fact_reference(key)
-    keys = [parse_fact_reference(part) for part in parts]
-    if spot.key not in keys:
+    if not any(parse_fact_reference(part) == spot.key for part in parts):
         return join_paragraphs(parts)
 
     is_movable = any(entry.is_movable for entry in entries if entry.key == key)
-    if is_movable and new_reference in parts and spot.key != key:
-        parts.remove(new_reference)
-        keys.remove(key)
-        parts.insert(keys.index(spot.key) + 1 + spot.count, new_reference)
-        return join_paragraphs(parts)
+    if is_movable and format_fact_reference(key) in parts and spot.key != key:
+        return join_paragraphs(_move_freely(parts, key, spot))
+    return join_paragraphs(_move_within_typed_text(parts, key, spot))
 
-    # Other facts keep their order, so the new one moves only within the typed text that follows the fact at ``spot``.
-    start = keys.index(spot.key) + 1
-    stop = start
-    while stop < len(parts) and (not keys[stop] or _is_annex_key(keys[stop])):
-        stop += 1
 
-    is_next_fact = stop < len(parts) and parts[stop] == new_reference
-    if is_next_fact or _is_annex_key(key):
-        parts = [part for part in parts if part != new_reference]
-        parts.insert(min(start + spot.count, stop), new_reference)
-    return join_paragraphs(parts)
+def _move_freely(parts: list[str], key: str, spot: MinutesPosition) -> list[str]:
+    """Return the paragraphs with the reference of a movable fact at ``spot``, whichever facts it passes."""
+    reference = format_fact_reference(key)
+    moved = list(parts)
+    moved.remove(reference)
+    moved.insert(_find_index_after_fact(moved, spot.key) + spot.count, reference)
+    return moved
+
+
+def _move_within_typed_text(parts: list[str], key: str, spot: MinutesPosition) -> list[str]:
+    """Return the paragraphs with a reference moved into the typed text that follows the fact at ``spot``.
+
+    Facts keep their order, so only the next fact or an annex moves.
+    """
+    reference = format_fact_reference(key)
+    text_start = _find_index_after_fact(parts, spot.key)
+    text_end = text_start
+    while text_end < len(parts) and _is_typed_text_or_annex(parts[text_end]):
+        text_end += 1
+
+    is_next_fact = text_end < len(parts) and parts[text_end] == reference
+    if not is_next_fact and not _is_annex_key(key):
+        return parts
+
+    moved = [part for part in parts if part != reference]
+    moved.insert(min(text_start + spot.count, text_end), reference)
+    return moved
+
+
+def _find_index_after_fact(parts: Sequence[str], key: str) -> int:
+    return [parse_fact_reference(part) for part in parts].index(key) + 1
+
+
+def _is_typed_text_or_annex(paragraph: str) -> bool:
+    key = parse_fact_reference(paragraph)
+    return not key or _is_annex_key(key)
 
 
 def expand_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
