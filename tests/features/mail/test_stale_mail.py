@@ -74,12 +74,19 @@ def test_a_reminder_is_withdrawn_if_the_member_pays_before_it_is_sent(
     assert str(message.state) == "withdrawn"
     assert message.reply == StaleReason.OWED
 
-    if amount == "100":  # the rest is asked for anew, with the sum of today
-        exclusions_by_id = {
-            addressee.party_id: addressee.exclusion_reason
-            for addressee in app.dues_letters.prepare_reminders().addressees
-        }
-        assert exclusions_by_id[members["Horizon"]] is None
+
+def test_a_member_whose_reminder_was_withdrawn_after_a_part_payment_can_be_reminded_of_the_rest(
+    app: Application, smtp_server: MailServer, clock: FixedClock
+) -> None:
+    horizon = create_debtors(app)["Horizon"]
+    queue_mailing(app, app.dues_letters.prepare_reminders(), {horizon: (Channel.EMAIL,)}, enclosures=(), sender=USER)
+    pay(app, horizon, "100")
+    clock.instant += timedelta(minutes=1)
+    assert app.deliver().sent == 0
+
+    addressees = app.dues_letters.prepare_reminders().addressees
+    exclusions_by_id = {addressee.party_id: addressee.exclusion_reason for addressee in addressees}
+    assert exclusions_by_id[horizon] is None
 
 
 def _convene(app: Application, sample: MeetingSample) -> int:
@@ -255,24 +262,35 @@ def test_a_reminded_member_is_not_due_another_reminder_for_thirty_days(
     queue_mailing(app, app.dues_letters.prepare_reminders(), chosen, enclosures=(), sender=USER, held_s=0)
     assert app.deliver().sent == 1
     detail = app.dues.debts_detail()
-    assert before ^ {row.id for row in detail.list_debtors_to_remind(is_notice=False)} == {members["Awa"]}
+    after = {row.id for row in detail.list_debtors_to_remind(is_notice=False)}
+    assert members["Awa"] in before
+    assert after == before - {members["Awa"]}
     assert [row.next_on for row in detail.rows if row.id == members["Awa"]] == [app.today + timedelta(days=30)]
 
 
-@pytest.mark.parametrize("is_cancelled", [True, False], ids=["cancelled", "kept"])
-def test_a_receipt_leaves_only_if_its_payment_was_not_cancelled(
-    app: Application, smtp_server: MailServer, is_cancelled: bool
-) -> None:
+def queue_receipt(app: Application) -> tuple[int, int]:
+    """Queue the receipt of a payment, then record a second payment. Return the id and version of the first."""
     member = create_debtors(app)["Horizon"]
     pay(app, member, "100")
-    payment, version = max((row.id, row.version) for row in app.dues.payments())
-    text = app.dues_letters.prepare_receipts([payment])
+    payment_id, version = max((row.id, row.version) for row in app.dues.payments())
+    text = app.dues_letters.prepare_receipts([payment_id])
     queue_mailing(app, text, {member: (Channel.EMAIL,)}, enclosures=(), sender=USER, held_s=0)
 
-    pay(app, member, "50")  # another payment does not make the receipt out of date
-    if is_cancelled:
-        app.dues.cancel_payment(CancelPayment(id=payment, version=version, reason="Impayé"))
-    assert app.deliver().sent == (0 if is_cancelled else 1)
+    pay(app, member, "50")
+    return payment_id, version
+
+
+@pytest.mark.usefixtures("smtp_server")
+def test_a_receipt_leaves_although_another_payment_was_recorded_since(app: Application) -> None:
+    queue_receipt(app)
+    assert app.deliver().sent == 1
+
+
+@pytest.mark.usefixtures("smtp_server")
+def test_a_receipt_does_not_leave_if_its_payment_was_cancelled(app: Application) -> None:
+    payment_id, version = queue_receipt(app)
+    app.dues.cancel_payment(CancelPayment(id=payment_id, version=version, reason="Impayé"))
+    assert app.deliver().sent == 0
 
 
 def test_a_queued_newsletter_is_not_sent_to_a_reader_who_has_unsubscribed_since(
@@ -388,7 +406,7 @@ def test_a_headcount_request_is_withdrawn_once_the_headcount_is_given(app: Appli
     result = deliver_after_change(
         app, app.dues_letters.prepare_headcount_requests(), lambda: app.members.set_headcount(declaration)
     )
-    assert list(filter(None, result)) == [StaleReason.ANSWERED]
+    assert [reason for reason in result if reason] == [StaleReason.ANSWERED]
 
 
 @pytest.mark.usefixtures("smtp_server")

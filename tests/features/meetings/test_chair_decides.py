@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -187,28 +188,48 @@ def test_an_attendance_list_is_counted_like_the_check_ins(app: Application, asse
     assert app.meetings.quorum(assembly.id).counted == 1
 
 
-@pytest.mark.parametrize("is_live", [True, False])
-@pytest.mark.parametrize(("counts", "verdict"), [(True, "quorum est atteint : 3"), (False, "pas atteint")])
-def test_chair_decides_whether_remote_members_count_when_the_statutes_are_silent(
-    app: Application, assembly: Assembly, is_live: bool, counts: bool, verdict: str
+def open_with_a_remote_member(assembly: Assembly) -> None:
+    assembly.arrive("Abeille", mode=REMOTE)
+    assembly.arrive("Tramontane")
+    assembly.open()
+
+
+def type_attendance_with_a_remote_member(assembly: Assembly) -> None:
+    assembly.mark_attendance("Abeille", AttendanceStatus.REMOTE)
+    assembly.mark_attendance("Tramontane")
+    assembly.app.meetings.settle_quorum(assembly.id)
+
+
+@pytest.mark.parametrize("take_attendance", [open_with_a_remote_member, type_attendance_with_a_remote_member])
+def test_chair_may_count_remote_members_when_the_statutes_are_silent(
+    app: Application, assembly: Assembly, take_attendance: Callable[[Assembly], None]
 ) -> None:
     forget_rules(app, "remote_allowed", "quorum_counts_remote")
     assembly.give_proxy("Perdue", "Abeille")
 
-    with answering(lambda _question: counts):
-        if is_live:
-            assembly.arrive("Abeille", mode=REMOTE)
-            assembly.arrive("Tramontane")
-            assembly.open()
-        else:
-            assembly.mark_attendance("Abeille", AttendanceStatus.REMOTE)
-            assembly.mark_attendance("Tramontane")
-            app.meetings.settle_quorum(assembly.id)
+    with answering(lambda _question: True):
+        take_attendance(assembly)
 
     minutes = assembly.read_minutes()
     assert "de 3 avec les membres en visio et de 1 sans eux" in minutes
-    assert ("en visio comptent" in minutes) is counts
-    assert verdict in minutes
+    assert "en visio comptent" in minutes
+    assert "quorum est atteint : 3" in minutes
+
+
+@pytest.mark.parametrize("take_attendance", [open_with_a_remote_member, type_attendance_with_a_remote_member])
+def test_chair_may_leave_remote_members_out_when_the_statutes_are_silent(
+    app: Application, assembly: Assembly, take_attendance: Callable[[Assembly], None]
+) -> None:
+    forget_rules(app, "remote_allowed", "quorum_counts_remote")
+    assembly.give_proxy("Perdue", "Abeille")
+
+    with answering(lambda _question: False):
+        take_attendance(assembly)
+
+    minutes = assembly.read_minutes()
+    assert "de 3 avec les membres en visio et de 1 sans eux" in minutes
+    assert "en visio comptent" not in minutes
+    assert "pas atteint" in minutes
 
 
 def test_void_proxies_count_only_once_overruled(app: Application, assembly: Assembly) -> None:
@@ -436,34 +457,55 @@ def test_minutes_report_a_roll_correction_made_before_the_opening(assembly: Asse
     assert minutes.index("Avant l’ouverture") < minutes.index("Motif : Chèque remis.")
 
 
-@pytest.mark.parametrize("is_forbidden", [False, True])
-def test_proxy_carries_over_to_the_second_meeting_only_if_its_form_says_so(
-    app: Application, assembly: Assembly, tmp_path: Path, is_forbidden: bool
-) -> None:
-    assembly.set_rules(proxies_members_only=True, proxies_carry_over=False, second_gap_days=0)
-    if not is_forbidden:
-        forget_rules(app, "proxies_carry_over")
+def read_proxy_form(assembly: Assembly, file: Path) -> str:
+    """Convene the assembly and return the text of its letters, which hold the proxy form."""
+    convoke(assembly.app, assembly.id, file)
+    return " ".join(" ".join(texts(file)).split())
 
-    convoke(app, assembly.id, tmp_path / "letters.pdf")
-    form = " ".join(" ".join(texts(tmp_path / "letters.pdf")).split())
-    assert ("assemblée ultérieure" in form) is not is_forbidden
-    assert "pouvoir à un autre membre" in form
 
+def adjourn_with_a_proxy(assembly: Assembly) -> int:
+    """Close the assembly without its quorum after one proxy was given, and return the id of the second meeting."""
+    app = assembly.app
     assembly.give_proxy("Perdue", "Abeille")
     assembly.open()
     app.live_meeting.close_meeting(assembly.id, without_quorum=True)
 
     window = app.planning.second_meeting_window(assembly.id)
     second = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=assembly.id, held_on=window.proposed_on))
-    assert app.proxies.detail(second).counting == (0 if is_forbidden else 1)
     assert app.meetings.detail(second).sending.days_left == 0
+    return second
 
 
-@pytest.mark.parametrize(("members_only", "counted"), [(False, 2), (True, 1)])
-def test_a_guest_holds_a_proxy_unless_the_statutes_forbid_it(
-    app: Application, assembly: Assembly, members_only: bool, counted: int
+def test_proxy_carries_over_to_the_second_meeting_as_its_form_says_when_the_statutes_are_silent(
+    app: Application, assembly: Assembly, tmp_path: Path
 ) -> None:
-    assembly.set_rules(proxies_members_only=members_only)
+    assembly.set_rules(proxies_members_only=True, proxies_carry_over=False, second_gap_days=0)
+    forget_rules(app, "proxies_carry_over")
+
+    form = read_proxy_form(assembly, tmp_path / "letters.pdf")
+    assert "assemblée ultérieure" in form
+    assert "pouvoir à un autre membre" in form
+
+    second = adjourn_with_a_proxy(assembly)
+    assert app.proxies.detail(second).counting == 1
+
+
+def test_proxy_does_not_carry_over_nor_does_its_form_say_so_when_the_statutes_forbid_it(
+    app: Application, assembly: Assembly, tmp_path: Path
+) -> None:
+    assembly.set_rules(proxies_members_only=True, proxies_carry_over=False, second_gap_days=0)
+
+    form = read_proxy_form(assembly, tmp_path / "letters.pdf")
+    assert "assemblée ultérieure" not in form
+    assert "pouvoir à un autre membre" in form
+
+    second = adjourn_with_a_proxy(assembly)
+    assert app.proxies.detail(second).counting == 0
+
+
+def vote_with_a_guest_holding_a_proxy(assembly: Assembly, *, for_count: int) -> None:
+    """Record Abeille as present, Perdue as represented by the guest Zoé Petit, and a vote."""
+    app = assembly.app
     resolution = add_resolution(app, assembly.id)
     assembly.mark_attendance("Abeille")
 
@@ -479,14 +521,28 @@ def test_a_guest_holds_a_proxy_unless_the_statutes_forbid_it(
         )
     )
 
-    counts = (GroupTally(tally=VoteTally(for_count=counted)),)
+    counts = (GroupTally(tally=VoteTally(for_count=for_count)),)
     app.minutes.correct_vote(
         CorrectVote(meeting_id=assembly.id, resolution_id=resolution, at=EVENING, counts=counts, stated=StatedResult())
     )
 
-    assert app.meetings.quorum(assembly.id).counted == counted
-    assert ("par Zoé Petit" in assembly.read_with_names()) is not members_only
-    assert any("Zoé Petit" in row.note for row in app.minutes.attendance_sheet(assembly.id).rows) is not members_only
+
+def test_a_guest_holds_a_proxy_if_the_statutes_allow_it(app: Application, assembly: Assembly) -> None:
+    assembly.set_rules(proxies_members_only=False)
+    vote_with_a_guest_holding_a_proxy(assembly, for_count=2)
+
+    assert app.meetings.quorum(assembly.id).counted == 2
+    assert "par Zoé Petit" in assembly.read_with_names()
+    assert any("Zoé Petit" in row.note for row in app.minutes.attendance_sheet(assembly.id).rows)
+
+
+def test_a_guest_holds_no_proxy_if_the_statutes_keep_proxies_for_members(app: Application, assembly: Assembly) -> None:
+    assembly.set_rules(proxies_members_only=True)
+    vote_with_a_guest_holding_a_proxy(assembly, for_count=1)
+
+    assert app.meetings.quorum(assembly.id).counted == 1
+    assert "par Zoé Petit" not in assembly.read_with_names()
+    assert not any("Zoé Petit" in row.note for row in app.minutes.attendance_sheet(assembly.id).rows)
 
 
 def test_proxies_of_a_closed_meeting_can_be_corrected(app: Application, assembly: Assembly) -> None:

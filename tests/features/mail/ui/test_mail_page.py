@@ -246,23 +246,33 @@ def test_letters_marked_as_posted_on_a_later_day_ask_for_the_day(driver: MailPag
     assert {row.sent_on for row in driver.app.outbox.messages(letters)} == {printed_on}
 
 
-@pytest.mark.parametrize("uses_dialog", [False, True])
-@pytest.mark.parametrize(
-    ("button_name", "expected"), [("sent", {"accepted", "printed"}), ("posted", {"drafted", "posted"})]
-)
-def test_drafts_and_letters_of_one_mailing_are_marked_separately(
-    driver: MailPageDriver, button_name: str, expected: set[str], uses_dialog: bool
+# Each button of the card, and the states of a draft and a letter after it is used.
+STATES_BY_BUTTON = [("sent", {"accepted", "printed"}), ("posted", {"drafted", "posted"})]
+
+
+@pytest.mark.parametrize(("button_name", "expected"), STATES_BY_BUTTON)
+def test_drafts_and_letters_of_one_mailing_are_marked_separately_in_one_click(
+    driver: MailPageDriver, button_name: str, expected: set[str]
 ) -> None:
     mailing = write_to(driver.app, EMAIL, PAPER, sender="")  # without a sender, the e-mail is a draft
-    button = getattr(driver.open().card, button_name)
-    if uses_dialog:
-        driver.user.click(button.more)
-        driver.choose("Indiquer quels messages sont envoyés, et quand…")
-        dialog = driver.dialog(MarkSentDialog)
-        assert isinstance(dialog, MarkSentDialog)
-        driver.user.click(dialog.record)
-    else:
-        driver.user.click(button.all)
+
+    driver.user.click(getattr(driver.open().card, button_name).all)
+
+    assert set(states(driver.app.outbox.messages(mailing)).values()) == expected
+
+
+@pytest.mark.parametrize(("button_name", "expected"), STATES_BY_BUTTON)
+def test_drafts_and_letters_of_one_mailing_are_marked_separately_in_the_dialog(
+    driver: MailPageDriver, button_name: str, expected: set[str]
+) -> None:
+    mailing = write_to(driver.app, EMAIL, PAPER, sender="")  # without a sender, the e-mail is a draft
+
+    driver.user.click(getattr(driver.open().card, button_name).more)
+    driver.choose("Indiquer quels messages sont envoyés, et quand…")
+    dialog = driver.dialog(MarkSentDialog)
+    assert isinstance(dialog, MarkSentDialog)
+    driver.user.click(dialog.record)
+
     assert set(states(driver.app.outbox.messages(mailing)).values()) == expected
 
 
@@ -461,7 +471,8 @@ def test_letters_can_be_printed_later_from_their_stored_copies(driver: MailPageD
 
 def test_a_paused_mailing_shows_on_the_dashboard_and_its_rest_can_be_cancelled(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL, EMAIL, EMAIL, PAPER)
-    record_reply(driver.app, calls, members(driver.app, 1)[0][1], "250 ok")
+    ((_id, name, _email),) = members(driver.app, 1)
+    record_reply(driver.app, calls, name, "250 ok")
 
     page = driver.open()
     assert not page.card.cancel_button.isVisible()
@@ -490,7 +501,8 @@ def test_a_paused_mailing_shows_on_the_dashboard_and_its_rest_can_be_cancelled(d
 
 def test_resending_an_accepted_email_queues_one_copy_and_keeps_the_original(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL)
-    record_reply(driver.app, calls, members(driver.app, 1)[0][1], "250 ok")
+    ((_id, name, _email),) = members(driver.app, 1)
+    record_reply(driver.app, calls, name, "250 ok")
     driver.app.accounts = lambda: (account_at(1),)
     (first,) = driver.app.outbox.messages(calls)
 
@@ -512,13 +524,22 @@ def test_mail_queued_on_another_computer_is_taken_over_once_the_risk_is_accepted
         calls = write_to(driver.app, EMAIL, EMAIL)
 
     card = driver.open().card
-    for accepts, hold in ((False, "elsewhere"), (True, None)):
-        driver.window.context.ask = ask = Mock(return_value=accepts)
-        card.release_button.click()
-        driver.user.wait()
-        assert "deux fois" in ask.call_args.args[2]
-        assert driver.app.outbox.mailing(calls).hold == hold
-        assert card.release_button.isHidden() == accepts
+
+    # The risk of sending twice is declined.
+    driver.window.context.ask = decline = Mock(return_value=False)
+    card.release_button.click()
+    driver.user.wait()
+    assert "deux fois" in decline.call_args.args[2]
+    assert driver.app.outbox.mailing(calls).hold == "elsewhere"
+    assert not card.release_button.isHidden()
+
+    # It is then accepted.
+    driver.window.context.ask = accept = Mock(return_value=True)
+    card.release_button.click()
+    driver.user.wait()
+    assert "deux fois" in accept.call_args.args[2]
+    assert driver.app.outbox.mailing(calls).hold is None
+    assert card.release_button.isHidden()
 
 
 def test_all_uncertain_emails_are_resent_with_one_choice(driver: MailPageDriver) -> None:
