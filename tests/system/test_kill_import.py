@@ -80,23 +80,23 @@ def members_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGKILL"), reason="there is no SIGKILL here")
-@pytest.mark.parametrize("step", [0, 4, 8, 11, 14, AFTER_COMMIT])
+@pytest.mark.parametrize(("step", "count"), [(0, 0), (4, 0), (8, 0), (11, 0), (14, 0), (AFTER_COMMIT, MEMBERS)])
 def test_a_killed_import_leaves_the_file_as_before_or_as_after(
-    association_file: Path, members_file: Path, tmp_path: Path, step: int
+    association_file: Path, members_file: Path, tmp_path: Path, step: int, count: int
 ) -> None:
     file = tmp_path / "a.secretariat"
     shutil.copy(association_file, file)
 
     content = _run_until_killed(SCRIPT, file, members_file, step)
 
-    count = MEMBERS if step == AFTER_COMMIT else 0
-    assert (len(content["membership"]), len(content["headcount"])) == (count, count)
+    assert len(content["membership"]) == count
+    assert len(content["headcount"]) == count
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGKILL"), reason="there is no SIGKILL here")
-@pytest.mark.parametrize("step", [4, AFTER_COMMIT])
+@pytest.mark.parametrize(("step", "line_count", "statement_count"), [(4, 0, 0), (AFTER_COMMIT, 5_000, 1)])
 def test_a_killed_import_of_a_statement_leaves_all_of_its_lines_or_none(
-    association_file: Path, tmp_path: Path, step: int
+    association_file: Path, tmp_path: Path, step: int, line_count: int, statement_count: int
 ) -> None:
     file = tmp_path / "a.secretariat"
     statement = tmp_path / "releve.csv"
@@ -106,21 +106,32 @@ def test_a_killed_import_of_a_statement_leaves_all_of_its_lines_or_none(
 
     content = _run_until_killed(SCRIPT.replace("app.imports", "app.service(BankService)"), file, statement, step)
 
-    assert len(content["bank_line"]) == (5_000 if step == AFTER_COMMIT else 0)
-    assert len(content["bank_statement"]) == (1 if step == AFTER_COMMIT else 0)
+    assert len(content["bank_line"]) == line_count
+    assert len(content["bank_statement"]) == statement_count
     assert len(content["bank_account"]) == 3, "a first statement is of the bank account that every file has"
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGKILL"), reason="there is no SIGKILL here")
-@pytest.mark.parametrize("step", [0, 1, 3, 4, AFTER_COMMIT])
-def test_a_killed_batch_of_lines_leaves_all_of_its_payments_and_matches_or_none(tmp_path: Path, step: int) -> None:
-    """The steps kill the program after a payment, its split, the last split, the matches, and the commit."""
+@pytest.mark.parametrize(
+    ("step", "count"),
+    [
+        pytest.param(0, 0, id="after a payment"),
+        pytest.param(1, 0, id="after its split"),
+        pytest.param(3, 0, id="after the last split"),
+        pytest.param(4, 0, id="after the matches"),
+        pytest.param(AFTER_COMMIT, 2, id="after the commit"),
+    ],
+)
+def test_a_killed_batch_of_lines_leaves_all_of_its_payments_and_matches_or_none(
+    tmp_path: Path, step: int, count: int
+) -> None:
     file = tmp_path / "a.secretariat"
     app = Application(Store.create(file, actor="A", workstation="s"))
     prepare_with_dues(app)
     import_bank_lines(app, *(line.replace("/2027", "/2026").replace("COT", "") for line in (BRUME, CAILLOU)))
     app.store.close()
 
+    # In place of the import, the child accepts the bank lines, and each row that it adds counts as a step.
     accept = (
         "add = unit_of_work.WriteUnit.add;"
         "unit_of_work.WriteUnit.add = lambda unit, row: (add(unit, row), tick())[0];"
@@ -131,7 +142,8 @@ def test_a_killed_batch_of_lines_leaves_all_of_its_payments_and_matches_or_none(
         SCRIPT.replace("app.imports.import_file(Path(source), progress=Dies())", accept), file, file, step
     )
 
-    assert {len(content[name]) for name in ("payment", "split", "bank_match")} == {2 if step == AFTER_COMMIT else 0}
+    for table in ("payment", "split", "bank_match"):
+        assert len(content[table]) == count, table
 
 
 def _run_until_killed(script: str, file: Path, source: Path, step: int) -> dict[str, list[tuple[Any, ...]]]:
@@ -145,7 +157,10 @@ def _run_until_killed(script: str, file: Path, source: Path, step: int) -> dict[
         check=False,
     )
     assert child.returncode == -signal.SIGKILL, child.stderr
-    assert ("done" in child.stdout) == (step == AFTER_COMMIT)
+    if step == AFTER_COMMIT:
+        assert "done" in child.stdout
+    else:
+        assert "done" not in child.stdout, "the import ended before the step that was to kill it"
 
     store = Store.open(file, actor="A", workstation="s")
     try:

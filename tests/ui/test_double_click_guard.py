@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 import pytest
-from PySide6.QtCore import QEvent, QModelIndex, QPoint, Qt
+from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtGui import QContextMenuEvent, QKeyEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QComboBox, QMenu
@@ -115,27 +115,36 @@ def test_second_click_on_a_dialog_that_closed_does_not_reach_the_list_behind(
     assert len(behind.selectedIndexes()) == 1, "the next click counts"
 
 
-@pytest.mark.parametrize("slides", [False, True])
-def test_a_double_click_stays_on_its_row_when_the_first_click_moves_the_list(
-    demo_window: MainWindow, user: SimulatedUser, slides: bool
-) -> None:
-    rows = TextList(demo_window)
-    rows.setGeometry(demo_window.rect())
+def show_long_list(window: MainWindow, clicked: list[int]) -> TextList:
+    """Cover the window with a list that appends to ``clicked`` each row that is pressed or double-clicked."""
+    rows = TextList(window)
+    rows.setGeometry(window.rect())
     rows.set_texts(["x"] * 200)
     rows.show()
-
-    clicked: list[int] = []
-
-    def on_press(index: QModelIndex) -> None:
-        clicked.append(index.row())
-        if slides:
-            rows.move(0, 40)  # brings another row under the pointer
-
-    rows.pressed.connect(on_press)
+    rows.pressed.connect(lambda index: clicked.append(index.row()))
     rows.doubleClicked.connect(lambda index: clicked.append(index.row()))
+    return rows
+
+
+def test_both_clicks_of_a_double_click_reach_a_row_that_stays_in_place(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    clicked: list[int] = []
+    rows = show_long_list(demo_window, clicked)
 
     user.double_click(rows.viewport())
-    assert clicked == [rows.currentRow()] * (1 if slides else 2)
+    assert clicked == [rows.currentRow(), rows.currentRow()]
+
+
+def test_the_second_click_is_dropped_when_the_first_click_moves_the_list(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    clicked: list[int] = []
+    rows = show_long_list(demo_window, clicked)
+    rows.pressed.connect(lambda _index: rows.move(0, 40))  # brings another row under the pointer
+
+    user.double_click(rows.viewport())
+    assert clicked == [rows.currentRow()]
 
 
 def test_repeated_clicks_on_a_slow_computer_record_one_payment(
@@ -341,7 +350,8 @@ def test_enter_presses_a_button_focused_by_the_program_only_after_a_pause(
 def test_open_combo_box_shows_its_longest_item_and_keeps_its_highlight_when_its_value_is_set(
     demo_window: MainWindow,
 ) -> None:
-    choice = ComboField([(1, "Rappel"), (2, longest := "La cotisation et ce qui reste dû")], parent=demo_window)
+    longest = "La cotisation et ce qui reste dû"
+    choice = ComboField([(1, "Rappel"), (2, longest)], parent=demo_window)
     choice.setFixedWidth(80)
     choice.show()
     choice.showPopup()

@@ -277,9 +277,11 @@ def test_role_keeps_its_own_buttons_and_the_others_are_disabled_with_the_reason(
             for button in buttons:
                 needed = button.property("permission")
                 label = get_label(button)
-                if bool(button.property("refusal")) != bool(needed and not role.allows(Permission(needed))):
+                is_refused = bool(button.property("refusal"))
+                is_forbidden = bool(needed) and not role.allows(Permission(needed))
+                if is_refused != is_forbidden:
                     faults.append(f"{name}: {label} does not follow the role")
-                if group in OWN_GROUPS.get(role, ()) and button.property("refusal"):
+                if is_refused and group in OWN_GROUPS.get(role, ()):
                     faults.append(f"{name}: {label} is refused on the role's own screen")
             for dialog in demo_window.findChildren(QDialog):
                 dialog.reject()

@@ -203,10 +203,15 @@ def test_printed_codes_check_their_holder_in_and_invalid_codes_are_refused_with_
     live_meeting.show_record(sample.meeting_id)
     user.wait()
     arrivals = live_meeting.presence.check_in
-    for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, OTHER_MEETING), (form, PROXY_FORM)):
+
+    # An expired card leaves its member's name selected, so that Enter admits her; the other codes do not.
+    scan(expired, arrivals.arrival.field)
+    assert EXPIRED in arrivals.status_strip.text.text().replace("\u00a0", " ")
+    assert arrivals.arrival.field.selectedText() == "Abeille Data"
+    for code, reason in ((forged, FORGED), (old_form, OTHER_MEETING), (form, PROXY_FORM)):
         scan(code, arrivals.arrival.field)
         assert reason in arrivals.status_strip.text.text().replace("\u00a0", " ")
-        assert (arrivals.arrival.field.selectedText() == "Abeille Data") is (code == expired), "Enter would admit her"
+        assert arrivals.arrival.field.selectedText() != "Abeille Data"
     assert live_meeting.live is not None
     assert not live_meeting.live.is_present(abeille)
 
@@ -341,35 +346,54 @@ def test_card_scanned_in_a_name_field_of_the_attendance_list_marks_its_member_pr
     assert getattr(page.attendance, where).text() == ""
 
 
-@pytest.mark.parametrize("stray", ["31/02/2027", "form at the date", "form at the holder"])
-def test_no_proxy_is_recorded_after_an_invalid_date_or_a_form_scanned_in_the_wrong_field(
-    show_page: Callable[[type], QWidget],
-    user: SimulatedUser,
-    app: Application,
-    sample: MeetingSample,
-    tmp_path: Path,
-    stray: str,
-) -> None:
+def begin_proxy(show_page: Callable[[type], QWidget], user: SimulatedUser, sample: MeetingSample) -> MeetingsPage:
+    """Choose Tramontane as the giver of a proxy, which leads to the holder's field."""
     page = show_page(MeetingsPage)
     user.wait()
     page.show_record(sample.meeting_id)
     page.go_to_step("proxies")
     user.wait()
-    proxies_view = page.proxies
 
-    user.type("tram", into=proxies_view.giver.field)
+    user.type("tram", into=page.proxies.giver.field)
     user.press("Return")
-    if "holder" not in stray:
-        user.press("Return")
-    day = proxies_view.dated.text()
-    user.type(print_proxy_code(app, tmp_path, "2027-AGO-01", sample.members["Abeille"]) if "form" in stray else stray)
+    return page
+
+
+def test_no_proxy_is_recorded_after_an_invalid_date(
+    show_page: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
+) -> None:
+    proxies_view = begin_proxy(show_page, user, sample).proxies
+    user.press("Return")  # from the holder to the date
+
+    user.type("31/02/2027")
     user.press("Return")
 
     assert not app.proxies.detail(sample.meeting_id).rows
     assert proxies_view.status_strip.isVisible()
-    if "form" in stray:
-        assert "Terminez la saisie du pouvoir en cours" in proxies_view.status_strip.text.text()
-        assert (proxies_view.dated.text(), proxies_view.holder.field.text()) == (day, "")
+
+
+@pytest.mark.parametrize("keys_to_field", [(), ("Return",)], ids=["holder", "date"])
+def test_a_proxy_form_scanned_in_the_wrong_field_is_refused_and_changes_no_field(
+    show_page: Callable[[type], QWidget],
+    user: SimulatedUser,
+    app: Application,
+    sample: MeetingSample,
+    tmp_path: Path,
+    keys_to_field: tuple[str, ...],
+) -> None:
+    proxies_view = begin_proxy(show_page, user, sample).proxies
+    for key in keys_to_field:
+        user.press(key)
+    day = proxies_view.dated.text()
+
+    user.type(print_proxy_code(app, tmp_path, "2027-AGO-01", sample.members["Abeille"]))
+    user.press("Return")
+
+    assert not app.proxies.detail(sample.meeting_id).rows
+    assert proxies_view.status_strip.isVisible()
+    assert "Terminez la saisie du pouvoir en cours" in proxies_view.status_strip.text.text()
+    assert proxies_view.dated.text() == day
+    assert proxies_view.holder.field.text() == ""
 
 
 def test_card_scanned_on_the_calendar_checks_in_at_the_selected_event(
@@ -401,7 +425,11 @@ def test_check_in_says_when_the_participant_was_on_the_waiting_list(
     events.show_record(event_id)
     user.wait()
 
-    for name in ("roy", "martin"):
-        user.type(name, into=events.panel.check_in.field)
-        user.press("Return")
-        assert ("liste d’attente" in events.panel.check_in.result.detail.text()) == (name == "martin")
+    check_in = events.panel.check_in
+    user.type("roy", into=check_in.field)
+    user.press("Return")
+    assert "liste d’attente" not in check_in.result.detail.text()
+
+    user.type("martin", into=check_in.field)
+    user.press("Return")
+    assert "liste d’attente" in check_in.result.detail.text()

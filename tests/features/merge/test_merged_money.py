@@ -10,10 +10,12 @@ from sqlalchemy import select, update
 
 from secretariat.application import Application
 from secretariat.db.change_journal import journal_change
+from secretariat.features.association.models import PeriodLock
 from secretariat.features.events.commands.events import RegisterParticipant
-from secretariat.features.ledger.models import Payment, Transaction
+from secretariat.features.ledger.models import Payment, Receivable, Transaction
 from secretariat.features.ledger.reversals import refund_credit
-from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rules.kinds import PaymentMethod, ReceivableKind
 from secretariat.features.members.rules.errors import InUseError
 from tests.helpers.services import event_tickets
 from tests.helpers.services.accounting_sample import pay
