@@ -169,13 +169,10 @@ def test_only_the_changed_rules_are_saved_as_one_action(demo_window: MainWindow,
     section.save()
     settle(demo_window)
 
-    changed = {rule.name: (rule.value, rule.article) for rule in app.association.statute_rows() if rule not in before}
-    assert {name: value for name, (value, _article) in changed.items()} == {
-        "quorum": "2/3",
-        "max_proxies": None,
-        "casting_vote": False,
-    }
-    assert changed["quorum"][1] == "99"
+    changed = {rule.name: rule for rule in app.association.statute_rows() if rule not in before}
+    values = {name: rule.value for name, rule in changed.items()}
+    assert values == {"quorum": "2/3", "max_proxies": None, "casting_vote": False}
+    assert changed["quorum"].article == "99"
     assert app.association.statutes(MeetingKind.MIXED, app.today).max_proxies is None
 
     app.undo()
@@ -183,28 +180,19 @@ def test_only_the_changed_rules_are_saved_as_one_action(demo_window: MainWindow,
     settle(demo_window)
 
 
-@pytest.mark.parametrize(
-    "way", ["kind", "section", "close"], ids=["other kind of meeting", "other section", "settings closed"]
-)
-def test_a_new_value_of_a_rule_comes_back_as_a_draft(demo_window: MainWindow, way: str) -> None:
-    dialog = demo_window.show_settings("statutes")
-    settle(demo_window)
-    section: StatutesSection = _open_section(dialog, demo_window, "statutes")
-    assert demo_window.context.drafts.names() == ()
+def _type_new_rule_value(window: MainWindow) -> SettingsDialog:
+    """Open the statutes, and type another article and number of days for the documents without saving."""
+    dialog = window.show_settings("statutes")
+    settle(window)
+    section: StatutesSection = _open_section(dialog, window, "statutes")
+    assert window.context.drafts.names() == ()
 
     _append_text(section, "documents_days:article", "9 bis")
     _append_text(section, "documents_days", "0")  # 15 becomes 150
+    return dialog
 
-    if way == "kind":
-        section.kind.set_value(MeetingKind.EXTRAORDINARY)
-        assert not _read_article(section).endswith(" bis")
-        section.kind.set_value(MeetingKind.ORDINARY)
-    elif way == "section":
-        _open_section(dialog, demo_window, "history")
-    else:
-        dialog.close()
-        dialog = demo_window.show_settings("statutes")
 
+def _check_rule_draft_returns_and_is_saved(demo_window: MainWindow, dialog: SettingsDialog) -> None:
     section = _open_section(dialog, demo_window, "statutes")
     form = section.form
     assert form is not None
@@ -225,6 +213,30 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(demo_window: MainWindow, wa
     assert app.association.statutes(MeetingKind.ORDINARY, since - timedelta(days=1)).documents_days == 15
     assert demo_window.context.drafts.names() == ()
     dialog.close()
+
+
+def test_a_typed_rule_comes_back_as_a_draft_after_another_kind_of_meeting(demo_window: MainWindow) -> None:
+    dialog = _type_new_rule_value(demo_window)
+    section = dialog.section("statutes")
+    assert isinstance(section, StatutesSection)
+
+    section.kind.set_value(MeetingKind.EXTRAORDINARY)
+    assert not _read_article(section).endswith(" bis")
+    section.kind.set_value(MeetingKind.ORDINARY)
+
+    _check_rule_draft_returns_and_is_saved(demo_window, dialog)
+
+
+def test_a_typed_rule_comes_back_as_a_draft_after_another_section(demo_window: MainWindow) -> None:
+    dialog = _type_new_rule_value(demo_window)
+    _open_section(dialog, demo_window, "history")
+    _check_rule_draft_returns_and_is_saved(demo_window, dialog)
+
+
+def test_a_typed_rule_comes_back_as_a_draft_after_the_settings_are_closed(demo_window: MainWindow) -> None:
+    _type_new_rule_value(demo_window).close()
+    reopened = demo_window.show_settings("statutes")
+    _check_rule_draft_returns_and_is_saved(demo_window, reopened)
 
 
 def _read_article(section: StatutesSection) -> str:
@@ -348,8 +360,8 @@ def test_tab_order_is_kept_after_a_card_is_saved(demo_window: MainWindow, settin
     assert settings.close_button not in visited
 
 
-@pytest.mark.parametrize("way", ["section", "close"])
-def test_what_is_typed_in_a_card_comes_back_as_a_draft(demo_window: MainWindow, way: str) -> None:
+def _type_in_cards(demo_window: MainWindow) -> SettingsDialog:
+    """Type in two categories, a college and a new signatory without saving."""
     dialog = demo_window.show_settings("categories")
     settle(demo_window)
     section: CategoriesSection = _open_section(dialog, demo_window, "categories")
@@ -366,11 +378,10 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(demo_window: MainWindow, 
     section.add_button.click()
     _append_text(section.list.cards[-1], "name", "Paul Roux")
     section.list.cards[-1].default.click()
+    return dialog
 
-    if way == "close":
-        dialog.close()
-        dialog = demo_window.show_settings("signatories")
 
+def _check_card_drafts_return_until_saved(demo_window: MainWindow, dialog: SettingsDialog) -> None:
     section = _open_section(dialog, demo_window, "signatories")
     card = section.list.cards[-1]
     assert card.form.value("name") == "Paul Roux"
@@ -397,6 +408,17 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(demo_window: MainWindow, 
     assert names[-1] == "Bienfaiteurs"
     assert not [name for name in demo_window.context.drafts.names() if name.startswith("category")]
     dialog.close()
+
+
+def test_what_is_typed_in_a_card_comes_back_as_a_draft_after_another_section(demo_window: MainWindow) -> None:
+    dialog = _type_in_cards(demo_window)
+    _check_card_drafts_return_until_saved(demo_window, dialog)
+
+
+def test_what_is_typed_in_a_card_comes_back_as_a_draft_after_the_settings_are_closed(demo_window: MainWindow) -> None:
+    _type_in_cards(demo_window).close()
+    reopened = demo_window.show_settings("signatories")
+    _check_card_drafts_return_until_saved(demo_window, reopened)
 
 
 def test_removed_new_card_leaves_no_draft(demo_window: MainWindow, settings: SettingsDialog) -> None:
@@ -585,7 +607,7 @@ def test_refusing_to_restore_changes_nothing(demo_window: MainWindow, settings: 
     assert demo_window.context.app is app
 
 
-def test_unsaved_identity_comes_back_as_a_draft(demo_window: MainWindow) -> None:
+def test_unsaved_identity_comes_back_as_a_draft_until_it_is_saved_or_typed_back(demo_window: MainWindow) -> None:
     dialog = demo_window.show_settings("association")
     settle(demo_window)
     section = dialog.section("association")
@@ -667,9 +689,11 @@ def test_colleges_say_whether_their_weights_add_up_to_100_percent(
     app = demo_window.context.app
     assert app is not None
     first, *others = app.members.colleges()
-    for college in (first, *others):
-        weight = "1/2" if college is first else f"1/{4 * len(others)}"
-        app.members.save_college(SaveCollege(id=college.id, name=college.name, weight=weight))
+
+    # The first college has a half and the others share a quarter, so a quarter is missing.
+    app.members.save_college(SaveCollege(id=first.id, name=first.name, weight="1/2"))
+    for college in others:
+        app.members.save_college(SaveCollege(id=college.id, name=college.name, weight=f"1/{4 * len(others)}"))
 
     section: CategoriesSection = _open_section(settings, demo_window, "categories")
     until(demo_window, lambda: "1/4" in section.weights.text(), qtbot)
