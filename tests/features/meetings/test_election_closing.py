@@ -70,7 +70,9 @@ def test_a_seat_that_was_declined_is_offered_in_the_next_round(app: Application,
     assert row.needs_next
     with app.store.read() as unit:
         names, seats, most = load_ballot_choices(unit.session, unit.get(Election, election))
-    assert (names, seats, most) == (("Léa Guérin", "Noé Prigent"), 2, 2)
+    assert names == ("Léa Guérin", "Noé Prigent")
+    assert seats == 2
+    assert most == 2
 
     hold_round(board, clock, election, {léa: 17, noé: 16})
     row = app.voting.election(election)
@@ -402,18 +404,11 @@ def test_round_keeps_the_voters_of_its_opening_despite_arrivals_and_departures(
     assert "pas pris part" not in minutes_text(board)
 
 
-@pytest.mark.parametrize(
-    ("since", "until", "advice"),
-    [
-        pytest.param(HELD_ON, None, "corrigez ses dates", id="starts on the day"),
-        pytest.param(date(2027, 1, 1), None, "", id="earlier, without an end"),
-        pytest.param(date(2027, 1, 1), HELD_ON + timedelta(days=9), "", id="earlier, about to end"),
-    ],
-)
-def test_only_a_conflicting_mandate_gives_a_warning_at_candidacy_and_an_error_at_closing(
-    app: Application, clock: FixedClock, since: date, until: date | None, advice: str
-) -> None:
-    board = board_in_session(app, clock)
+def count_election_of_a_sitting_member(
+    board: VotingSample, clock: FixedClock, since: date, until: date | None
+) -> tuple[int, str]:
+    """Count a round won by Hugo, who already has a mandate. Return the election's id and his warning at candidacy."""
+    app = board.app
     election = add_election(board, seats=1)
     body = app.voting.election(election).body_id
     person = board.people["Hugo"]
@@ -422,13 +417,29 @@ def test_only_a_conflicting_mandate_gives_a_warning_at_candidacy_and_an_error_at
     warning = format_reasons(app.voting.election(election).candidates[0].warnings)
 
     hold_round(board, clock, election, {hugo: 17})
-    if advice:
-        assert advice in warning
-        with pytest.raises(SeatNotAllowedError, match=advice):
-            app.voting.close_election(election)
-    else:
-        assert "mandat" not in warning
-        assert app.voting.close_election(election)
+    return election, warning
+
+
+def test_a_mandate_that_starts_on_the_day_gives_a_warning_at_candidacy_and_an_error_at_closing(
+    app: Application, clock: FixedClock
+) -> None:
+    board = board_in_session(app, clock)
+    election, warning = count_election_of_a_sitting_member(board, clock, since=HELD_ON, until=None)
+
+    assert "corrigez ses dates" in warning
+    with pytest.raises(SeatNotAllowedError, match="corrigez ses dates"):
+        app.voting.close_election(election)
+
+
+@pytest.mark.parametrize("until", [None, HELD_ON + timedelta(days=9)], ids=["without an end", "about to end"])
+def test_an_earlier_mandate_gives_no_warning_at_candidacy_and_no_error_at_closing(
+    app: Application, clock: FixedClock, until: date | None
+) -> None:
+    board = board_in_session(app, clock)
+    election, warning = count_election_of_a_sitting_member(board, clock, since=date(2027, 1, 1), until=until)
+
+    assert "mandat" not in warning
+    assert app.voting.close_election(election)
 
 
 def test_texts_announce_no_further_round_once_a_seat_is_left_vacant(app: Application, clock: FixedClock) -> None:
@@ -504,8 +515,16 @@ def test_offices_and_acceptance_are_added_to_a_live_count_but_not_more_winners(
         app.minutes.type_up_election(replace(command, candidates=(winner, StatedCandidate(person="Zoé Neuve"))))
 
 
-@pytest.mark.parametrize("is_candidate", [False, True])
-def test_a_wrong_name_is_corrected_after_a_live_count(app: Application, clock: FixedClock, is_candidate: bool) -> None:
+@pytest.mark.parametrize(
+    ("winner", "expected_scores", "expected_in_office"),
+    [
+        pytest.param("Léa", {"Léa": 12, "Hugo": 5}, {"Léa"}, id="the other candidate"),
+        pytest.param("Zoé Neuve", {"Zoé": 12, "Léa": 5}, {"Zoé"}, id="a new person"),
+    ],
+)
+def test_a_wrong_name_is_corrected_after_a_live_count(
+    app: Application, clock: FixedClock, winner: str, expected_scores: dict[str, int], expected_in_office: set[str]
+) -> None:
     board = board_in_session(app, clock)
     election = add_election(board, seats=1)
     hugo, léa = stand(board, election, "Hugo", "Léa")
@@ -513,7 +532,8 @@ def test_a_wrong_name_is_corrected_after_a_live_count(app: Application, clock: F
     app.voting.close_election(election)
     app.live_meeting.close_meeting(board.meeting)
 
-    corrected_winner = StatedCandidate(person=board.people["Léa"] if is_candidate else "Zoé Neuve")
+    # A known person is given by id, a new one by name.
+    corrected_winner = StatedCandidate(person=board.people.get(winner, winner))
     app.minutes.type_up_election(
         TypeUpElection(
             meeting_id=board.meeting, body_id=CommitteeKind.BOARD, election_id=election, candidates=(corrected_winner,)
@@ -522,9 +542,9 @@ def test_a_wrong_name_is_corrected_after_a_live_count(app: Application, clock: F
 
     row = app.voting.election(election)
     scores = {candidate.name.split()[0]: row.round_rows[0].votes[candidate.id] for candidate in row.candidates}
-    assert scores == ({"Léa": 12, "Hugo": 5} if is_candidate else {"Zoé": 12, "Léa": 5})
+    assert scores == expected_scores
     in_office = {mandate.person.split()[0] for mandate in app.committees.mandates(row.body_id)}
-    assert in_office & {"Hugo", "Léa", "Zoé"} == {"Léa" if is_candidate else "Zoé"}
+    assert in_office & {"Hugo", "Léa", "Zoé"} == expected_in_office
 
 
 @pytest.mark.parametrize("days_late", [-5, 5])

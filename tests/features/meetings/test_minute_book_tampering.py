@@ -133,7 +133,8 @@ def test_minute_book_with_a_legacy_seal_accepts_new_entries_and_detects_changes(
     meeting = held(app, clock)
     seal_in_legacy_format(app, meeting)
     before = app.minute_book.entries()
-    app.minute_book.print_minutes(meeting, document := tmp_path / "scellé.pdf")
+    document = tmp_path / "scellé.pdf"
+    app.minute_book.print_minutes(meeting, document)
 
     finish_again(app, meeting)
     seal_minutes(app, finish_later_minutes(app))
@@ -150,7 +151,8 @@ def test_minute_book_with_a_legacy_seal_accepts_new_entries_and_detects_changes(
 def test_verification_refuses_a_document_that_is_unreadable_or_has_no_fingerprint(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
-    app.minute_book.print_minutes(held(app, clock), draft := tmp_path / "brouillon.pdf")
+    draft = tmp_path / "brouillon.pdf"
+    app.minute_book.print_minutes(held(app, clock), draft)
     with pytest.raises(NoFingerprintError, match="scan"):
         app.minute_book.verify_against([draft])
 
@@ -187,18 +189,8 @@ def test_a_file_with_an_old_time_stamp_still_opens_and_verifies(
         assert list_disagreeing_documents(reopened, [stamp]) == [stamp]
 
 
-@pytest.mark.parametrize("kind", list(SealKind))
-@pytest.mark.parametrize("is_legacy", [False, True])
-def test_forged_seal_is_detected_even_when_chained_to_the_last_one(
-    app: Application, clock: FixedClock, kind: SealKind, is_legacy: bool
-) -> None:
-    meeting = held(app, clock)
-    if is_legacy:
-        seal_in_legacy_format(app, meeting)
-        if kind is SealKind.ERRATUM:
-            finish_again(app, meeting)
-    else:
-        seal_minutes(app, meeting)
+def assert_forged_seal_is_detected(app: Application, meeting: int, kind: SealKind) -> None:
+    """Chain a forged seal to the last one of a sound minute book, and check that verifying reports that seal."""
     assert app.minute_book.verify() is None
 
     with app.store.write("Forged") as unit:

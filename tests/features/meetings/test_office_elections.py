@@ -43,14 +43,20 @@ def test_an_election_in_an_empty_file_creates_the_bureau_and_is_one_undo_step(cl
     assert club.app.voting.elections(club.meeting_id) == ()
 
 
-@pytest.mark.parametrize("is_entered_first", [True, False], ids=["officers entered first", "election entered first"])
-def test_election_changes_only_the_offices_it_fills_and_removing_it_restores_them(club, is_entered_first):
-    if is_entered_first:
-        club.name_first_officers()
+def test_election_changes_only_the_offices_it_fills_and_removing_it_restores_them(club):
+    club.name_first_officers()
     election_id = club.elect((Office.PRESIDENT, club.denise), (Office.TREASURER, club.etienne))
-    if not is_entered_first:
-        club.name_first_officers()
+    assert_offices_change_until_removal(club, election_id)
 
+
+def test_election_entered_before_the_first_officers_changes_only_the_offices_it_fills_until_removed(club):
+    election_id = club.elect((Office.PRESIDENT, club.denise), (Office.TREASURER, club.etienne))
+    club.name_first_officers()
+    assert_offices_change_until_removal(club, election_id)
+
+
+def assert_offices_change_until_removal(club, election_id):
+    """Check that Denise and Étienne hold their offices from the election, and that removing it restores the first."""
     assert club.officers() == {"Denise": "Présidente", "Étienne": "Trésorier", "Bruno": "Secrétaire"}
     assert club.officers(club.day - timedelta(days=1)) == FIRST_OFFICERS
     assert club.signatories() == [("Denise Roy", "Présidente")]
@@ -189,8 +195,10 @@ def test_candidates_are_sorted_by_family_name_without_accents(club):
 
 
 def test_titles_that_elect_officers_are_recognised():
-    assert all(map(is_office_election_title, ("Élection du bureau", "Désignation de la trésorière")))
-    assert not any(map(is_office_election_title, ("Désignation du secrétaire de séance", "Rapport du trésorier")))
+    assert is_office_election_title("Élection du bureau")
+    assert is_office_election_title("Désignation de la trésorière")
+    assert not is_office_election_title("Désignation du secrétaire de séance")
+    assert not is_office_election_title("Rapport du trésorier")
 
 
 def test_the_second_election_of_a_board_renews_keeps_and_ends_seats(club):
@@ -317,18 +325,23 @@ def test_correcting_an_election_leaves_the_officers_of_a_later_assembly(club, ki
     assert club.officers() == before
 
 
-@pytest.mark.parametrize("is_erased", [True, False], ids=["erased", "merged"])
-def test_a_correction_keeps_someone_erased_or_merged_since(club, is_erased):
+def erase_person(club, person_id):
+    club.app.privacy.anonymise([person_id])
+
+
+def merge_into_bruno(club, person_id):
+    club.app.merge.merge(MergeRecords(kept_id=club.bruno, absorbed_id=person_id))
+
+
+@pytest.mark.parametrize("remove_record", [erase_person, merge_into_bruno])
+def test_a_correction_keeps_someone_erased_or_merged_since(club, remove_record):
     app = club.app
     election_id = club.elect((Office.PRESIDENT, "Paul Neuf"))
     finish_minutes(club, club.meeting_id)
     club.elect((Office.PRESIDENT, club.alice), meeting_id=club.add_meeting(club.day + timedelta(days=5)))
 
     paul = app.voting.election(election_id).candidates[0].person_id
-    if is_erased:
-        app.privacy.anonymise([paul])
-    else:
-        app.merge.merge(MergeRecords(kept_id=club.bruno, absorbed_id=paul))
+    remove_record(club, paul)
     assert app.minute_book.verify() is None
 
     app.minute_book.correct(club.meeting_id)

@@ -262,33 +262,42 @@ CHANGES: tuple[Callable[[Application, dict[str, int]], None], ...] = (
     change_categories,
     change_colleges,
     change_states,
-    change_names,
     change_mandates,
 )
+
+
+def read_assembly_around(
+    app: Application, clock: FixedClock, change: Callable[[Application, dict[str, int]], None]
+) -> tuple[int, dict[str, Any], dict[str, Any]]:
+    """Hold an assembly, and return its id and what is recorded about it before and long after ``change``."""
+    meeting, members = hold_assembly(app, clock)
+    hours = (at(18, 31), at(18, 45), at(19, 20), at(19, 30))
+    before = read_meeting(app, meeting, hours)
+    assert app.meetings.detail(meeting).state is MeetingState.CLOSED
+    assert before["moments"][0].votes == 3 + 1  # the members present and the proxy
+
+    clock.instant += timedelta(days=40)
+    change(app, members)
+    clock.instant += timedelta(days=400)
+    return meeting, before, read_meeting(app, meeting, hours)
 
 
 @pytest.mark.parametrize("change", CHANGES, ids=lambda change: change.__name__)
 def test_past_assembly_is_unchanged_by_later_changes(
     app: Application, clock: FixedClock, change: Callable[[Application, dict[str, int]], None]
 ) -> None:
-    meeting, members = hold_assembly(app, clock)
-    hours = (at(18, 31), at(18, 45), at(19, 20), at(19, 30))
-    before = read_meeting(app, meeting, hours)
-    assert app.meetings.detail(meeting).state is MeetingState.CLOSED
-    assert before["moments"][0].votes == 4
-
-    clock.instant += timedelta(days=40)
-    change(app, members)
-    clock.instant += timedelta(days=400)
-
-    after = read_meeting(app, meeting, hours)
-    if change is change_names:
-        # Minutes generated after a renaming may lack a civility, so only the names in them are checked.
-        text = after.pop("minutes")
-        assert all(name in text for name in ("Claire Aubert", "Doyenne"))
-        assert "Abeille Data" in app.minutes.facts(meeting).attendance.held_proxies[0].holder.text
-        del before["minutes"]
+    _meeting, before, after = read_assembly_around(app, clock, change)
     assert [name for name in before if before[name] != after[name]] == []
+
+
+def test_past_assembly_keeps_the_names_of_its_day_after_a_renaming(app: Application, clock: FixedClock) -> None:
+    meeting, before, after = read_assembly_around(app, clock, change_names)
+    assert [name for name in before if name != "minutes" and before[name] != after[name]] == []
+
+    # Minutes generated after a renaming may lack a civility, so only the names in them are checked.
+    assert "Claire Aubert" in after["minutes"]
+    assert "Doyenne" in after["minutes"]
+    assert "Abeille Data" in app.minutes.facts(meeting).attendance.held_proxies[0].holder.text
 
 
 @pytest.mark.parametrize("change", [change_statutes, change_mandates], ids=lambda change: change.__name__)

@@ -1,6 +1,7 @@
 """Test the letters, notice and minutes of a meeting whose date changes."""
 
 import lzma
+from collections.abc import Callable
 from contextlib import closing
 from datetime import UTC, date, datetime, time, timedelta
 from pathlib import Path
@@ -118,20 +119,24 @@ def test_minutes_give_every_announced_date_and_no_other(assembly: Assembly) -> N
     ) in assembly.read_minutes()
 
 
-@pytest.mark.parametrize("by_undo", [False, True])
-def test_restoring_the_date_before_sending_again_restores_the_first_convocation(
-    assembly: Assembly, by_undo: bool
-) -> None:
+def test_restoring_the_date_before_sending_again_restores_the_first_convocation(assembly: Assembly) -> None:
     assembly.send(2)
     minutes = assembly.read_minutes()
     assembly.change(held_on=june(24))
     assert assembly.detail.state is MeetingState.DRAFT
 
-    if by_undo:
-        assembly.app.undo()
-    else:
-        assembly.change(held_on=june(17))
+    assembly.change(held_on=june(17))
     assert assembly.app.meetings.detail(assembly.id).state is MeetingState.CONVENED
+    assert assembly.read_minutes() == minutes
+
+
+def test_undoing_a_change_of_date_restores_the_first_convocation(assembly: Assembly) -> None:
+    assembly.send(2)
+    minutes = assembly.read_minutes()
+    assembly.change(held_on=june(24))
+
+    assembly.app.undo()
+    assert assembly.detail.state is MeetingState.CONVENED
     assert assembly.read_minutes() == minutes
 
 
@@ -151,14 +156,23 @@ def test_letters_printed_for_another_date_cannot_convene(assembly: Assembly) -> 
     assert assembly.detail.postponements == ()
 
 
-@pytest.mark.parametrize("is_typo", [False, True])
-def test_moving_a_meeting_convened_elsewhere_asks_whether_it_was_announced(assembly: Assembly, is_typo: bool) -> None:
+def move_meeting_convened_elsewhere(assembly: Assembly, *, is_typo: bool) -> None:
+    """Move the assembly between two outside convocations, answering whether its first date was a typing error."""
     assembly.go_to(15)
     assembly.record_external_convocation(june(2))
     with answering(lambda _question: is_typo):
         assembly.change(held_on=june(24))
     assembly.record_external_convocation(june(15))
-    assert (HISTORY in assembly.read_minutes()) is not is_typo
+
+
+def test_moving_a_meeting_convened_elsewhere_is_a_postponement_if_its_date_was_announced(assembly: Assembly) -> None:
+    move_meeting_convened_elsewhere(assembly, is_typo=False)
+    assert HISTORY in assembly.read_minutes()
+
+
+def test_moving_a_meeting_convened_elsewhere_is_no_postponement_if_its_date_was_mistyped(assembly: Assembly) -> None:
+    move_meeting_convened_elsewhere(assembly, is_typo=True)
+    assert HISTORY not in assembly.read_minutes()
 
 
 def test_a_typed_up_postponement_with_inconsistent_dates_is_refused(assembly: Assembly) -> None:
@@ -187,7 +201,7 @@ def test_a_postponement_can_be_typed_up_and_removed(assembly: Assembly) -> None:
     assert "reportée" not in assembly.read_minutes()
 
 
-def test_minutes_ask_for_the_convocation_to_the_new_date(assembly: Assembly) -> None:
+def test_minutes_ask_for_the_convocation_to_the_new_date_which_must_keep_the_postponement(assembly: Assembly) -> None:
     assembly.send(2)
     assembly.change(held_on=june(24))
     assembly.go_to(30)
@@ -256,19 +270,29 @@ def test_a_meeting_cannot_be_moved_before_its_convocation(assembly: Assembly) ->
         assembly.change(held_on=june(9), proxies_due_on=None, candidacies_due_on=None)
 
 
-@pytest.mark.parametrize("way", ["totals", "tick", "check-in"])
-def test_those_who_came_on_the_former_day_are_not_present_on_the_new_one(assembly: Assembly, way: str) -> None:
-    meetings = assembly.app.meetings
+def type_totals(assembly: Assembly) -> None:
+    assembly.app.meetings.record_totals(assembly.id, AttendanceTotals(present=1, represented=0, votes=1))
+
+
+def tick_a_member(assembly: Assembly) -> None:
     party_id = assembly.sample.members["Abeille"]
+    assembly.app.meetings.record_presence(
+        RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.PRESENT, party_id=party_id)
+    )
+
+
+def check_a_member_in(assembly: Assembly) -> None:
+    party_id = assembly.sample.members["Abeille"]
+    assembly.app.live_meeting.check_in(MeetingCheckIn(meeting_id=assembly.id, party_id=party_id))
+
+
+@pytest.mark.parametrize("record_attendance", [type_totals, tick_a_member, check_a_member_in])
+def test_those_who_came_on_the_former_day_are_not_present_on_the_new_one(
+    assembly: Assembly, record_attendance: Callable[[Assembly], None]
+) -> None:
+    meetings = assembly.app.meetings
     assembly.go_to(17)
-    if way == "totals":
-        meetings.record_totals(assembly.id, AttendanceTotals(present=1, represented=0, votes=1))
-    elif way == "tick":
-        meetings.record_presence(
-            RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.PRESENT, party_id=party_id)
-        )
-    else:
-        assembly.app.live_meeting.check_in(MeetingCheckIn(meeting_id=assembly.id, party_id=party_id))
+    record_attendance(assembly)
 
     # Choosing the alternative keeps the attendance, and so refuses the move.
     with answering(lambda _question: True), pytest.raises(UserError, match="conservées"):

@@ -82,43 +82,60 @@ def test_a_full_room_counts_the_whole_base(
     assert app.live_meeting.snapshot(sample.meeting_id).votes == 4
 
 
-@pytest.mark.parametrize("is_represented", [False, True])
-def test_a_late_payer_makes_the_quorum_without_voting(
-    app: Application, clock: FixedClock, sample: MeetingSample, is_represented: bool
-) -> None:
-    meeting_id = sample.meeting_id
-    resolution = add_resolution(app, meeting_id)
-    if is_represented:
-        give_proxy(app, sample)
-        open_with(app, clock, sample, *VOTERS)
-    else:
-        open_with(app, clock, sample, *VOTERS, "Brume")
-
+def vote_then_close(app: Application, sample: MeetingSample, resolution: int) -> None:
+    """Adopt a resolution and close the meeting, checking that four members count for the quorum and three vote."""
     app.voting.open_vote(resolution)
-    VotingSample(app=app, meeting=meeting_id, people={}, resolution=resolution).vote(2, 1)
+    VotingSample(app=app, meeting=sample.meeting_id, people={}, resolution=resolution).vote(2, 1)
     figures = app.voting.proclaim(resolution)
     assert figures.quorum.counted == 4
     assert figures.votes_present == 3
     assert figures.is_adopted
-    app.live_meeting.close_meeting(meeting_id)
+    app.live_meeting.close_meeting(sample.meeting_id)
 
+
+def assert_papers_count_brume_without_a_vote(app: Application, sample: MeetingSample) -> None:
     minutes = read_minutes(app, sample)
     assert "4 présents ou représentés sur 5, pour 4 requis" in minutes
-    assert f"{3 if is_represented else 4} membres présents" in minutes
     assert "Un des membres présents ou représentés n’a pas le droit de vote." in minutes
 
-    # The attendance sheet shows Brume without a vote.
-    sheet = app.minutes.attendance_sheet(meeting_id)
-    assert [total for _label, total in sheet.totals] == (
-        ["3", "0", "1", "3"] if is_represented else ["4", "0", "0", "3"]
-    )
+    sheet = app.minutes.attendance_sheet(sample.meeting_id)
     assert [(row.name, row.votes) for row in sheet.rows[:2]] == [("Abeille Data", "1"), ("Atelier Brume", "—")]
-    assert ("sans droit de vote" in sheet.rows[0].proxies) is is_represented
 
-    presences = {row.party_id: row.presence for row in app.meetings.attendance(meeting_id)}
-    assert presences[sample.members["Brume"]] is (
-        AttendanceStatus.REPRESENTED if is_represented else AttendanceStatus.PRESENT
-    )
+
+def read_presence(app: Application, sample: MeetingSample, name: str) -> AttendanceStatus:
+    presences = {row.party_id: row.presence for row in app.meetings.attendance(sample.meeting_id)}
+    return presences[sample.members[name]]
+
+
+def test_a_late_payer_in_the_room_makes_the_quorum_without_voting(
+    app: Application, clock: FixedClock, sample: MeetingSample
+) -> None:
+    resolution = add_resolution(app, sample.meeting_id)
+    open_with(app, clock, sample, *VOTERS, "Brume")
+    vote_then_close(app, sample, resolution)
+
+    assert_papers_count_brume_without_a_vote(app, sample)
+    assert "4 membres présents" in read_minutes(app, sample)
+    sheet = app.minutes.attendance_sheet(sample.meeting_id)
+    assert [total for _label, total in sheet.totals] == ["4", "0", "0", "3"]  # present, remote, represented, votes
+    assert "sans droit de vote" not in sheet.rows[0].proxies
+    assert read_presence(app, sample, "Brume") is AttendanceStatus.PRESENT
+
+
+def test_a_represented_late_payer_makes_the_quorum_without_voting(
+    app: Application, clock: FixedClock, sample: MeetingSample
+) -> None:
+    resolution = add_resolution(app, sample.meeting_id)
+    give_proxy(app, sample)
+    open_with(app, clock, sample, *VOTERS)
+    vote_then_close(app, sample, resolution)
+
+    assert_papers_count_brume_without_a_vote(app, sample)
+    assert "3 membres présents" in read_minutes(app, sample)
+    sheet = app.minutes.attendance_sheet(sample.meeting_id)
+    assert [total for _label, total in sheet.totals] == ["3", "0", "1", "3"]  # present, remote, represented, votes
+    assert "sans droit de vote" in sheet.rows[0].proxies
+    assert read_presence(app, sample, "Brume") is AttendanceStatus.REPRESENTED
 
 
 def test_the_quorum_is_lost_when_a_late_payer_leaves(
@@ -198,13 +215,24 @@ def test_typed_up_attendance_counts_a_late_payer(app: Application, sample: Meeti
     assert dict(build_minutes_document(read_minutes_draft(app, sample.meeting_id)).facts)["Quorum"].startswith("4 ")
 
 
-@pytest.mark.parametrize(("name", "is_mentioned"), [("Brume", True), ("Amie", False), ("Abeille", False)])
+def read_convocation(app: Application, sample: MeetingSample, name: str, file: Path) -> str:
+    convoke(app, sample.meeting_id, file, party_ids=[sample.members[name]])
+    return " ".join(" ".join(texts(file.read_bytes())).split())
+
+
 def test_the_convocation_tells_a_late_payer_that_he_counts(
-    app: Application, sample: MeetingSample, tmp_path: Path, name: str, is_mentioned: bool
+    app: Application, sample: MeetingSample, tmp_path: Path
 ) -> None:
-    convoke(app, sample.meeting_id, tmp_path / "letter.pdf", party_ids=[sample.members[name]])
-    letter = " ".join(" ".join(texts((tmp_path / "letter.pdf").read_bytes())).split())
-    assert ("vous comptez pour le quorum sans droit de vote" in letter) is is_mentioned
+    letter = read_convocation(app, sample, "Brume", tmp_path / "letter.pdf")
+    assert "vous comptez pour le quorum sans droit de vote" in letter
+
+
+@pytest.mark.parametrize("name", ["Amie", "Abeille"], ids=["outside the base", "voter"])
+def test_the_convocation_of_other_members_lacks_the_sentence_for_late_payers(
+    app: Application, sample: MeetingSample, tmp_path: Path, name: str
+) -> None:
+    letter = read_convocation(app, sample, name, tmp_path / "letter.pdf")
+    assert "vous comptez pour le quorum sans droit de vote" not in letter
 
 
 def copy_rows(source: Path, target: Path) -> None:
@@ -220,24 +248,40 @@ def copy_rows(source: Path, target: Path) -> None:
         old.commit()
 
 
-@pytest.mark.parametrize(("was_opened", "counted"), [(True, 3), (False, 4)])
-def test_only_a_meeting_opened_before_the_upgrade_keeps_its_figures(
-    clock: FixedClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, was_opened: bool, counted: int
+def copy_to_older_schema(source: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Return a file at revision 0026, beside ``source``, that holds its rows."""
+    file = source.with_name("old.secretariat")
+    create_at_revision("0026", file, source.parent, monkeypatch)
+    monkeypatch.undo()
+    copy_rows(source, file)
+    return file
+
+
+def test_a_meeting_opened_before_the_upgrade_keeps_its_figures(
+    clock: FixedClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     source = tmp_path / "source.secretariat"
     with closing(Application(Store.create(source, clock=clock))) as app:
         sample = prepare_two_thirds(app)
         app.meetings.freeze_roll(sample.meeting_id)
-        if was_opened:
-            open_with(app, clock, sample, *VOTERS, "Brume")
-
-    file = tmp_path / "old.secretariat"
-    create_at_revision("0026", file, tmp_path, monkeypatch)
-    monkeypatch.undo()
-    copy_rows(source, file)
+        open_with(app, clock, sample, *VOTERS, "Brume")
+    file = copy_to_older_schema(source, monkeypatch)
 
     with closing(Application(Store.open(file, clock=clock))) as app:
-        if not was_opened:
-            open_with(app, clock, sample, *VOTERS, "Brume")
-        assert read_quorum(app, sample) == (counted, 5, 4)
-        assert f"{counted} présents ou représentés sur 5" in read_minutes(app, sample)
+        assert read_quorum(app, sample) == (3, 5, 4)
+        assert "3 présents ou représentés sur 5" in read_minutes(app, sample)
+
+
+def test_a_meeting_opened_after_the_upgrade_counts_a_late_payer(
+    clock: FixedClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    source = tmp_path / "source.secretariat"
+    with closing(Application(Store.create(source, clock=clock))) as app:
+        sample = prepare_two_thirds(app)
+        app.meetings.freeze_roll(sample.meeting_id)
+    file = copy_to_older_schema(source, monkeypatch)
+
+    with closing(Application(Store.open(file, clock=clock))) as app:
+        open_with(app, clock, sample, *VOTERS, "Brume")
+        assert read_quorum(app, sample) == (4, 5, 4)
+        assert "4 présents ou représentés sur 5" in read_minutes(app, sample)
