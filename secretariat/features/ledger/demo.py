@@ -29,41 +29,61 @@ class _YearlyItem(NamedTuple):
 
     label: str
     category: CategoryKey
-    share: int
+    thousandths: int  # negative for an expense
     months: Sequence[int]  # counted from the start of the year
-    name: str = ""
+    counterparty: str = ""
     account: AccountKind = AccountKind.BANK
 
 
 _QUARTERS = (1, 4, 7, 10)
 _CLUB_ITEMS = (
-    _YearlyItem("Assurance du club", CategoryKey.INSURANCE, -95, (1,), "Mutuelle des Deux-Rives"),
-    _YearlyItem("Affiliation à la fédération", CategoryKey.AFFILIATIONS, -310, (2,)),
-    _YearlyItem("Location de la salle", CategoryKey.RENT, -45, _QUARTERS, "Mairie de Coulon"),
-    _YearlyItem("Cartes et peinture de balisage", CategoryKey.SUPPLIES, -37, (0, 6)),
-    _YearlyItem("Reconnaissance des parcours", CategoryKey.TRAVEL, -28, (3, 8)),
-    _YearlyItem("Pot de l’assemblée générale", CategoryKey.RECEPTIONS, -31, (2,), "", AccountKind.CASH),
-    _YearlyItem("Traiteur du repas de fin de saison", CategoryKey.RECEPTIONS, -340, (9,)),
-    _YearlyItem("Frais de tenue de compte", CategoryKey.BANK_FEES, -9, (3, 9)),
-    _YearlyItem("Buvette de la marche d’automne", CategoryKey.SALES, 88, (1,), "", AccountKind.CASH),
-    _YearlyItem("Don", CategoryKey.GIFTS, 50, (3,), "Jeanne Moreau"),
-    _YearlyItem("Intérêts du livret", CategoryKey.INTEREST, 24, (4,), "", AccountKind.SAVINGS),
+    _YearlyItem(
+        "Assurance du club", CategoryKey.INSURANCE, thousandths=-95, months=(1,), counterparty="Mutuelle des Deux-Rives"
+    ),
+    _YearlyItem("Affiliation à la fédération", CategoryKey.AFFILIATIONS, thousandths=-310, months=(2,)),
+    _YearlyItem(
+        "Location de la salle", CategoryKey.RENT, thousandths=-45, months=_QUARTERS, counterparty="Mairie de Coulon"
+    ),
+    _YearlyItem("Cartes et peinture de balisage", CategoryKey.SUPPLIES, thousandths=-37, months=(0, 6)),
+    _YearlyItem("Reconnaissance des parcours", CategoryKey.TRAVEL, thousandths=-28, months=(3, 8)),
+    _YearlyItem(
+        "Pot de l’assemblée générale", CategoryKey.RECEPTIONS, thousandths=-31, months=(2,), account=AccountKind.CASH
+    ),
+    _YearlyItem("Traiteur du repas de fin de saison", CategoryKey.RECEPTIONS, thousandths=-340, months=(9,)),
+    _YearlyItem("Frais de tenue de compte", CategoryKey.BANK_FEES, thousandths=-9, months=(3, 9)),
+    _YearlyItem(
+        "Buvette de la marche d’automne", CategoryKey.SALES, thousandths=88, months=(1,), account=AccountKind.CASH
+    ),
+    _YearlyItem("Don", CategoryKey.GIFTS, thousandths=50, months=(3,), counterparty="Jeanne Moreau"),
+    _YearlyItem("Intérêts du livret", CategoryKey.INTEREST, thousandths=24, months=(4,), account=AccountKind.SAVINGS),
 )
 _CLUSTER_ITEMS = (
-    _YearlyItem("Loyer des bureaux", CategoryKey.RENT, -32, _QUARTERS, "SCI des Halles"),
-    _YearlyItem("Salaires du trimestre", CategoryKey.SALARIES, -118, (2, 5, 8, 11)),
-    _YearlyItem("Charges sociales du trimestre", CategoryKey.SOCIAL_CHARGES, -49, (2, 5, 8, 11)),
-    _YearlyItem("Assurance", CategoryKey.INSURANCE, -11, (1,), "Mutuelle des Deux-Rives"),
-    _YearlyItem("Honoraires de l’expert-comptable", CategoryKey.PROFESSIONAL_FEES, -34, (4,), "Cabinet Lemaire"),
-    _YearlyItem("Impression de l’annuaire", CategoryKey.ADVERTISING, -23, (3,)),
-    _YearlyItem("Traiteur", CategoryKey.RECEPTIONS, -41, (5, 10)),
-    _YearlyItem("Téléphone et internet", CategoryKey.POSTAGE, -6, (1, 7)),
-    _YearlyItem("Frais de tenue de compte", CategoryKey.BANK_FEES, -1, (5, 11)),
-    _YearlyItem("Partenariat annuel", CategoryKey.SPONSORING, 45, (2,), "Banque du Val"),
-    _YearlyItem("Don", CategoryKey.GIFTS, 10, (8,), "Fondation Horizon"),
-    _YearlyItem("Intérêts du livret", CategoryKey.INTEREST, 7, (0,), "", AccountKind.SAVINGS),
+    _YearlyItem(
+        "Loyer des bureaux", CategoryKey.RENT, thousandths=-32, months=_QUARTERS, counterparty="SCI des Halles"
+    ),
+    _YearlyItem("Salaires du trimestre", CategoryKey.SALARIES, thousandths=-118, months=(2, 5, 8, 11)),
+    _YearlyItem("Charges sociales du trimestre", CategoryKey.SOCIAL_CHARGES, thousandths=-49, months=(2, 5, 8, 11)),
+    _YearlyItem(
+        "Assurance", CategoryKey.INSURANCE, thousandths=-11, months=(1,), counterparty="Mutuelle des Deux-Rives"
+    ),
+    _YearlyItem(
+        "Honoraires de l’expert-comptable",
+        CategoryKey.PROFESSIONAL_FEES,
+        thousandths=-34,
+        months=(4,),
+        counterparty="Cabinet Lemaire",
+    ),
+    _YearlyItem("Impression de l’annuaire", CategoryKey.ADVERTISING, thousandths=-23, months=(3,)),
+    _YearlyItem("Traiteur", CategoryKey.RECEPTIONS, thousandths=-41, months=(5, 10)),
+    _YearlyItem("Téléphone et internet", CategoryKey.POSTAGE, thousandths=-6, months=(1, 7)),
+    _YearlyItem("Frais de tenue de compte", CategoryKey.BANK_FEES, thousandths=-1, months=(5, 11)),
+    _YearlyItem(
+        "Partenariat annuel", CategoryKey.SPONSORING, thousandths=45, months=(2,), counterparty="Banque du Val"
+    ),
+    _YearlyItem("Don", CategoryKey.GIFTS, thousandths=10, months=(8,), counterparty="Fondation Horizon"),
+    _YearlyItem("Intérêts du livret", CategoryKey.INTEREST, thousandths=7, months=(0,), account=AccountKind.SAVINGS),
 )
-_OPENING_SHARES = {AccountKind.BANK: 620, AccountKind.SAVINGS: 900, AccountKind.CASH: 2}
+_OPENING_THOUSANDTHS = {AccountKind.BANK: 620, AccountKind.SAVINGS: 900, AccountKind.CASH: 2}
 _YEARLY_GROWTH_PERCENT = 4
 
 
@@ -90,7 +110,7 @@ def create_demo_book(app: Application, *, is_club: bool) -> None:
             opening_balance=Decimal(round(share * thousandth)),
             opened_on=years[-1].first_on,
         )
-        for kind, share in _OPENING_SHARES.items()
+        for kind, share in _OPENING_THOUSANDTHS.items()
     )
 
     accounts = {row.kind: row.id for row in reversed(ledger.accounts())}
@@ -104,13 +124,14 @@ def create_demo_book(app: Application, *, is_club: bool) -> None:
                     record_transaction(write, command)
 
             for key, share in _sum_budget_shares(items).items():
-                amount = Decimal(f"{share * thousandth:.2g}").quantize(ZERO)
+                amount = Decimal(f"{share * thousandth:.2g}").quantize(ZERO)  # two significant digits
                 write.add(Budget(category_id=categories[key], year=year.first_on.year, amount=amount))
 
+    expense_claim_thousandths = 19 if is_club else 1
     ledger.save_receivable(
         SaveReceivable(
             called_on=today - timedelta(days=6),
-            amount=-Decimal(max(1, round(thousandth * (19 if is_club else 1)))),
+            amount=-Decimal(max(1, round(thousandth * expense_claim_thousandths))),
             category_id=categories[CategoryKey.TRAVEL],
             description="Note de frais",
             counterparty="Paul Garnier",
@@ -130,7 +151,7 @@ def _sum_budget_shares(items: Sequence[_YearlyItem]) -> dict[CategoryKey, int]:
     """Return a year's budget by category, in thousandths of the dues."""
     shares: defaultdict[CategoryKey, int] = defaultdict(int, {CategoryKey.DUES: 1000})
     for item in items:
-        shares[item.category] += abs(item.share) * len(item.months)
+        shares[item.category] += abs(item.thousandths) * len(item.months)
     return shares
 
 
@@ -142,16 +163,17 @@ def _iter_items(
     accounts: Mapping[AccountKind, int],
 ) -> Iterator[SaveTransaction]:
     for position, item in enumerate(items):
+        # A transaction cannot be of zero, so a share that rounds to it becomes an expense of one unit.
+        amount = Decimal(round(item.thousandths * thousandth) or -1)
+        # Each item falls on its own day of the month, two days after the one before it.
+        delay = timedelta(days=4 + 2 * position)
         for month in item.months:
             yield SaveTransaction(
-                paid_on=add_months(year.first_on, month) + timedelta(days=4 + 2 * position),
-                # A transaction cannot be of zero, so a share that rounds to it becomes an expense of one unit.
-                splits=(
-                    SplitDraft(Decimal(round(item.share * thousandth) or -1), category_id=categories[item.category]),
-                ),
+                paid_on=add_months(year.first_on, month) + delay,
+                splits=(SplitDraft(amount=amount, category_id=categories[item.category]),),
                 account_id=accounts[item.account],
                 description=item.label,
-                payer=item.name,
+                payer=item.counterparty,
                 method=PaymentMethod.CASH if item.account is AccountKind.CASH else PaymentMethod.TRANSFER,
             )
 
@@ -162,9 +184,10 @@ def _iter_cash_deposits(
     """Yield the transfer to the bank of the dues that a year received in cash, if there are any."""
     cash = [row for row in payments if row.account_id == accounts[AccountKind.CASH] and year.contains(row.booked_on)]
     if cash:
+        total = sum((row.amount for row in cash), ZERO)
         yield SaveTransaction(
             paid_on=cash[0].booked_on + timedelta(days=7),
-            splits=(SplitDraft(sum((row.amount for row in cash), ZERO), account_id=accounts[AccountKind.CASH]),),
+            splits=(SplitDraft(amount=total, account_id=accounts[AccountKind.CASH]),),
             account_id=accounts[AccountKind.BANK],
             description="Dépôt d’espèces",
         )

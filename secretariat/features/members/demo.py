@@ -31,6 +31,8 @@ _CANDIDATE_COUNT = 4
 _FORMER_COUNT = 9
 _PUBLIC_BODY_INTERVAL = 13
 _HONORARY_INTERVAL = 31
+_PUBLIC_BODY_OFFSET = 6  # index of the first public body
+_HONORARY_OFFSET = 17  # index of the first honorary member
 _SHORTEST_ENDED_MEMBERSHIP = timedelta(days=500)
 _APE_CODES = ("6201Z", "6202A", "6209Z", "6311Z", "7112B", "8559A")
 
@@ -98,6 +100,7 @@ def generate_demo_members(
         members.append(_generate_member(random, profile, outline, today, categories, colleges))
 
     if active_count == profile.members:
+        # No public body aims at more than an eighteenth of all the jobs.
         _adjust_public_headcounts(members, headcounts, largest=jobs // 18)
     return members
 
@@ -116,9 +119,12 @@ def _adjust_public_headcounts(members: list[NewMemberData], counts: list[int], l
 
 
 def _get_category_key(index: int) -> str:
-    if index % _PUBLIC_BODY_INTERVAL == 6 and index // _PUBLIC_BODY_INTERVAL < len(sample_names.PUBLIC_BODIES):
+    public_rank, public_offset = divmod(index, _PUBLIC_BODY_INTERVAL)
+    if public_offset == _PUBLIC_BODY_OFFSET and public_rank < len(sample_names.PUBLIC_BODIES):
         return "public"
-    if index % _HONORARY_INTERVAL == 17 and index // _HONORARY_INTERVAL < _HONORARY_COUNT:
+
+    honorary_rank, honorary_offset = divmod(index, _HONORARY_INTERVAL)
+    if honorary_offset == _HONORARY_OFFSET and honorary_rank < _HONORARY_COUNT:
         return "honorary"
     return "company"
 

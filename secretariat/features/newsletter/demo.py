@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from datetime import date, datetime, time, timedelta
+from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -19,10 +20,33 @@ from secretariat.features.newsletter.rules import BlockKind, monday_of_week, sta
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.hookspecs.demo import DEMO_STEPS
 
+
+class _SampleTender(NamedTuple):
+    title: str
+    page: str
+    weeks_to_answer: int
+    domains: tuple[str, ...]
+
+
 _TENDERS = (
-    ("CHU Sainte-Ondine : audit de sécurité", "sainte-ondine/audit", ("Cybersécurité", "Réseaux et télécoms")),
-    ("Haut-Estuaire : capteurs connectés", "haut-estuaire/capteurs", ("Objets connectés", "Science des données")),
-    ("Val d’Arvenne : site accessible", "val-d-arvenne/site", ("Accessibilité", "Développement web")),
+    _SampleTender(
+        "CHU Sainte-Ondine : audit de sécurité",
+        page="sainte-ondine/audit",
+        weeks_to_answer=4,
+        domains=("Cybersécurité", "Réseaux et télécoms"),
+    ),
+    _SampleTender(
+        "Haut-Estuaire : capteurs connectés",
+        page="haut-estuaire/capteurs",
+        weeks_to_answer=5,
+        domains=("Objets connectés", "Science des données"),
+    ),
+    _SampleTender(
+        "Val d’Arvenne : site accessible",
+        page="val-d-arvenne/site",
+        weeks_to_answer=6,
+        domains=("Accessibilité", "Développement web"),
+    ),
 )
 _GREETING = """Bonjour {{{{ first_name }}}},
 
@@ -34,13 +58,13 @@ def create_demo_tenders(app: Application, profile: DemoProfile, today: date, mem
 
     Only domains in ``member_domains`` are used, because a small demo does not have all of them.
     """
-    for rank, (title, page, domains) in enumerate(_TENDERS, start=4):
+    for tender in _TENDERS:
         app.service(NewsletterService).save_tender(
             SaveTender(
-                title=profile.localize(title),
-                link=f"https://marches.example/{profile.localize(page)}",
-                answer_by=today + timedelta(weeks=rank),
-                domains=tuple(domain for domain in domains if domain in member_domains),
+                title=profile.localize(tender.title),
+                link=f"https://marches.example/{profile.localize(tender.page)}",
+                answer_by=today + timedelta(weeks=tender.weeks_to_answer),
+                domains=tuple(domain for domain in tender.domains if domain in member_domains),
             )
         )
 

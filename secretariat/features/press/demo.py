@@ -25,23 +25,39 @@ _DAYS_SINCE_RELEASE = 45
 _DAYS_UNTIL_EMBARGO_ENDS = 9
 
 
-class _Outlet(NamedTuple):
+class _LocalOutlet(NamedTuple):
     name: str
     area: str
 
 
 @dataclass(frozen=True, kw_only=True)
+class _Outlet:
+    """Describe a news outlet, whose name and area depend on the demonstration's territory."""
+
+    domain: str
+    mainland: _LocalOutlet
+    caledonian: _LocalOutlet
+
+    def localize(self, profile: DemoProfile) -> _LocalOutlet:
+        return self.mainland if profile.territory is Territory.METROPOLE else self.caledonian
+
+
+@dataclass(frozen=True, kw_only=True)
 class _Contact:
+    outlet: _Outlet
     name: str = ""  # empty for a newsroom
     subjects: str
     rhythm: str
     kind: ContactKind = ContactKind.JOURNALIST
     accepts_embargo: bool = False
     refuses: bool = False
+    heard_days_before_release: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class _Article:
+    outlet: _Outlet
+    days_after_release: int
     title: str
     author: str = ""
     dispatch: str = ""
@@ -51,78 +67,154 @@ class _Article:
 
 class _YearlyArticle(NamedTuple):
     month: int
-    outlet_index: int
+    outlet: _Outlet
     even_year_title: str
     odd_year_title: str
 
 
-# The outlets, the contacts and the articles on the release go together, in the same order.
-_MAINLAND_OUTLETS = (
-    _Outlet("Le Courrier des Marais", "Deux-Sèvres"),
-    _Outlet("L’Éco des Quatre Rives", "Poitou-Charentes"),
-    _Outlet("Radio Angélique", "Niort"),
-    _Outlet("La Gazette du Clain", "Vienne"),
-    _Outlet("Pertuis Magazine", "Charente-Maritime"),
-    _Outlet("Agence régionale Essor", "Nouvelle-Aquitaine"),
+_COURIER = _Outlet(
+    domain="media-1.example",
+    mainland=_LocalOutlet("Le Courrier des Marais", area="Deux-Sèvres"),
+    caledonian=_LocalOutlet("Le Courrier du Lagon", area="Grand Nouméa"),
 )
-_CALEDONIAN_OUTLETS = (
-    _Outlet("Le Courrier du Lagon", "Grand Nouméa"),
-    _Outlet("L’Éco du Caillou", "Nouvelle-Calédonie"),
-    _Outlet("Radio Niaouli", "Province Sud"),
-    _Outlet("La Gazette de la Côte Est", "Province Nord"),
-    _Outlet("Atolls Magazine", "Îles Loyauté"),
-    _Outlet("Agence Essor Pacifique", "Nouvelle-Calédonie"),
+_ECONOMIC_WEEKLY = _Outlet(
+    domain="media-2.example",
+    mainland=_LocalOutlet("L’Éco des Quatre Rives", area="Poitou-Charentes"),
+    caledonian=_LocalOutlet("L’Éco du Caillou", area="Nouvelle-Calédonie"),
 )
+_RADIO = _Outlet(
+    domain="media-3.example",
+    mainland=_LocalOutlet("Radio Angélique", area="Niort"),
+    caledonian=_LocalOutlet("Radio Niaouli", area="Province Sud"),
+)
+_GAZETTE = _Outlet(
+    domain="media-4.example",
+    mainland=_LocalOutlet("La Gazette du Clain", area="Vienne"),
+    caledonian=_LocalOutlet("La Gazette de la Côte Est", area="Province Nord"),
+)
+_MAGAZINE = _Outlet(
+    domain="media-5.example",
+    mainland=_LocalOutlet("Pertuis Magazine", area="Charente-Maritime"),
+    caledonian=_LocalOutlet("Atolls Magazine", area="Îles Loyauté"),
+)
+_AGENCY = _Outlet(
+    domain="media-6.example",
+    mainland=_LocalOutlet("Agence régionale Essor", area="Nouvelle-Aquitaine"),
+    caledonian=_LocalOutlet("Agence Essor Pacifique", area="Nouvelle-Calédonie"),
+)
+
 _CONTACTS = (
     _Contact(
-        name="Noémie Varlet", subjects="économie, emploi", rhythm="Quotidien, bouclage à 18 h", accepts_embargo=True
+        outlet=_COURIER,
+        name="Noémie Varlet",
+        subjects="économie, emploi",
+        rhythm="Quotidien, bouclage à 18 h",
+        accepts_embargo=True,
+        heard_days_before_release=0,
     ),
     _Contact(
+        outlet=_ECONOMIC_WEEKLY,
         name="Gaspard Thuillier",
         subjects="entreprises, innovation",
         rhythm="Hebdomadaire, bouclage le mardi",
         accepts_embargo=True,
+        heard_days_before_release=30,
     ),
-    _Contact(name="Salomé Kerbrat", subjects="matinale, initiatives locales", rhythm="Journaux de 7 h et de 12 h"),
-    _Contact(subjects="toute l’actualité locale", rhythm="Quotidien"),
-    _Contact(name="Ismaël Daubrac", subjects="sport, vie associative", rhythm="Mensuel, bouclage le 15", refuses=True),
     _Contact(
+        outlet=_RADIO,
+        name="Salomé Kerbrat",
+        subjects="matinale, initiatives locales",
+        rhythm="Journaux de 7 h et de 12 h",
+        heard_days_before_release=60,
+    ),
+    _Contact(outlet=_GAZETTE, subjects="toute l’actualité locale", rhythm="Quotidien", heard_days_before_release=90),
+    _Contact(
+        outlet=_MAGAZINE,
+        name="Ismaël Daubrac",
+        subjects="sport, vie associative",
+        rhythm="Mensuel, bouclage le 15",
+        refuses=True,
+        heard_days_before_release=120,
+    ),
+    _Contact(
+        outlet=_AGENCY,
         name="Capucine Orsoni",
         subjects="lettre aux entreprises",
         rhythm="Mensuelle",
         kind=ContactKind.PARTNER,
         accepts_embargo=True,
+        heard_days_before_release=150,
     ),
 )
 _ARTICLES_ON_RELEASE = (
-    _Article(title="Le numérique local se donne une nouvelle charte", dispatch="Agence, charte"),
     _Article(
+        outlet=_COURIER,
+        days_after_release=1,
+        title="Le numérique local se donne une nouvelle charte",
+        dispatch="Agence, charte",
+    ),
+    _Article(
+        outlet=_ECONOMIC_WEEKLY,
+        days_after_release=3,
         title="Six engagements pour les entreprises du numérique",
         author="Gaspard Thuillier",
         note="Une demi-page, avec la photo du conseil.",
     ),
-    _Article(title="L’invitée de la matinale : faire durer nos ordinateurs", author="Salomé Kerbrat", is_online=False),
-    _Article(title="Une charte pour un numérique plus durable", dispatch="Agence, charte"),
+    _Article(
+        outlet=_RADIO,
+        days_after_release=5,
+        title="L’invitée de la matinale : faire durer nos ordinateurs",
+        author="Salomé Kerbrat",
+        is_online=False,
+    ),
+    _Article(
+        outlet=_GAZETTE,
+        days_after_release=7,
+        title="Une charte pour un numérique plus durable",
+        dispatch="Agence, charte",
+    ),
 )
 _YEARLY_ARTICLES = (
     _YearlyArticle(
-        2, 1, "Le numérique cherche ses alternants", "Ces petites entreprises qui recrutent des développeurs"
+        month=2,
+        outlet=_ECONOMIC_WEEKLY,
+        even_year_title="Le numérique cherche ses alternants",
+        odd_year_title="Ces petites entreprises qui recrutent des développeurs",
     ),
-    _YearlyArticle(4, 0, "Des collégiennes à la rencontre des codeuses", "Le salon du numérique a fait le plein"),
-    _YearlyArticle(5, 2, "Cyberattaques : les bons réflexes", "L’intelligence artificielle entre à l’atelier"),
-    _YearlyArticle(7, 1, "Le cluster du numérique grandit encore", "Concurrents le matin, partenaires l’après-midi"),
-    _YearlyArticle(10, 3, "Ils répondent à plusieurs aux marchés publics", "Une seconde vie pour les ordinateurs"),
+    _YearlyArticle(
+        month=4,
+        outlet=_COURIER,
+        even_year_title="Des collégiennes à la rencontre des codeuses",
+        odd_year_title="Le salon du numérique a fait le plein",
+    ),
+    _YearlyArticle(
+        month=5,
+        outlet=_RADIO,
+        even_year_title="Cyberattaques : les bons réflexes",
+        odd_year_title="L’intelligence artificielle entre à l’atelier",
+    ),
+    _YearlyArticle(
+        month=7,
+        outlet=_ECONOMIC_WEEKLY,
+        even_year_title="Le cluster du numérique grandit encore",
+        odd_year_title="Concurrents le matin, partenaires l’après-midi",
+    ),
+    _YearlyArticle(
+        month=10,
+        outlet=_GAZETTE,
+        even_year_title="Ils répondent à plusieurs aux marchés publics",
+        odd_year_title="Une seconde vie pour les ordinateurs",
+    ),
 )
 
 
 def create_earlier_coverage(app: Application, profile: DemoProfile, today: date) -> None:
     """Create two calendar years of press articles that are not linked to a release."""
-    outlets = _get_outlets(profile)
     report_year = compute_report_year(today)
     for year in (report_year - 1, report_year):
         for article in _YEARLY_ARTICLES:
             command = SavePressCoverage(
-                medium=outlets[article.outlet_index].name,
+                medium=article.outlet.localize(profile).name,
                 title=article.even_year_title if year % 2 == 0 else article.odd_year_title,
                 published_on=find_next_thursday(date(year, article.month, 15)),
             )
@@ -135,18 +227,17 @@ def create_demo_press(app: Application, profile: DemoProfile, today: date, *, is
     Only the full demo includes key figures and a sent release.
     """
     press = app.service(PressService)
-    outlets = _get_outlets(profile)
     sent_on = today - timedelta(days=_DAYS_SINCE_RELEASE)
 
     # The clock is set back, so that the release has the figures and the sending date of that day.
     original_clock = app.store.clock
     app.store.clock = FixedClock(datetime.combine(sent_on, time(9, 20), app.zone))
     try:
-        _save_contacts(press, outlets, sent_on)
+        _save_contacts(press, profile, sent_on)
         release_id = _send_release(app, profile, sent_on) if is_full_demo else None
     finally:
         app.store.clock = original_clock
-    _save_articles(press, outlets, release_id, sent_on)
+    _save_articles(press, profile, release_id, sent_on)
 
     if is_full_demo:
         defaults = app.service(PressDocumentsService).build_release_defaults()
@@ -155,12 +246,9 @@ def create_demo_press(app: Application, profile: DemoProfile, today: date, *, is
     press.save_release(_build_embargoed_release(defaults, profile, today))
 
 
-def _get_outlets(profile: DemoProfile) -> tuple[_Outlet, ...]:
-    return _MAINLAND_OUTLETS if profile.territory is Territory.METROPOLE else _CALEDONIAN_OUTLETS
-
-
-def _save_contacts(press: PressService, outlets: tuple[_Outlet, ...], sent_on: date) -> None:
-    for index, (outlet, contact) in enumerate(zip(outlets, _CONTACTS, strict=True)):
+def _save_contacts(press: PressService, profile: DemoProfile, sent_on: date) -> None:
+    for contact in _CONTACTS:
+        outlet = contact.outlet.localize(profile)
         press.save_contact(
             SavePressContact(
                 kind=contact.kind,
@@ -169,23 +257,23 @@ def _save_contacts(press: PressService, outlets: tuple[_Outlet, ...], sent_on: d
                 area=outlet.area,
                 subjects=contact.subjects,
                 rhythm=contact.rhythm,
-                email=f"redaction@media-{index + 1}.example",
+                email=f"redaction@{contact.outlet.domain}",
                 accepts_embargo=contact.accepts_embargo,
                 refuses=contact.refuses,
-                heard_on=sent_on - timedelta(days=30 * index),
+                heard_on=sent_on - timedelta(days=contact.heard_days_before_release),
             )
         )
 
 
-def _save_articles(press: PressService, outlets: tuple[_Outlet, ...], release_id: int | None, sent_on: date) -> None:
-    for index, article in enumerate(_ARTICLES_ON_RELEASE):
-        link = f"https://www.media-{index + 1}.example/economie/charte-du-numerique"
+def _save_articles(press: PressService, profile: DemoProfile, release_id: int | None, sent_on: date) -> None:
+    for article in _ARTICLES_ON_RELEASE:
+        link = f"https://www.{article.outlet.domain}/economie/charte-du-numerique"
         press.save_coverage(
             SavePressCoverage(
                 release_id=release_id,
-                medium=outlets[index].name,
+                medium=article.outlet.localize(profile).name,
                 title=article.title,
-                published_on=sent_on + timedelta(days=1 + 2 * index),
+                published_on=sent_on + timedelta(days=article.days_after_release),
                 link=link if article.is_online else "",
                 author=article.author,
                 dispatch=article.dispatch,

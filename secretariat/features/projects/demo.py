@@ -38,6 +38,7 @@ from secretariat.features.projects.service import ProjectsService
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 _FRANCS_PER_EURO = 120  # approximate
+_ASKED_PERCENT = 45  # of a project's budget
 _ATTENDEE_COUNT = 7
 
 
@@ -53,67 +54,77 @@ class _SampleProject(NamedTuple):
 _FORMER = (
     _SampleProject(
         "Capteurs pour l’eau potable",
-        "Repérer les fuites des réseaux ruraux.",
-        420,
-        ("444454", "454344"),
-        "Un besoin avéré et deux collectivités prêtes à l’essayer.",
+        summary="Repérer les fuites des réseaux ruraux.",
+        budget_thousands=420,
+        marks=("444454", "454344"),
+        reasons="Un besoin avéré et deux collectivités prêtes à l’essayer.",
     ),
     _SampleProject(
         "Dossier de soins à domicile",
-        "Un carnet partagé entre soignants et familles.",
-        310,
-        ("444343", "344453"),
-        "Un consortium complet, jusqu’à la mise sur le marché.",
+        summary="Un carnet partagé entre soignants et familles.",
+        budget_thousands=310,
+        marks=("444343", "344453"),
+        reasons="Un consortium complet, jusqu’à la mise sur le marché.",
     ),
 )
 _LAST = (
     _SampleProject(
         "Jumeau numérique du port",
-        "Simuler les escales pour réduire l’attente à quai.",
-        680,
-        ("434352", "335443"),
-        "Un projet innovant, bien ancré dans le territoire.",
-        "Préciser le calendrier de mise sur le marché.",
+        summary="Simuler les escales pour réduire l’attente à quai.",
+        budget_thousands=680,
+        marks=("434352", "335443"),
+        reasons="Un projet innovant, bien ancré dans le territoire.",
+        advice="Préciser le calendrier de mise sur le marché.",
     ),
     _SampleProject(
         "Traçabilité des circuits courts",
-        "Suivre un produit de la ferme à la cantine.",
-        240,
-        ("333443", "343342"),
-        "Un marché réel et des partenaires engagés.",
-        "Joindre les lettres d’engagement des cantines.",
+        summary="Suivre un produit de la ferme à la cantine.",
+        budget_thousands=240,
+        marks=("333443", "343342"),
+        reasons="Un marché réel et des partenaires engagés.",
+        advice="Joindre les lettres d’engagement des cantines.",
     ),
     _SampleProject(
         "Cyberveille des petites communes",
-        "Une surveillance mutualisée des réseaux.",
-        350,
-        ("343342", "433332"),
-        "Une réponse utile à un risque croissant.",
-        "Revoir le budget de la deuxième année.",
+        summary="Une surveillance mutualisée des réseaux.",
+        budget_thousands=350,
+        marks=("343342", "433332"),
+        reasons="Une réponse utile à un risque croissant.",
+        advice="Revoir le budget de la deuxième année.",
     ),
     _SampleProject(
         "Musée en réalité augmentée",
-        "Des visites guidées sur téléphone.",
-        190,
-        ("322232", "421232"),
-        "Le partenariat et le budget ne sont pas arrêtés.",
-        "Trouver un second partenaire parmi les adhérents.",
+        summary="Des visites guidées sur téléphone.",
+        budget_thousands=190,
+        marks=("322232", "421232"),
+        reasons="Le partenariat et le budget ne sont pas arrêtés.",
+        advice="Trouver un second partenaire parmi les adhérents.",
     ),
     _SampleProject(
         "Place de marché du bâtiment",
-        "Mettre en relation artisans et particuliers.",
-        150,
-        ("121221", "122211"),
-        "Des offres semblables existent, et le projet ne s’en distingue pas.",
+        summary="Mettre en relation artisans et particuliers.",
+        budget_thousands=150,
+        marks=("121221", "122211"),
+        reasons="Des offres semblables existent, et le projet ne s’en distingue pas.",
     ),
 )
 _COMING = (
     _SampleProject(
-        "Réemploi des serveurs", "Remettre en service le matériel des centres de données.", 280, ("434445", "452435")
+        "Réemploi des serveurs",
+        summary="Remettre en service le matériel des centres de données.",
+        budget_thousands=280,
+        marks=("434445", "452435"),
     ),
-    _SampleProject("Assistant vocal pour l’atelier", "Dicter les rapports d’intervention.", 330, ("443332",)),
+    _SampleProject(
+        "Assistant vocal pour l’atelier",
+        summary="Dicter les rapports d’intervention.",
+        budget_thousands=330,
+        marks=("443332",),
+    ),
 )
-_NEW = _SampleProject("Données ouvertes des transports", "Publier les horaires de tous les réseaux.", 120)
+_NEW = _SampleProject(
+    "Données ouvertes des transports", summary="Publier les horaires de tous les réseaux.", budget_thousands=120
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -147,7 +158,7 @@ class _LabelCommitteeSimulator:
                 closes_on=closes_on,
                 partners=(partner or next(self.firms).name, "Laboratoire de l’université"),
                 budget=budget,
-                asked=budget * 45 / 100,
+                asked=budget * _ASKED_PERCENT / 100,
             )
         )
         return project_id

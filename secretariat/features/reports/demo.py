@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import UTC, datetime, time, timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from secretariat.demo.context import DemoContext
 from secretariat.demo.schedule import compute_report_year
@@ -20,6 +20,13 @@ from secretariat.hookspecs.demo import DEMO_STEPS
 if TYPE_CHECKING:
     from secretariat.application import Application
 
+
+class DemoChapter(NamedTuple):
+    title: str
+    after: str  # key of the chapter that it follows
+    text: str
+
+
 _APPROVED_WORD = (
     "Chers adhérents,\n\n"
     "Cette année, nous avons voulu que chacun trouve près de chez lui une occasion de rencontrer ses confrères. "
@@ -27,9 +34,10 @@ _APPROVED_WORD = (
     "Merci à celles et ceux qui ont ouvert leurs portes ou animé une rencontre, et aux partenaires qui nous soutiennent."
 )
 _APPROVED_CHAPTERS = (
-    (
-        "Se protéger ensemble",
-        "Le Club Cybersécurité est devenu le rendez-vous mensuel des responsables informatiques. On y parle sans "
+    DemoChapter(
+        title="Se protéger ensemble",
+        after=PRESIDENT_CHAPTER,
+        text="Le Club Cybersécurité est devenu le rendez-vous mensuel des responsables informatiques. On y parle sans "
         "détour des incidents vécus et des parades qui ont fonctionné. Les plus petites entreprises y trouvent des "
         "conseils qu’elles ne pourraient pas s’offrir seules.",
     ),
@@ -43,22 +51,24 @@ _CURRENT_WORD = (
     "ce que leur engagement a permis."
 )
 _CURRENT_CHAPTERS = (
-    (
-        "Les faits marquants",
-        "- **Les afterworks** se tiennent dans deux lieux, pour être plus proches des entreprises.\n"
+    DemoChapter(
+        title="Les faits marquants",
+        after=PRESIDENT_CHAPTER,
+        text="- **Les afterworks** se tiennent dans deux lieux, pour être plus proches des entreprises.\n"
         "- **La commission Label** accompagne les porteurs de projet avant le dépôt de leur dossier.\n"
         "- **L’annuaire des compétences** aide chacun à trouver un partenaire dans le réseau.",
     ),
-    (
-        "Nos priorités pour l’an prochain",
-        "Le recrutement reste la première difficulté de nos adhérents. Nous préparons un forum des stages avec les "
+    DemoChapter(
+        title="Nos priorités pour l’an prochain",
+        after="bodies",
+        text="Le recrutement reste la première difficulté de nos adhérents. Nous préparons un forum des stages avec les "
         "écoles du territoire. Nous aiderons aussi les petites entreprises à répondre ensemble aux marchés publics.",
     ),
 )
 
 
-def write_demo_report(app: Application, year: int, word: str, chapters: Sequence[tuple[str, str]]) -> None:
-    """Write the president's word and one or two (title, text) chapters in a draft report whose year had events.
+def write_demo_report(app: Application, year: int, word: str, chapters: Sequence[DemoChapter]) -> None:
+    """Write the president's word and some added chapters in a draft report whose year had events.
 
     ``year`` is the season's starting year.
     """
@@ -68,9 +78,9 @@ def write_demo_report(app: Application, year: int, word: str, chapters: Sequence
             return
 
     app.reports.save_chapter(SaveReportChapter(year=year, key=PRESIDENT_CHAPTER, text=word))
-    for (title, text), after in zip(chapters, (PRESIDENT_CHAPTER, "bodies"), strict=False):
-        key = app.reports.add_chapter(year, after=after)
-        app.reports.save_chapter(SaveReportChapter(year=year, key=key, title=title, text=text))
+    for chapter in chapters:
+        key = app.reports.add_chapter(year, after=chapter.after)
+        app.reports.save_chapter(SaveReportChapter(year=year, key=key, title=chapter.title, text=chapter.text))
 
 
 @DEMO_STEPS.implement(FEATURE, order=73)  # before the assembly that approves it

@@ -29,52 +29,92 @@ class _DemoObjective(NamedTuple):
     tasks: tuple[_DemoTask, ...]
 
 
-_SHORT = TaskTerm.SHORT
-_MEDIUM = TaskTerm.MEDIUM
-_LONG = TaskTerm.LONG
-_RUNNING = TaskState.IN_PROGRESS
-
 _OBJECTIVES = (
     _DemoObjective(
         "Faire travailler les adhérents ensemble",
-        "Plus d’affaires et de projets communs entre les entreprises.",
-        (
+        details="Plus d’affaires et de projets communs entre les entreprises.",
+        tasks=(
             _DemoTask(
-                "Annuaire des compétences", _SHORT, -60, TaskState.DONE, "En ligne, mis à jour chaque trimestre."
+                "Annuaire des compétences",
+                term=TaskTerm.SHORT,
+                days_to_deadline=-60,
+                state=TaskState.DONE,
+                progress="En ligne, mis à jour chaque trimestre.",
             ),
-            _DemoTask("Animation de la filière", _MEDIUM, 200, _RUNNING, "Clubs et rencontres tenus au rythme prévu."),
             _DemoTask(
-                "Salon du numérique", _MEDIUM, 180, _RUNNING, "La prochaine édition se prépare avec les exposants."
+                "Animation de la filière",
+                term=TaskTerm.MEDIUM,
+                days_to_deadline=200,
+                state=TaskState.IN_PROGRESS,
+                progress="Clubs et rencontres tenus au rythme prévu.",
             ),
-            _DemoTask("Réponses groupées aux marchés publics", _MEDIUM, 150, _RUNNING, "Deux groupements formés."),
-            _DemoTask("Lieu partagé pour les petites entreprises", _LONG, 800, TaskState.TO_DO),
+            _DemoTask(
+                "Salon du numérique",
+                term=TaskTerm.MEDIUM,
+                days_to_deadline=180,
+                state=TaskState.IN_PROGRESS,
+                progress="La prochaine édition se prépare avec les exposants.",
+            ),
+            _DemoTask(
+                "Réponses groupées aux marchés publics",
+                term=TaskTerm.MEDIUM,
+                days_to_deadline=150,
+                state=TaskState.IN_PROGRESS,
+                progress="Deux groupements formés.",
+            ),
+            _DemoTask(
+                "Lieu partagé pour les petites entreprises",
+                term=TaskTerm.LONG,
+                days_to_deadline=800,
+                state=TaskState.TO_DO,
+            ),
         ),
     ),
     _DemoObjective(
         "Aider les entreprises à grandir et à recruter",
-        "",
-        (
+        details="",
+        tasks=(
             _DemoTask(
-                "Forum des stages avec les écoles", _SHORT, 45, _RUNNING, "Salle réservée, six écoles ont répondu."
+                "Forum des stages avec les écoles",
+                term=TaskTerm.SHORT,
+                days_to_deadline=45,
+                state=TaskState.IN_PROGRESS,
+                progress="Salle réservée, six écoles ont répondu.",
             ),
             _DemoTask(
                 "Mission à l’étranger",
-                _SHORT,
-                -90,
-                TaskState.DROPPED,
-                "Trois inscrits seulement ; à revoir l’an prochain.",
+                term=TaskTerm.SHORT,
+                days_to_deadline=-90,
+                state=TaskState.DROPPED,
+                progress="Trois inscrits seulement ; à revoir l’an prochain.",
             ),
             _DemoTask(
-                "Accompagnement des entreprises", _MEDIUM, 200, _RUNNING, "Rendez-vous individuels chaque semaine."
+                "Accompagnement des entreprises",
+                term=TaskTerm.MEDIUM,
+                days_to_deadline=200,
+                state=TaskState.IN_PROGRESS,
+                progress="Rendez-vous individuels chaque semaine.",
             ),
         ),
     ),
     _DemoObjective(
         "Rendre la filière plus sobre",
-        "Mesurer, puis réduire l’empreinte des services et du matériel.",
-        (
-            _DemoTask("Guide du réemploi du matériel", _SHORT, 20, _RUNNING, "Rédigé ; la relecture reste à faire."),
-            _DemoTask("Numérique responsable", _LONG, 700, _RUNNING, "Premiers diagnostics réalisés."),
+        details="Mesurer, puis réduire l’empreinte des services et du matériel.",
+        tasks=(
+            _DemoTask(
+                "Guide du réemploi du matériel",
+                term=TaskTerm.SHORT,
+                days_to_deadline=20,
+                state=TaskState.IN_PROGRESS,
+                progress="Rédigé ; la relecture reste à faire.",
+            ),
+            _DemoTask(
+                "Numérique responsable",
+                term=TaskTerm.LONG,
+                days_to_deadline=700,
+                state=TaskState.IN_PROGRESS,
+                progress="Premiers diagnostics réalisés.",
+            ),
         ),
     ),
 )

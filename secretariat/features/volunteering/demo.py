@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import calendar
 from collections.abc import Iterator, Mapping
 from datetime import date
 from decimal import Decimal
@@ -42,23 +43,77 @@ class _MonthlyDuty(NamedTuple):
 
 
 _EVENT_TASKS = {
-    EventKind.BREAKFAST: _EventTask("Témoignage à un petit déjeuner", 1, 180),
-    EventKind.WORKSHOP: _EventTask("Animation d’un atelier", 2, 300),
-    EventKind.CONFERENCE: _EventTask("Accueil d’une conférence", 3, 180),
-    EventKind.WEBINAR: _EventTask("Animation d’un webinaire", 1, 240),
-    EventKind.VISIT: _EventTask("Organisation d’une visite", 1, 240),
-    EventKind.FAIR: _EventTask("Tenue du stand au salon", 10, 480),
+    EventKind.BREAKFAST: _EventTask("Témoignage à un petit déjeuner", volunteer_count=1, minutes_each=180),
+    EventKind.WORKSHOP: _EventTask("Animation d’un atelier", volunteer_count=2, minutes_each=300),
+    EventKind.CONFERENCE: _EventTask("Accueil d’une conférence", volunteer_count=3, minutes_each=180),
+    EventKind.WEBINAR: _EventTask("Animation d’un webinaire", volunteer_count=1, minutes_each=240),
+    EventKind.VISIT: _EventTask("Organisation d’une visite", volunteer_count=1, minutes_each=240),
+    EventKind.FAIR: _EventTask("Tenue du stand au salon", volunteer_count=10, minutes_each=480),
 }
 _DUTIES = (
-    _MonthlyDuty(0, CommitteeKind.BUREAU, "Rendez-vous avec les financeurs", NthWeekday(1, 0), 420),
-    _MonthlyDuty(0, CommitteeKind.BUREAU, "Point avec l’équipe", NthWeekday(3, 4), 180),
-    _MonthlyDuty(1, CommitteeKind.BUREAU, "Visites aux nouveaux adhérents", NthWeekday(2, 2), 420),
-    _MonthlyDuty(2, CommitteeKind.COMMISSION, "Relecture des dossiers de label", NthWeekday(2, 4), 240),
-    _MonthlyDuty(3, CommitteeKind.BOARD, "Interventions dans les écoles", NthWeekday(3, 3), 240),
-    _MonthlyDuty(4, CommitteeKind.BOARD, "Parrainage de jeunes entreprises", NthWeekday(1, 4), 300),
-    _MonthlyDuty(5, CommitteeKind.BUREAU, "Suivi des comptes", NthWeekday(4, 0), 360),
-    _MonthlyDuty(6, CommitteeKind.BUREAU, "Courrier et comptes rendus", NthWeekday(4, 2), 180),
-    _MonthlyDuty(11, CommitteeKind.CLUB, "Préparation du club", NthWeekday(1, 0), 180),
+    _MonthlyDuty(
+        board_seat=0,
+        committee_kind=CommitteeKind.BUREAU,
+        task="Rendez-vous avec les financeurs",
+        day_of_month=NthWeekday(1, calendar.MONDAY),
+        approximate_minutes=420,
+    ),
+    _MonthlyDuty(
+        board_seat=0,
+        committee_kind=CommitteeKind.BUREAU,
+        task="Point avec l’équipe",
+        day_of_month=NthWeekday(3, calendar.FRIDAY),
+        approximate_minutes=180,
+    ),
+    _MonthlyDuty(
+        board_seat=1,
+        committee_kind=CommitteeKind.BUREAU,
+        task="Visites aux nouveaux adhérents",
+        day_of_month=NthWeekday(2, calendar.WEDNESDAY),
+        approximate_minutes=420,
+    ),
+    _MonthlyDuty(
+        board_seat=2,
+        committee_kind=CommitteeKind.COMMISSION,
+        task="Relecture des dossiers de label",
+        day_of_month=NthWeekday(2, calendar.FRIDAY),
+        approximate_minutes=240,
+    ),
+    _MonthlyDuty(
+        board_seat=3,
+        committee_kind=CommitteeKind.BOARD,
+        task="Interventions dans les écoles",
+        day_of_month=NthWeekday(3, calendar.THURSDAY),
+        approximate_minutes=240,
+    ),
+    _MonthlyDuty(
+        board_seat=4,
+        committee_kind=CommitteeKind.BOARD,
+        task="Parrainage de jeunes entreprises",
+        day_of_month=NthWeekday(1, calendar.FRIDAY),
+        approximate_minutes=300,
+    ),
+    _MonthlyDuty(
+        board_seat=5,
+        committee_kind=CommitteeKind.BUREAU,
+        task="Suivi des comptes",
+        day_of_month=NthWeekday(4, calendar.MONDAY),
+        approximate_minutes=360,
+    ),
+    _MonthlyDuty(
+        board_seat=6,
+        committee_kind=CommitteeKind.BUREAU,
+        task="Courrier et comptes rendus",
+        day_of_month=NthWeekday(4, calendar.WEDNESDAY),
+        approximate_minutes=180,
+    ),
+    _MonthlyDuty(
+        board_seat=11,
+        committee_kind=CommitteeKind.CLUB,
+        task="Préparation du club",
+        day_of_month=NthWeekday(1, calendar.MONDAY),
+        approximate_minutes=180,
+    ),
 )
 
 
@@ -86,29 +141,31 @@ def _iter_event_hours(app: Application, events: Mapping[int, BulkEvent]) -> Iter
             continue
 
         day = event.details.starts_on
-        task, count, minutes = _EVENT_TASKS[event.details.kind]
+        task = _EVENT_TASKS[event.details.kind]
         attendees = [
             registration
             for registration in event.registrations
             if registration.state is RegistrationState.PRESENT and joined.get(registration.organisation_id, day) < day
         ]
-        for registration in attendees[:count]:
-            yield copy_fields(SaveHours, registration, given_on=day, minutes=minutes, task=task, event_id=event_id)
+        for registration in attendees[: task.volunteer_count]:
+            yield copy_fields(
+                SaveHours, registration, given_on=day, minutes=task.minutes_each, task=task.task, event_id=event_id
+            )
 
 
 def _iter_board_hours(profile: DemoProfile, board: DemoBoard, today: date) -> Iterator[SaveHours]:
     random = Random(_SEED)
     for year in range(today.year - 2, today.year + 1):
-        for seat, committee_kind, task, day_of_month, minutes in _DUTIES:
-            for day in iter_monthly_dates(profile, day_of_month, year):
+        for duty in _DUTIES:
+            for day in iter_monthly_dates(profile, duty.day_of_month, year):
                 if day < today:
                     yield copy_fields(
                         SaveHours,
-                        board.people[seat],
+                        board.people[duty.board_seat],
                         given_on=day,
-                        task=task,
-                        body_id=board.committees[committee_kind],
-                        minutes=minutes + 30 * random.randint(-2, 2),
+                        task=duty.task,
+                        body_id=board.committees[duty.committee_kind],
+                        minutes=duty.approximate_minutes + 30 * random.randint(-2, 2),
                     )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import calendar
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from datetime import date, time, timedelta
@@ -11,7 +12,7 @@ from itertools import cycle
 from pathlib import Path
 from random import Random
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.member_kind import MemberKind
@@ -50,9 +51,9 @@ from secretariat.features.members.commands import (
 )
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import ExtraKind
-from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
 from secretariat.features.members.rules.members import PartyKind, State
-from secretariat.features.reports.demo import write_demo_report
+from secretariat.features.reports.demo import DemoChapter, write_demo_report
+from secretariat.features.reports.rules import PRESIDENT_CHAPTER
 from secretariat.features.tasks.commands import SaveTask
 
 if TYPE_CHECKING:
@@ -70,13 +71,39 @@ class _Officer(NamedTuple):
     person: _Person
 
 
+class _Relative(NamedTuple):
+    civility: str
+    first_name: str
+    age: int
+
+
+class _Family(NamedTuple):
+    last_name: str
+    relatives: tuple[_Relative, ...]  # adults first
+
+
+class _Activity(NamedTuple):
+    name: str
+    price: int
+    takers: slice  # of the list of members
+
+
+class _BureauMeeting(NamedTuple):
+    weeks_ago: int
+    notes: str
+    has_excused_officer: bool = False
+    is_draft: bool = False
+
+
 _ADULT_AGE = 18
 _ADULT = "Adulte"
 _YOUTH = "Jeune"
 _FAMILY = "Famille"
-_RATES = ((_ADULT, 35), (_YOUTH, 15), (_FAMILY, 60))
-# Each activity: its name, its price, and which members take it.
-_ACTIVITIES = (("Marche nordique", 20, slice(0, None, 6)), ("Orientation", 10, slice(7, None, 9)))
+_PRICES_BY_RATE = {_ADULT: 35, _YOUTH: 15, _FAMILY: 60}
+_ACTIVITIES = (
+    _Activity("Marche nordique", price=20, takers=slice(0, None, 6)),
+    _Activity("Orientation", price=10, takers=slice(7, None, 9)),
+)
 _DISCOUNT = Discount(percent=50, reason="Animation des sorties")
 _ORDER_HEADER = (
     "Référence commande;Date de la commande;Statut de la commande;Nom adhérent;Prénom adhérent;"
@@ -85,7 +112,9 @@ _ORDER_HEADER = (
 _FIRST_ORDER_NUMBER = 70_412_301
 _LEVELS = ("Balade", "Randonnée", "Marche sportive")
 _TOWNS = (("79510", "Coulon"), ("79510", "Coulon"), ("79460", "Magné"), ("79000", "Niort"))
-_HALL: dict[str, Any] = dict(zip(LOCATION_FACTS, ("2, place de la Coutume", "79510", "Coulon"), strict=True))
+_HALL_STREET = "2, place de la Coutume"
+_HALL_POSTCODE = "79510"
+_HALL_CITY = "Coulon"
 _WALKS = ("Les conches du marais", "Le chemin de halage", "La forêt de Chizé", "Le tour de Magné", "Les bords de Sèvre")
 _PRESIDENT = _Person("Mme", "Hélène", "Barreau")
 _OFFICERS = (
@@ -93,31 +122,61 @@ _OFFICERS = (
     _Officer(MandateFunction.TREASURER, _Person("M.", "Marc", "Texier")),
     _Officer(MandateFunction.SECRETARY, _Person("Mme", "Camille", "Morel")),
 )
-# Each household: its rate, its family name, then (civility, first name, age) for each person, adults first.
-_HOUSEHOLDS = (
-    (_FAMILY, "Aubert", ("Mme", "Claire", 42), ("M.", "Thomas", 44), ("Mme", "Zoé", 12), ("M.", "Hugo", 9)),
-    (_FAMILY, "Khelifi", ("Mme", "Nadia", 47), ("M.", "Karim", 49), ("Mme", "Inès", 17)),
-    (_FAMILY, "Perrot", ("Mme", "Élodie", 38), ("M.", "Mathis", 11)),
-    (_FAMILY, "Chauvet", ("Mme", "Monique", 68), ("M.", "Gérard", 71)),
-    (_FAMILY, "Drouet", ("Mme", "Annie", 64), ("M.", "Michel", 66)),
-    (_FAMILY, "Le Goff", ("Mme", "Maud", 55), ("M.", "Loïc", 57)),
-    (_FAMILY, "Ferrand", ("Mme", "Odile", 73), ("M.", "Bernard", 74)),
-    (_FAMILY, "Picard", ("Mme", "Sophie", 45), ("M.", "Julien", 46), ("Mme", "Léa", 14)),
+_FAMILIES = (
+    _Family(
+        "Aubert",
+        relatives=(
+            _Relative("Mme", "Claire", age=42),
+            _Relative("M.", "Thomas", age=44),
+            _Relative("Mme", "Zoé", age=12),
+            _Relative("M.", "Hugo", age=9),
+        ),
+    ),
+    _Family(
+        "Khelifi",
+        relatives=(
+            _Relative("Mme", "Nadia", age=47),
+            _Relative("M.", "Karim", age=49),
+            _Relative("Mme", "Inès", age=17),
+        ),
+    ),
+    _Family("Perrot", relatives=(_Relative("Mme", "Élodie", age=38), _Relative("M.", "Mathis", age=11))),
+    _Family("Chauvet", relatives=(_Relative("Mme", "Monique", age=68), _Relative("M.", "Gérard", age=71))),
+    _Family("Drouet", relatives=(_Relative("Mme", "Annie", age=64), _Relative("M.", "Michel", age=66))),
+    _Family("Le Goff", relatives=(_Relative("Mme", "Maud", age=55), _Relative("M.", "Loïc", age=57))),
+    _Family("Ferrand", relatives=(_Relative("Mme", "Odile", age=73), _Relative("M.", "Bernard", age=74))),
+    _Family(
+        "Picard",
+        relatives=(
+            _Relative("Mme", "Sophie", age=45),
+            _Relative("M.", "Julien", age=46),
+            _Relative("Mme", "Léa", age=14),
+        ),
+    ),
 )
-_BUREAU_NOTES = (
-    "## 1. Programme des sorties\n\nLes animateurs proposent une sortie toutes les trois semaines.\n\n"
-    "**✓ Décision\u00a0:** avancer le départ à 9 h toute l’année.\n\n"
-    "## 2. Trousses de secours\n\nLes deux trousses sont incomplètes.\n\n"
-    "**→ À faire\u00a0:** Marc complète les trousses de secours, avant le {due}.",
-    "## 1. Balisage\n\nDeux panneaux manquent sur le chemin de halage.\n\n"
-    "**→ À faire\u00a0:** Hélène écrit à la mairie, avant le {due}.\n\n"
-    "## 2. Formation des animateurs\n\n**✓ Décision\u00a0:** payer le stage de deux animateurs, 180 €.",
-    "## 1. Cotisations\n\nQuelques adhérents n’ont pas encore réglé leur cotisation.\n\n"
-    "## 2. Repas de fin de saison\n\nDeux formules sont possibles\u00a0:\n\n- un pique-nique\n- un traiteur\n\n"
-    "**→ À faire\u00a0:** Camille demande un devis au traiteur, avant le {due}.",
+_BUREAU_MEETINGS = (
+    _BureauMeeting(
+        weeks_ago=9,
+        notes="## 1. Programme des sorties\n\nLes animateurs proposent une sortie toutes les trois semaines.\n\n"
+        "**✓ Décision\u00a0:** avancer le départ à 9 h toute l’année.\n\n"
+        "## 2. Trousses de secours\n\nLes deux trousses sont incomplètes.\n\n"
+        "**→ À faire\u00a0:** Marc complète les trousses de secours, avant le {due}.",
+    ),
+    _BureauMeeting(
+        weeks_ago=5,
+        notes="## 1. Balisage\n\nDeux panneaux manquent sur le chemin de halage.\n\n"
+        "**→ À faire\u00a0:** Hélène écrit à la mairie, avant le {due}.\n\n"
+        "## 2. Formation des animateurs\n\n**✓ Décision\u00a0:** payer le stage de deux animateurs, 180 €.",
+        has_excused_officer=True,
+    ),
+    _BureauMeeting(
+        weeks_ago=1,
+        notes="## 1. Cotisations\n\nQuelques adhérents n’ont pas encore réglé leur cotisation.\n\n"
+        "## 2. Repas de fin de saison\n\nDeux formules sont possibles\u00a0:\n\n- un pique-nique\n- un traiteur\n\n"
+        "**→ À faire\u00a0:** Camille demande un devis au traiteur, avant le {due}.",
+        is_draft=True,
+    ),
 )
-_EXCUSED_WEEKS_AGO = 5  # the bureau meeting from which one officer was excused
-_DRAFT_WEEKS_AGO = 1  # the bureau meeting whose notes are not finished
 _LONE_CHILD = _Person("M.", "Samuel", "Vasseur")  # his guardian is no member
 _LONE_CHILD_AGE = 15
 _SINGLE_COUNT = 38
@@ -131,15 +190,17 @@ _PRESIDENT_WORD = (
     "fêtes.\n\nHélène Barreau"
 )
 _REPORT_CHAPTERS = (
-    (
-        "Marcher à son rythme",
-        "Chaque sortie propose trois allures\u00a0: balade, randonnée et marche sportive. Les groupes partent ensemble "
+    DemoChapter(
+        title="Marcher à son rythme",
+        after=PRESIDENT_CHAPTER,
+        text="Chaque sortie propose trois allures\u00a0: balade, randonnée et marche sportive. Les groupes partent ensemble "
         "et se retrouvent à l’arrivée. Les familles et les personnes qui reprennent une activité nous rejoignent ainsi "
         "plus facilement.",
     ),
-    (
-        "Nos projets",
-        "- Former deux accompagnateurs aux premiers secours.\n- Organiser un week-end de marche sur l’île de Ré.",
+    DemoChapter(
+        title="Nos projets",
+        after="bodies",
+        text="- Former deux accompagnateurs aux premiers secours.\n- Organiser un week-end de marche sur l’île de Ré.",
     ),
 )
 
@@ -159,7 +220,9 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
             iban="FR7699999000010001234567809",
             bic="AAAAFRPPXXX",
             is_demonstration=True,
-            **_HALL,
+            street=_HALL_STREET,
+            postcode=_HALL_POSTCODE,
+            city=_HALL_CITY,
         )
     )
 
@@ -204,7 +267,7 @@ class _ClubBuilder:
 
     def add_members(self) -> None:
         service = self.app.members
-        for position, (name, _amount) in enumerate(_RATES):
+        for position, name in enumerate(_PRICES_BY_RATE):
             category = SaveCategory(name=name, position=position, is_per_household=name == _FAMILY)
             self.categories[name] = service.save_category(category)
         service.save_custom_field(SaveCustomField(name="Niveau", kind=ExtraKind.CHOICE, choices=_LEVELS))
@@ -217,7 +280,7 @@ class _ClubBuilder:
         """Add the adults who live alone, the officers first, and choose those whom later steps treat apart."""
         officers = [officer.person for officer in _OFFICERS]
         taken_names = {person.last_name for person in (*officers, _LONE_CHILD)}
-        taken_names.update(last_name for _rate, last_name, *_persons in _HOUSEHOLDS)
+        taken_names.update(family.last_name for family in _FAMILIES)
         last_names = [name for name in sample_names.LAST_NAMES if name not in taken_names][:_SINGLE_COUNT]
         others = [
             _Person(civility, first_name, last_name)
@@ -241,17 +304,29 @@ class _ClubBuilder:
 
     def _add_households(self) -> None:
         """Add the families. Each shares the address of its first adult, who is the guardian of its children."""
-        for rate, last_name, *persons in _HOUSEHOLDS:
+        for family in _FAMILIES:
             head, *others = [
-                self._build_member(rate, _Person(civility, first_name, last_name), age)
-                for civility, first_name, age in persons
+                self._build_member(
+                    _FAMILY, _Person(relative.civility, relative.first_name, family.last_name), relative.age
+                )
+                for relative in family.relatives
             ]
-            shared: dict[str, Any] = {key: getattr(head, key) for key in (*LOCATION_FACTS, "joined_on")}
-            party_ids = self._save_members([head, *(replace(person, email="", **shared) for person in others)])
+            housemates = [
+                replace(
+                    other,
+                    email="",
+                    street=head.street,
+                    postcode=head.postcode,
+                    city=head.city,
+                    joined_on=head.joined_on,
+                )
+                for other in others
+            ]
+            party_ids = self._save_members([head, *housemates])
 
             self.app.members.group_into_household(party_ids)
-            for party_id, (_civility, _first_name, age) in zip(party_ids, persons, strict=True):
-                if age < _ADULT_AGE:
+            for party_id, relative in zip(party_ids, family.relatives, strict=True):
+                if relative.age < _ADULT_AGE:
                     self.app.members.set_guardian(party_id, party_ids[0])
 
     def _add_lone_child(self) -> None:
@@ -309,7 +384,10 @@ class _ClubBuilder:
         """Record last season as fully paid; two members left at its end."""
         dues = self.app.dues
         last = self.last_season
-        lines = tuple(ScaleLineRow(category_id=self.categories[name], amount=Decimal(price)) for name, price in _RATES)
+        lines = tuple(
+            ScaleLineRow(category_id=self.categories[name], amount=Decimal(price))
+            for name, price in _PRICES_BY_RATE.items()
+        )
         scale_id = dues.save_scale(SaveScale(name=f"Tarifs {last.label}", effective_on=last.starts_on, lines=lines))
 
         dues.call_dues(
@@ -336,11 +414,13 @@ class _ClubBuilder:
 
     def add_activities(self) -> None:
         dues = self.app.dues
-        dues.save_activities([PricedActivity(name=name, amount=Decimal(price)) for name, price, _takers in _ACTIVITIES])
-        ids = {activity.name: activity.activity_id for activity in dues.activities() if activity.activity_id}
-        for name, _price, takers in _ACTIVITIES:
-            party_ids = tuple(self.members)[takers]
-            self.app.members.bulk_change(BulkChange(party_ids=party_ids, add_activity_ids=(ids[name],)))
+        dues.save_activities(
+            [PricedActivity(name=activity.name, amount=Decimal(activity.price)) for activity in _ACTIVITIES]
+        )
+        ids = {row.name: row.activity_id for row in dues.activities() if row.activity_id}
+        for activity in _ACTIVITIES:
+            party_ids = tuple(self.members)[activity.takers]
+            self.app.members.bulk_change(BulkChange(party_ids=party_ids, add_activity_ids=(ids[activity.name],)))
 
     def add_discounts(self) -> None:
         party_ids = tuple(self.walk_leader_ids)
@@ -356,7 +436,7 @@ class _ClubBuilder:
     def add_online_orders(self) -> None:
         """Import a HelloAsso list with the orders of last week, whose money has not been paid out yet."""
         lines = [_ORDER_HEADER]
-        price = dict(_RATES)[_ADULT]
+        price = _PRICES_BY_RATE[_ADULT]
         for rank, party_id in enumerate(self.online_payer_ids):
             member = self.members[party_id]
             day = max(self.today - timedelta(days=7 - rank), self.season.starts_on)
@@ -392,11 +472,12 @@ class _ClubBuilder:
         events = []
         walks = cycle(_WALKS)
         for season in (self.last_season, self.season):
-            first_sunday = season.starts_on + timedelta(days=13 - season.starts_on.weekday())
+            first_walk_on = season.starts_on + timedelta(weeks=1, days=calendar.SUNDAY - season.starts_on.weekday())
             for weeks in range(0, 40, 3):
-                events.append(_build_event(next(walks), EventKind.OUTING, first_sunday + timedelta(weeks=weeks), 9))
-            meal_on = first_sunday + timedelta(weeks=41, days=-1)
-            events.append(_build_event("Repas de fin de saison", EventKind.PARTY, meal_on, 19))
+                walk_on = first_walk_on + timedelta(weeks=weeks)
+                events.append(_build_event(next(walks), EventKind.OUTING, walk_on, hour=9))
+            meal_on = first_walk_on + timedelta(weeks=41, days=-1)  # a Saturday
+            events.append(_build_event("Repas de fin de saison", EventKind.PARTY, meal_on, hour=19))
 
         self.app.events.add_events_in_bulk(
             [replace(event, registrations=self._pick_attendees(event.details.starts_on)) for event in events]
@@ -438,7 +519,9 @@ class _ClubBuilder:
             ends=time(21),
             room="Salle des fêtes",
             with_typical_agenda=True,
-            **_HALL,
+            street=_HALL_STREET,
+            postcode=_HALL_POSTCODE,
+            city=_HALL_CITY,
         )
         self._hold_assembly(self.app.meetings.save_meeting(assembly), held_on)
         self._add_election(self.app.meetings.save_meeting(replace(assembly, held_on=coming_on)))
@@ -505,11 +588,12 @@ class _ClubBuilder:
     def add_bureau_meetings(self) -> None:
         """Write the notes of the last three monthly meetings; the latest is still a draft."""
         service = self.app.short_minutes
-        for weeks_ago, text in zip((9, _EXCUSED_WEEKS_AGO, _DRAFT_WEEKS_AGO), _BUREAU_NOTES, strict=True):
-            day = self.today - timedelta(weeks=weeks_ago, days=(self.today.weekday() - 1) % 7)  # a Tuesday
+        days_since_tuesday = (self.today.weekday() - calendar.TUESDAY) % 7
+        for meeting in _BUREAU_MEETINGS:
+            day = self.today - timedelta(weeks=meeting.weeks_ago, days=days_since_tuesday)
             proposed = service.propose(on=day).content
             people = list(proposed.people)
-            if weeks_ago == _EXCUSED_WEEKS_AGO:
+            if meeting.has_excused_officer:
                 people[1] = replace(people[1], presence=AttendanceStatus.EXCUSED)
 
             content = replace(
@@ -518,11 +602,11 @@ class _ClubBuilder:
                 place="Maison des associations",
                 people=tuple(people),
                 followed=tuple(replace(task, is_done=True) for task in proposed.followed),
-                text=text.format(due=format_short_date(day + timedelta(weeks=3))),
+                text=meeting.notes.format(due=format_short_date(day + timedelta(weeks=3))),
             )
 
             meeting_id = service.save(None, proposed, content).meeting_id
-            if meeting_id is not None and weeks_ago != _DRAFT_WEEKS_AGO:
+            if meeting_id is not None and not meeting.is_draft:
                 service.finish(meeting_id)
 
     def add_tasks(self) -> None:

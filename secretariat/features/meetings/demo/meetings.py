@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date, time, timedelta
 from random import Random
-from typing import TypedDict
+from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.core.working_days import next_working_day
@@ -39,9 +39,7 @@ _MAX_MEMBERS_FOR_QUORUM = 240  # above this, the assembly is a second call, whic
 _BOARD_MEETING_COUNT = 4
 
 
-class _AddressFields(TypedDict):
-    """Hold the fields of ``SaveMeeting`` that give the address."""
-
+class _Address(NamedTuple):
     street: str
     postcode: str
     city: str
@@ -114,7 +112,7 @@ def create_latest_meetings(demo: DemoContext) -> None:
     _plan_next_committee_meetings(demo, address)
 
 
-def _plan_next_assembly(demo: DemoContext, address: _AddressFields) -> None:
+def _plan_next_assembly(demo: DemoContext, address: _Address) -> None:
     app = demo.app
     held_on = compute_next_assembly_date(demo.today)
     president = demo.board.people[0].name
@@ -129,7 +127,7 @@ def _plan_next_assembly(demo: DemoContext, address: _AddressFields) -> None:
     prepare_next_assembly(app, demo.board, meeting_id, demo.today)
 
 
-def _plan_next_committee_meetings(demo: DemoContext, address: _AddressFields) -> None:
+def _plan_next_committee_meetings(demo: DemoContext, address: _Address) -> None:
     app = demo.app
     profile = demo.profile
     today = demo.today
@@ -147,7 +145,9 @@ def _plan_next_committee_meetings(demo: DemoContext, address: _AddressFields) ->
             body_id=board.committees[CommitteeKind.BUREAU],
             room="Siège",
             with_typical_agenda=True,
-            **address,
+            street=address.street,
+            postcode=address.postcode,
+            city=address.city,
         )
     )
 
@@ -171,9 +171,9 @@ def _find_board_date(profile: DemoProfile, near: date) -> date:
     return next_working_day(find_next_thursday(near) - timedelta(days=2), profile.territory.value)
 
 
-def _build_address(demo: DemoContext) -> _AddressFields:
+def _build_address(demo: DemoContext) -> _Address:
     street = f"2, {demo.profile.localize('allée des Tilleuls')}"
-    return {"street": street, "postcode": demo.profile.postcode, "city": demo.profile.city}
+    return _Address(street=street, postcode=demo.profile.postcode, city=demo.profile.city)
 
 
 def _list_quarterly_dates(demo: DemoContext) -> list[date]:
@@ -187,16 +187,14 @@ def _list_quarterly_dates(demo: DemoContext) -> list[date]:
     return [_find_board_date(profile, day) for day in days if day < first_recent_on - timedelta(weeks=3)]
 
 
-def _record_boards(
-    app: Application, random: Random, board: DemoBoard, address: _AddressFields, days: list[date]
-) -> None:
+def _record_boards(app: Application, random: Random, board: DemoBoard, address: _Address, days: list[date]) -> None:
     for day in days:
         meeting = replace(_build_board_meeting(board, address, day), with_typical_agenda=False)
         record_older_board_meeting(_create_meeting(app, meeting), random, board)
 
 
 def _hold_boards(
-    app: Application, random: Random, board: DemoBoard, address: _AddressFields, days: list[date], assembly_id: int
+    app: Application, random: Random, board: DemoBoard, address: _Address, days: list[date], assembly_id: int
 ) -> None:
     """Simulate four board meetings, seven weeks apart.
 
@@ -223,7 +221,7 @@ def _hold_boards(
             app.notes.finish_task(tasks[-1].id)
 
 
-def _build_assembly(board: DemoBoard, address: _AddressFields, held_on: date, president: str, rank: int) -> SaveMeeting:
+def _build_assembly(board: DemoBoard, address: _Address, held_on: date, president: str, rank: int) -> SaveMeeting:
     return SaveMeeting(
         kind=MeetingKind.ORDINARY,
         held_on=held_on,
@@ -240,11 +238,13 @@ def _build_assembly(board: DemoBoard, address: _AddressFields, held_on: date, pr
         proxies_due_on=held_on - timedelta(days=2),
         proxies_due_at=time(12),
         with_typical_agenda=True,
-        **address,
+        street=address.street,
+        postcode=address.postcode,
+        city=address.city,
     )
 
 
-def _build_board_meeting(board: DemoBoard, address: _AddressFields, held_on: date) -> SaveMeeting:
+def _build_board_meeting(board: DemoBoard, address: _Address, held_on: date) -> SaveMeeting:
     return SaveMeeting(
         kind=MeetingKind.BOARD,
         held_on=held_on,
@@ -253,7 +253,9 @@ def _build_board_meeting(board: DemoBoard, address: _AddressFields, held_on: dat
         body_id=board.id,
         room="Siège",
         with_typical_agenda=True,
-        **address,
+        street=address.street,
+        postcode=address.postcode,
+        city=address.city,
     )
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from random import Random
+from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.features.association.rules import MeetingKind
@@ -45,8 +46,25 @@ _MAX_IN_ROOM = 48
 _MAX_REMOTE = 12
 _MAX_PROXIES = 8
 _MAX_EXCUSED = 9
-# (votes against, abstentions) of each resolution of the assembly.
-_DISSENT = ((0, 0), (0, 0), (0, 2), (1, 1), (0, 1), (0, 0), (3, 4), (5, 2), (0, 0))
+
+
+class _Dissent(NamedTuple):
+    against: int = 0
+    abstentions: int = 0
+
+
+# The votes that are not in favour, for each resolution of the assembly in turn.
+_DISSENT = (
+    _Dissent(),
+    _Dissent(),
+    _Dissent(abstentions=2),
+    _Dissent(against=1, abstentions=1),
+    _Dissent(abstentions=1),
+    _Dissent(),
+    _Dissent(against=3, abstentions=4),
+    _Dissent(against=5, abstentions=2),
+    _Dissent(),
+)
 # The resolutions, counted from 0, after which a member leaves.
 _DEPARTURE_RANK = 2
 _DEPARTURE_WITH_PROXY_RANK = 4
@@ -123,9 +141,11 @@ def _simulate_resolutions(meeting: LiveMeetingSimulator, resolution_ids: Sequenc
     """Vote on the resolutions. A member leaves after the third, and another, who gives a proxy, after the fifth."""
     votes: int | None = None
     for rank, resolution_id in enumerate(resolution_ids):
-        against, abstentions = _DISSENT[rank % len(_DISSENT)]
+        dissent = _DISSENT[rank % len(_DISSENT)]
         opened_at = meeting.time_at(18, 50) + timedelta(minutes=7 * rank)
-        votes = meeting.vote(resolution_id, opened_at, against, abstentions, votes)
+        votes = meeting.vote(
+            resolution_id, opened_at, against=dissent.against, abstentions=dissent.abstentions, votes=votes
+        )
 
         if rank in (_DEPARTURE_RANK, _DEPARTURE_WITH_PROXY_RANK):
             departure = MeetingCheckOut(
@@ -231,26 +251,29 @@ def _add_candidate(app: Application, election_id: int, person: CommitteePersonCh
 def _simulate_election(meeting: LiveMeetingSimulator, election_id: int, candidates: list[int], at: datetime) -> None:
     """Fill all seats but one in the first round, and the last one in the second, after a withdrawal."""
     voting = meeting.app.voting
-    seats = len(candidates) - 2
+    *elected_ids, runoff_winner_id, runoff_loser_id, withdrawn_id = candidates
     ballots = meeting.app.live_meeting.snapshot(meeting.meeting_id).votes
-    votes_cast = ballots - 2
+    votes_cast = ballots - 2  # one ballot is blank and one is null
 
     # Candidates get a falling percentage of the votes cast. The last three miss the absolute majority.
-    percentages = [88 - 5 * rank for rank in range(seats - 1)] + [44, 31, 12]
-    votes = {
-        candidate_id: votes_cast * percentage // 100
-        for candidate_id, percentage in zip(candidates, percentages, strict=True)
-    }
+    percentages = {candidate_id: 88 - 5 * rank for rank, candidate_id in enumerate(elected_ids)}
+    percentages |= {runoff_winner_id: 44, runoff_loser_id: 31, withdrawn_id: 12}
+    votes = _compute_votes(votes_cast, percentages)
 
     first = voting.open_round(election_id, at)
     voting.record_round(RecordRound(round_id=first, ballot_count=ballots, blank_count=1, null_count=1, votes=votes))
     voting.close_round(first, at + timedelta(minutes=8))
 
-    voting.withdraw_candidate(candidates[-1])
+    voting.withdraw_candidate(withdrawn_id)
     second = voting.open_round(election_id, at + timedelta(minutes=9))
-    votes = {candidates[-3]: votes_cast * 58 // 100, candidates[-2]: votes_cast * 39 // 100}
+    votes = _compute_votes(votes_cast, percentages={runoff_winner_id: 58, runoff_loser_id: 39})
     blank = ballots - sum(votes.values())
     voting.record_round(RecordRound(round_id=second, ballot_count=ballots, blank_count=blank, votes=votes))
     voting.close_round(second, at + timedelta(minutes=16))
 
     voting.close_election(election_id)
+
+
+def _compute_votes(votes_cast: int, percentages: dict[int, int]) -> dict[int, int]:
+    """Turn each candidate's percentage of the votes cast into a number of votes, rounded down."""
+    return {candidate_id: votes_cast * percentage // 100 for candidate_id, percentage in percentages.items()}
