@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from secretariat.application import Application
 from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import EncryptionKey
 from secretariat.core.errors import ReopenRequiredError
@@ -100,8 +101,6 @@ def test_a_copy_put_back_is_reported_from_the_backup_then_from_the_log(file: Pat
     app = open_as("Marie", file)
     pay(app, 2)  # and this one only in the log
     app.close_without_backup()
-    is_name_readable = b"Atelier" in read_logged_details()
-    assert is_name_readable is not is_protected
 
     file.write_bytes(yesterday)
     from_backup, from_log = open_and_report(file)
@@ -267,19 +266,45 @@ def test_a_repair_from_a_backup_raises_no_alarm(file: Path, run: Run) -> None:
     assert open_and_report(file) == []
 
 
-@pytest.mark.parametrize("event", ["backup", "erasure", "encryption"])
-def test_no_name_stays_readable_in_the_log_after_a_backup_an_erasure_or_encryption(file: Path, event: str) -> None:
+def open_with_a_name_in_the_log(file: Path) -> Application:
     app = open_as("Marie", file)
     pay(app, 1)
     assert b"Atelier" in read_logged_details()
+    return app
 
-    if event == "backup":
-        app.close()
-    elif event == "erasure":
-        app.privacy.wipe()
-        app.close_without_backup()
-    else:
-        app.close_without_backup()
-        protect(file)
 
+def test_no_name_stays_readable_in_the_log_after_a_backup(file: Path) -> None:
+    app = open_with_a_name_in_the_log(file)
+    app.close()
     assert b"Atelier" not in read_logged_details()
+
+
+def test_no_name_stays_readable_in_the_log_after_an_erasure(file: Path) -> None:
+    app = open_with_a_name_in_the_log(file)
+    app.privacy.wipe()
+    app.close_without_backup()
+    assert b"Atelier" not in read_logged_details()
+
+
+def test_no_name_stays_readable_in_the_log_after_encryption(file: Path) -> None:
+    app = open_with_a_name_in_the_log(file)
+    app.close_without_backup()
+    protect(file)
+    assert b"Atelier" not in read_logged_details()
+
+
+def test_no_name_is_readable_in_the_log_of_a_protected_file(file: Path) -> None:
+    protect(file)
+    pay_and_close("Marie", file, 1)
+    app = open_as("Marie", file)
+    pay(app, 2)
+    app.close_without_backup()
+    assert b"Atelier" not in read_logged_details()
+
+
+def test_a_name_is_readable_in_the_log_of_a_plain_file_closed_without_a_backup(file: Path) -> None:
+    pay_and_close("Marie", file, 1)
+    app = open_as("Marie", file)
+    pay(app, 2)
+    app.close_without_backup()
+    assert b"Atelier" in read_logged_details()

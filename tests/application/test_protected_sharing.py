@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.core.clock import read_system_time
-from secretariat.core.encryption import KeyRequiredError, forget_keys, register_key
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError, forget_keys, register_key
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup_restore import restore_backup
@@ -45,26 +45,48 @@ def decrypt_file(file: Path) -> None:
     change_file_key(file, None, now=read_system_time(), actor="Paul", workstation="Paul")
 
 
-@pytest.mark.parametrize(
-    "answers",
-    [
-        pytest.param((False,), id="refuses the colleague's version"),
-        pytest.param((True, False), id="takes the version and keeps the protection"),
-        pytest.param((True, True), id="takes the version and drops the protection"),
-    ],
-)
-def test_a_colleague_removes_the_protection_only_if_the_user_agrees(
-    marie: Volunteer, paul: Volunteer, shared_file: Path, answers: tuple[bool, ...]
-) -> None:
+def remove_protection_as_colleague(marie: Volunteer, paul: Volunteer) -> EncryptionKey:
+    """Let Marie protect the file, then Paul decrypt it and record a payment of 1. Return Marie's key."""
     key = encrypt_file(open_and_close(marie))
     open_and_close(marie)
     decrypt_file(open_and_close(paul))
     pay(paul.open(), 1)
     paul.close()
+    return key
 
-    files = open_and_close(marie, *answers), open_and_close(paul), open_and_close(marie), shared_file
-    assert {read_file_key(file) for file in files} == {None if all(answers) else key}
-    assert list_amounts(marie.open()) == ([1] if answers[0] else [])
+
+def test_refusing_a_colleagues_decrypted_version_keeps_the_protection(
+    marie: Volunteer, paul: Volunteer, shared_file: Path
+) -> None:
+    key = remove_protection_as_colleague(marie, paul)
+
+    files = open_and_close(marie, False), open_and_close(paul), open_and_close(marie), shared_file
+    assert {read_file_key(file) for file in files} == {key}
+    assert list_amounts(marie.open()) == []
+    assert not marie.app.store.is_read_only
+
+
+def test_a_colleagues_decrypted_version_can_be_taken_and_protected_again(
+    marie: Volunteer, paul: Volunteer, shared_file: Path
+) -> None:
+    key = remove_protection_as_colleague(marie, paul)
+
+    # Marie takes the version, and refuses to drop the protection.
+    files = open_and_close(marie, True, False), open_and_close(paul), open_and_close(marie), shared_file
+    assert {read_file_key(file) for file in files} == {key}
+    assert list_amounts(marie.open()) == [1]
+    assert not marie.app.store.is_read_only
+
+
+def test_a_colleague_removes_the_protection_if_the_user_agrees(
+    marie: Volunteer, paul: Volunteer, shared_file: Path
+) -> None:
+    remove_protection_as_colleague(marie, paul)
+
+    # Marie takes the version, and agrees to drop the protection.
+    files = open_and_close(marie, True, True), open_and_close(paul), open_and_close(marie), shared_file
+    assert {read_file_key(file) for file in files} == {None}
+    assert list_amounts(marie.open()) == [1]
     assert not marie.app.store.is_read_only
 
 

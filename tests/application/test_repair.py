@@ -217,10 +217,12 @@ def test_repair_ignores_a_write_ahead_log_left_by_another_version(file: Path) ->
     assert _read_names(file) == {f"Catégorie {index}" for index in range(ROWS)}
 
 
-@pytest.mark.parametrize("action", ["copied", "restored elsewhere"])
+@pytest.mark.parametrize(
+    "copy", [copy_database, partial(restore_backup, now=NOW)], ids=["copied", "restored elsewhere"]
+)
 @pytest.mark.parametrize("has_checksum", [True, False], ids=["with checksum", "without checksum"])
 def test_refused_copy_leaves_the_file_and_its_foreign_write_ahead_log_untouched(
-    file: Path, tmp_path: Path, action: str, has_checksum: bool
+    file: Path, tmp_path: Path, copy: Callable[[Path, Path], object], has_checksum: bool
 ) -> None:
     yesterday = file.read_bytes()
     _add_categories(file, "Aujourd’hui")
@@ -236,36 +238,47 @@ def test_refused_copy_leaves_the_file_and_its_foreign_write_ahead_log_untouched(
 
     target = tmp_path / "other.secretariat"
     with pytest.raises(SecretariatError, match=r"endommagé"):
-        if action == "copied":
-            copy_database(file, target)
-        else:
-            restore_backup(file, target, now=NOW)
+        copy(file, target)
     assert file.read_bytes() == yesterday
     assert Path(f"{file}-wal").read_bytes() == wal
 
 
-@pytest.mark.parametrize("is_open", [True, False], ids=["open", "after a crash"])
-def test_file_found_damaged_during_a_copy_is_still_refused_on_opening(
-    file: Path, tmp_path: Path, is_open: bool
-) -> None:
-    """Test that the checksum written before the copy is checked does not hide the damage."""
+def _open_with_a_new_category(file: Path) -> Store:
     store = Store.open(file)
     with store.write("Added") as unit:
         unit.add(Category(name="Dernière"))
-    damaged = file
-    if not is_open:
-        damaged = Path(shutil.copy(file, tmp_path / "stopped.secretariat"))
-        shutil.copy(f"{file}-wal", f"{damaged}-wal")
+    return store
 
-    with damaged.open("r+b", buffering=0) as content:
-        content.seek(_find_middle_page(file) * PAGE)
+
+def _zero_page_in_place(file: Path, *, page: int) -> None:
+    with file.open("r+b", buffering=0) as content:
+        content.seek(page * PAGE)
         content.write(bytes(PAGE))
 
+
+def test_open_file_found_damaged_during_a_copy_is_still_refused_on_opening(file: Path, tmp_path: Path) -> None:
+    """Test that the checksum written before the copy is checked does not hide the damage."""
+    store = _open_with_a_new_category(file)
+    _zero_page_in_place(file, page=_find_middle_page(file))
+
     with pytest.raises(DamagedSourceError):
-        copy_database(damaged, tmp_path / "copy.secretariat")
+        copy_database(file, tmp_path / "copy.secretariat")
     store.close()
     with pytest.raises(DamagedFileError):
-        Store.open(damaged)
+        Store.open(file)
+
+
+def test_crashed_file_found_damaged_during_a_copy_is_still_refused_on_opening(file: Path, tmp_path: Path) -> None:
+    store = _open_with_a_new_category(file)
+    crashed = Path(shutil.copy(file, tmp_path / "stopped.secretariat"))
+    shutil.copy(f"{file}-wal", f"{crashed}-wal")
+    _zero_page_in_place(crashed, page=_find_middle_page(file))
+
+    with pytest.raises(DamagedSourceError):
+        copy_database(crashed, tmp_path / "copy.secretariat")
+    store.close()
+    with pytest.raises(DamagedFileError):
+        Store.open(crashed)
 
 
 def _zero_middle_page(file: Path) -> None:
@@ -291,23 +304,37 @@ def _zero_first_page(file: Path) -> None:
     _zero_page(file, page=0)
 
 
-@pytest.mark.parametrize("damage_file", [_zero_middle_page, _leave_stale_wal])
-@pytest.mark.parametrize("damage_backup", [_zero_middle_page, _empty_file, _zero_first_page])
-@pytest.mark.parametrize("has_older", [True, False], ids=["with an older backup", "no other backup"])
-def test_damaged_backup_is_skipped_and_does_not_prevent_the_repair(
-    file: Path, damage_file: Callable[[Path], None], damage_backup: Callable[[Path], None], has_older: bool
+each_file_damage = pytest.mark.parametrize("damage_file", [_zero_middle_page, _leave_stale_wal])
+each_backup_damage = pytest.mark.parametrize("damage_backup", [_zero_middle_page, _empty_file, _zero_first_page])
+
+
+@each_file_damage
+@each_backup_damage
+def test_damaged_backup_is_skipped_for_an_older_one(
+    file: Path, damage_file: Callable[[Path], None], damage_backup: Callable[[Path], None]
 ) -> None:
-    older = make_backup(file, now=NOW - timedelta(days=1), member_count=0) if has_older else None
+    older = make_backup(file, now=NOW - timedelta(days=1), member_count=0)
     damage_backup(make_backup(file, now=NOW, member_count=0).path)
     damage_file(file)
 
     repaired = repair_file(file, now=NOW)
-    if older is None:
-        assert repaired.copied_at is None
-    else:
-        assert repaired.copied_at in (None, older.created_at)  # None if no row was needed from it
-        assert repaired.missing == 0
-    assert len(_read_names(file)) == ROWS - repaired.missing > ROWS * 4 / 5
+    assert repaired.copied_at in (None, older.created_at)  # None if no row was needed from it
+    assert repaired.missing == 0
+    assert len(_read_names(file)) == ROWS
+
+
+@each_file_damage
+@each_backup_damage
+def test_most_rows_are_saved_when_the_only_backup_is_damaged(
+    file: Path, damage_file: Callable[[Path], None], damage_backup: Callable[[Path], None]
+) -> None:
+    damage_backup(make_backup(file, now=NOW, member_count=0).path)
+    damage_file(file)
+
+    repaired = repair_file(file, now=NOW)
+    assert repaired.copied_at is None
+    assert repaired.missing < ROWS / 5
+    assert len(_read_names(file)) == ROWS - repaired.missing
 
 
 def test_another_programs_file_is_not_repaired(tmp_path: Path) -> None:
@@ -317,25 +344,44 @@ def test_another_programs_file_is_not_repaired(tmp_path: Path) -> None:
         repair_file(foreign, now=NOW)
 
 
-@pytest.mark.parametrize("damage", ["damaged", "emptied", "gone"])
-def test_backup_of_a_diverged_copy_is_never_used_for_the_original_file(file: Path, damage: str) -> None:
+def _back_up_with_a_diverged_copy(file: Path) -> None:
+    """Back up the file, then its copy "essai" an hour later. Each first gets a category named after it."""
     trial = Path(shutil.copy(file, file.with_stem("essai")))
     for index, path in enumerate((file, trial)):
         _add_categories(path, path.stem)
         make_backup(path, now=NOW + timedelta(hours=index), member_count=0)
 
-    if damage == "gone":
-        file.unlink()
-        backup = find_intact_backup(file)
-        assert backup is not None
-        shutil.copy(backup.path, file)
-    else:
-        content = read_clear_pages(file)
-        for page in range(len(content) // PAGE):
-            if damage == "emptied" or b"amis" in content[page * PAGE :][:PAGE]:
-                _zero_page(file, page=page)
-        repair_file(file, now=NOW)
 
+def _zero_pages_naming_the_file(file: Path) -> None:
+    content = read_clear_pages(file)
+    for page in range(len(content) // PAGE):
+        if b"amis" in content[page * PAGE : (page + 1) * PAGE]:
+            _zero_page(file, page=page)
+
+
+def _zero_every_page(file: Path) -> None:
+    for page in range(len(read_clear_pages(file)) // PAGE):
+        _zero_page(file, page=page)
+
+
+@pytest.mark.parametrize("damage_file", [_zero_pages_naming_the_file, _zero_every_page], ids=["damaged", "emptied"])
+def test_backup_of_a_diverged_copy_is_not_used_to_repair_the_original_file(
+    file: Path, damage_file: Callable[[Path], None]
+) -> None:
+    _back_up_with_a_diverged_copy(file)
+    damage_file(file)
+
+    repair_file(file, now=NOW)
+    assert _read_names(file) & {"amis", "essai"} == {"amis"}
+
+
+def test_backup_of_a_diverged_copy_is_not_offered_for_the_deleted_original_file(file: Path) -> None:
+    _back_up_with_a_diverged_copy(file)
+    file.unlink()
+
+    backup = find_intact_backup(file)
+    assert backup is not None
+    shutil.copy(backup.path, file)
     assert _read_names(file) & {"amis", "essai"} == {"amis"}
 
 

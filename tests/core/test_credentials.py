@@ -40,27 +40,32 @@ def memory_keyring(monkeypatch: pytest.MonkeyPatch) -> MemoryKeyring:
 
 
 @pytest.mark.parametrize(
-    ("typed", "shown"),
+    ("typed", "shown", "password"),
     [
-        ("postgresql://camille:secret@base.exemple/asso", "postgresql://camille@base.exemple/asso"),
+        ("postgresql://camille:secret@base.exemple/asso", "postgresql://camille@base.exemple/asso", "secret"),
         (
             "postgres://camille:se%40cret@base.exemple:5433/asso?sslmode=require",
             "postgres://camille@base.exemple:5433/asso?sslmode=require",
+            "se@cret",
         ),
         (
             "postgresql://camille@base.exemple/asso?password=secret&sslmode=require",
             "postgresql://camille@base.exemple/asso?sslmode=require",
+            "secret",
         ),
-        ("/home/camille/asso:2@027.secretariat", "/home/camille/asso:2@027.secretariat"),
     ],
 )
-def test_an_address_is_kept_and_shown_without_its_password(
-    typed: str, shown: str, memory_keyring: MemoryKeyring
+def test_the_password_of_an_address_moves_to_the_keyring(
+    typed: str, shown: str, password: str, memory_keyring: MemoryKeyring
 ) -> None:
     assert credentials.extract_passwords(typed) == shown
-    if typed != shown:
-        assert credentials.get_password(shown) == ("se@cret" if "%40" in typed else "secret")
-        assert list(memory_keyring.passwords) == [("secretariat:base.exemple/asso", "camille")]
+    assert credentials.get_password(shown) == password
+    assert list(memory_keyring.passwords) == [("secretariat:base.exemple/asso", "camille")]
+
+
+def test_a_file_path_that_looks_like_it_holds_a_password_is_unchanged() -> None:
+    path = "/home/camille/asso:2@027.secretariat"
+    assert credentials.extract_passwords(path) == path
 
 
 def test_passwords_in_old_settings_move_to_the_keyring(tmp_path: Path) -> None:
@@ -73,7 +78,7 @@ def test_passwords_in_old_settings_move_to_the_keyring(tmp_path: Path) -> None:
     assert "secret@" not in file.read_text()
     assert credentials.get_password(settings.last_file) == "secret"
     if os.name == "posix":
-        assert file.stat().st_mode & 0o077 == 0
+        assert file.stat().st_mode & 0o077 == 0  # only its owner can read the rewritten file
 
 
 @pytest.mark.skipif(not Path("/proc/self/cmdline").exists(), reason="the list of processes is read from /proc")

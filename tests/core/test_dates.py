@@ -174,14 +174,15 @@ def test_years_1800_and_2200_are_accepted() -> None:
     assert parse_date("31/12/2200", DateTense.ENTRY, date(2199, 1, 1)) == date(2200, 12, 31)
 
 
-@pytest.mark.parametrize("tense", DateTense)
-def test_date_a_century_ago_is_accepted_only_as_an_origin_or_entry(tense: DateTense) -> None:
-    """Test that 1926 is a typing mistake for a payment, but not for the founding of a company."""
-    if tense in (DateTense.ORIGIN, DateTense.ENTRY):
-        assert parse_date("12/05/1926", tense, TODAY) == date(1926, 5, 12)
-    else:
-        with pytest.raises(InvalidDateError, match="vérifiez l’année"):
-            parse_date("12/05/1926", tense, TODAY)
+@pytest.mark.parametrize("tense", [DateTense.ORIGIN, DateTense.ENTRY])
+def test_date_a_century_ago_is_accepted_as_an_origin_or_entry(tense: DateTense) -> None:
+    assert parse_date("12/05/1926", tense, TODAY) == date(1926, 5, 12)
+
+
+@pytest.mark.parametrize("tense", [tense for tense in DateTense if tense not in (DateTense.ORIGIN, DateTense.ENTRY)])
+def test_date_a_century_ago_is_refused_as_a_typing_mistake_in_the_other_tenses(tense: DateTense) -> None:
+    with pytest.raises(InvalidDateError, match="vérifiez l’année"):
+        parse_date("12/05/1926", tense, TODAY)
 
 
 @pytest.mark.parametrize("tense", DateTense)
@@ -213,7 +214,9 @@ def test_any_text_is_parsed_as_a_date_or_refused(typed: str) -> None:
         day = parse_date(typed, DateTense.EITHER, TODAY)
     except InvalidDateError:
         return
-    assert day.day == int(re.findall(r"\d+", typed)[0][:2]) or typed.lstrip()[:4] == f"{day.year:04d}"
+    starts_with_the_day = day.day == int(re.findall(r"\d+", typed)[0][:2])
+    starts_with_the_year = typed.lstrip()[:4] == f"{day.year:04d}"
+    assert starts_with_the_day or starts_with_the_year
 
 
 @given(
@@ -265,7 +268,8 @@ def test_adding_months_clamps_to_the_end_of_a_shorter_month() -> None:
 def test_adding_months_moves_by_that_many_months(day: date, count: int) -> None:
     moved = add_months(day, count)
     assert (moved.year * 12 + moved.month) - (day.year * 12 + day.month) == count
-    assert moved.day == day.day or (moved.day < day.day and (moved + timedelta(days=1)).day == 1)
+    is_clamped_to_month_end = moved.day < day.day and (moved + timedelta(days=1)).day == 1
+    assert moved.day == day.day or is_clamped_to_month_end
 
 
 @pytest.mark.parametrize(
@@ -300,7 +304,6 @@ def test_holidays_have_a_name_until_2100() -> None:
         (date(2027, 3, 29), "metropole", date(2027, 3, 26), date(2027, 3, 30)),
         (date(2026, 5, 1), "metropole", date(2026, 4, 30), date(2026, 5, 4)),
         (date(2027, 9, 24), "caledonie", date(2027, 9, 23), date(2027, 9, 27)),
-        (date(2027, 9, 24), "metropole", date(2027, 9, 24), date(2027, 9, 24)),
         (date(2028, 1, 1), "metropole", date(2027, 12, 31), date(2028, 1, 3)),
     ],
 )
@@ -309,7 +312,14 @@ def test_previous_and_next_working_days_skip_weekends_and_holidays(
 ) -> None:
     assert previous_working_day(day, territory) == before
     assert next_working_day(day, territory) == after
-    assert is_working_day(day, territory) == (before == day)
+    assert not is_working_day(day, territory)
+
+
+def test_a_holiday_of_new_caledonia_is_a_working_day_in_mainland_france() -> None:
+    day = date(2027, 9, 24)
+    assert previous_working_day(day, "metropole") == day
+    assert next_working_day(day, "metropole") == day
+    assert is_working_day(day, "metropole")
 
 
 @pytest.mark.parametrize(

@@ -37,6 +37,8 @@ from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.gate
 
+# The three dues of the sample come to 2 100 €. Atelier Brume's is 600 €, so 1 500 € are owed once it is paid.
+
 LOCKED = AccountingPeriod(YEAR.first_on, date(2027, 5, 10))
 OPEN = AccountingPeriod(date(2027, 5, 11), YEAR.last_on)
 
@@ -67,11 +69,11 @@ def list_held_due_ids(app: Application) -> list[int]:
     ]
 
 
-@pytest.mark.parametrize("is_late", [False, True], ids=["left undecided", "imported after the lock"])
+@pytest.mark.parametrize("is_imported_before_lock", [True, False], ids=["left undecided", "imported after the lock"])
 def test_a_line_dated_in_a_locked_period_is_booked_on_the_first_open_day(
-    app: Application, brume_due_id: int, is_late: bool
+    app: Application, brume_due_id: int, is_imported_before_lock: bool
 ) -> None:
-    if not is_late:
+    if is_imported_before_lock:
         import_bank_lines(app, BRUME)
     app.closing.lock(LOCKED.last_on)
     before = app.closing.accounts(LOCKED)
@@ -130,9 +132,10 @@ def test_unmatching_a_bounce_makes_the_cheque_valid_again(app: Application, brum
 
 def test_a_different_cheque_number_lowers_the_score_of_a_bounce_proposal(app: Application, brume_due_id: int) -> None:
     pay(app, brume_due_id, 600, date(2027, 5, 3), method=PaymentMethod.CHEQUE, cheque_number="1234567")
-    ((first,),) = (row.proposals for row in import_bank_lines(app, "19/05/2027;CHQ IMPAYE 3333333;600,00;"))
-    assert first.score < 50
-    assert first.clues[0].verdict == "against"
+    (row,) = import_bank_lines(app, "19/05/2027;CHQ IMPAYE 3333333;600,00;")
+    (proposal,) = row.proposals
+    assert proposal.score < 50
+    assert proposal.clues[0].verdict == "against"
 
 
 def test_a_typed_payment_is_not_taken_for_the_line_of_another_payer(app: Application, brume_due_id: int) -> None:
@@ -170,11 +173,8 @@ def test_cancelling_a_payment_unmatches_its_line(app: Application, brume_due_id:
     assert_undoable(app, lambda: cancel_only_payment(app))
     assert len(app.service(BankService).unmatched_lines()) == 1
     assert app.dues.payments()[0].cancel_reason == "Mauvais adhérent"
-    assert (
-        get_bank_and_owed(app)
-        == get_bank_and_owed(app, AccountingPeriod(YEAR.first_on, date(2027, 5, 20)))
-        == (0, 2100)
-    )
+    assert get_bank_and_owed(app) == (0, 2100)
+    assert get_bank_and_owed(app, period_until_may(20)) == (0, 2100)
 
 
 def test_a_matched_payment_cannot_be_undone(app: Application, brume_due_id: int) -> None:
@@ -186,15 +186,15 @@ def test_a_matched_payment_cannot_be_undone(app: Application, brume_due_id: int)
     assert get_bank_and_owed(app) == (600, 1500)
 
 
-@pytest.mark.parametrize(("amount", "is_typed"), [(280, False), (100, False), (280, True)])
-def test_an_outgoing_line_refunds_a_credit_only_once(
-    app: Application, brume_due_id: int, amount: int, is_typed: bool
-) -> None:
+def overpay_by_280(app: Application) -> None:
     accept_first_proposals(app, *import_bank_lines(app, BRUME.replace("600", "880")))
-    (paid,) = app.dues.payments()
-    if is_typed:
-        day = date(2027, 5, 18)
-        app.dues.refund_credit(RefundCredit(id=paid.id, version=paid.version, amount=Decimal(amount), refunded_on=day))
+
+
+@pytest.mark.parametrize("amount", [280, 100], ids=["whole credit", "part of the credit"])
+def test_an_outgoing_line_refunds_a_credit_once_until_it_is_unmatched(
+    app: Application, brume_due_id: int, amount: int
+) -> None:
+    overpay_by_280(app)
 
     (row,) = import_bank_lines(app, f"19/05/2027;VIR EMIS ATELIER BRUME;{amount},00;")
     assert not row.is_certain
@@ -203,14 +203,39 @@ def test_an_outgoing_line_refunds_a_credit_only_once(
     assert get_bank_and_owed(app) == (880 - amount, 1500)
     assert app.service(BankService).matched_lines()[-1].shares[0].name == "Atelier Brume"
 
-    # The same refund cannot be matched with a second line.
+    # A second line cannot refund more than the credit.
     (other,) = import_bank_lines(app, "20/05/2027;VIR EMIS;281,00;")
     again = row.proposals[0].shares[0]._replace(amount=other.line.amount)
-    with pytest.raises(AlreadyMatchedError if is_typed else ValidationError):
+    with pytest.raises(ValidationError):
         app.service(BankService).match([MatchLine(line_id=other.id, shares=(again,))])
 
     assert_undoable(app, lambda: app.service(BankService).unmatch(row.id))
-    assert app.dues.payment_draft(brume_due_id).credit == (0 if is_typed else 280)
+    assert app.dues.payment_draft(brume_due_id).credit == 280
+
+
+def test_a_typed_refund_matches_one_outgoing_line_and_stays_when_it_is_unmatched(
+    app: Application, brume_due_id: int
+) -> None:
+    overpay_by_280(app)
+    (paid,) = app.dues.payments()
+    day = date(2027, 5, 18)
+    app.dues.refund_credit(RefundCredit(id=paid.id, version=paid.version, amount=Decimal(280), refunded_on=day))
+
+    (row,) = import_bank_lines(app, "19/05/2027;VIR EMIS ATELIER BRUME;280,00;")
+    assert not row.is_certain
+    assert_undoable(app, lambda: accept_first_proposals(app, row))
+    assert app.dues.payment_draft(brume_due_id).credit == 0
+    assert get_bank_and_owed(app) == (880 - 280, 1500)
+    assert app.service(BankService).matched_lines()[-1].shares[0].name == "Atelier Brume"
+
+    # The same refund cannot be matched with a second line.
+    (other,) = import_bank_lines(app, "20/05/2027;VIR EMIS;281,00;")
+    again = row.proposals[0].shares[0]._replace(amount=other.line.amount)
+    with pytest.raises(AlreadyMatchedError):
+        app.service(BankService).match([MatchLine(line_id=other.id, shares=(again,))])
+
+    assert_undoable(app, lambda: app.service(BankService).unmatch(row.id))
+    assert app.dues.payment_draft(brume_due_id).credit == 0
 
 
 def test_a_transfer_is_not_certain_when_its_member_has_a_held_cheque(app: Application, brume_due_id: int) -> None:
@@ -295,16 +320,15 @@ def test_a_bounce_that_is_matched_with_a_line_cannot_be_undone(app: Application,
 
 
 @pytest.mark.parametrize("typed_on", [None, 5, 8, 12])
-@pytest.mark.parametrize("method", [PaymentMethod.CASH, PaymentMethod.CARD])
+@pytest.mark.parametrize(("method", "came_to_bank"), [(PaymentMethod.CASH, 0), (PaymentMethod.CARD, 600)])
 def test_a_refund_line_debits_the_bank_whatever_the_payment_method(
-    app: Application, brume_due_id: int, method: PaymentMethod, typed_on: int | None
+    app: Application, brume_due_id: int, method: PaymentMethod, came_to_bank: int, typed_on: int | None
 ) -> None:
     pay(app, brume_due_id, 600, MAY_3, method=method)
     if typed_on:
         cancel_first_payment(app, PaymentReversal.REFUNDED, date(2027, 5, typed_on))
 
     accept_first_proposals(app, *import_bank_lines(app, REVERSAL_LINES[PaymentReversal.REFUNDED]))
-    came_to_bank = 600 if method is PaymentMethod.CARD else 0
     assert get_bank_and_owed(app, period_until_may(7))[0] == came_to_bank
     assert get_bank_and_owed(app, period_until_may(8)) == (came_to_bank - 600, 2100)
 
@@ -317,13 +341,17 @@ def test_a_payment_cancelled_as_a_mistake_counts_on_no_day_and_matches_no_line(
     cancel_first_payment(app)
     assert get_bank_and_owed(app, period_until_may(20)) == (0, 2100)
 
-    for row in import_bank_lines(app, "04/05/2027;REMISE CHEQUE;;600,00", REVERSAL_LINES[PaymentReversal.REFUNDED]):
-        assert not any(proposal.shares[0].transaction_id or proposal.shares[0].payment_id for proposal in row.proposals)
-        with pytest.raises(ValidationError, match="annulé"):
-            if row.line.amount > 0:
-                match_bank_line(app, row.id, MatchKind.PAYMENT, transaction_id=payment_id)
-            else:
-                match_bank_line(app, row.id, MatchKind.REFUND, payment_id=payment_id)
+    incoming, outgoing = import_bank_lines(
+        app, "04/05/2027;REMISE CHEQUE;;600,00", REVERSAL_LINES[PaymentReversal.REFUNDED]
+    )
+    for proposal in (*incoming.proposals, *outgoing.proposals):
+        assert not proposal.shares[0].transaction_id
+        assert not proposal.shares[0].payment_id
+
+    with pytest.raises(ValidationError, match="annulé"):
+        match_bank_line(app, incoming.id, MatchKind.PAYMENT, transaction_id=payment_id)
+    with pytest.raises(ValidationError, match="annulé"):
+        match_bank_line(app, outgoing.id, MatchKind.REFUND, payment_id=payment_id)
 
 
 def test_a_held_cheque_cannot_be_matched_yet(app: Application, brume_due_id: int) -> None:
@@ -405,11 +433,8 @@ def test_unlocking_moves_late_lines_and_their_payments_back_to_their_bank_dates(
     accept_first_proposals(app, *import_bank_lines(app, REVERSAL_LINES[PaymentReversal.BOUNCED]))
 
     app.closing.unlock(UnlockAccounts(first_on=YEAR.first_on, reason="Le relevé de mai"))
-    assert [get_bank_and_owed(app, period_until_may(day)) for day in (2, 3, 7, 8)] == [
-        (0, 2100),
-        *[(600, 1500)] * 2,
-        (0, 2100),
-    ]
+    figures_by_day = {day: get_bank_and_owed(app, period_until_may(day)) for day in (2, 3, 7, 8)}
+    assert figures_by_day == {2: (0, 2100), 3: (600, 1500), 7: (600, 1500), 8: (0, 2100)}
     assert get_closing_issues(app, LOCKED) == {}
 
 
@@ -550,7 +575,7 @@ def test_a_line_pays_a_bill(app: Application) -> None:
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     (paid,) = app.ledger.transactions(TransactionFilter())
     assert paid.amount == -420
-    assert paid.splits[0].receivable_id == row.proposals[0].shares[0].receivable_id or 0
+    assert paid.splits[0].receivable_id == row.proposals[0].shares[0].receivable_id
 
 
 def test_cash_taken_to_the_bank_leaves_the_cash_box(app: Application, brume_due_id: int) -> None:
@@ -559,26 +584,44 @@ def test_cash_taken_to_the_bank_leaves_the_cash_box(app: Application, brume_due_
     assert get_balances_by_account(app) == {"Banque": 600}
 
 
-@pytest.mark.parametrize("is_typed", [False, True])
-def test_a_deposit_line_matches_a_slip_plus_another_amount(app: Application, brume_due_id: int, is_typed: bool) -> None:
+def test_a_deposit_line_matches_a_slip_plus_an_amount_not_yet_recorded(app: Application, brume_due_id: int) -> None:
     app.dues.create_deposit_slip([pay(app, brume_due_id, 600, MAY_3, method=PaymentMethod.CHEQUE)])
-    if is_typed:
-        pay(app, None, 35, MAY_3, method=PaymentMethod.CHEQUE, payer="Inconnu")
     before = get_balances_by_account(app)
 
     (row,) = import_bank_lines(app, f"{app.today:%d/%m/%Y};REMISE CHEQUES;;635,00")
-    assert [bool(share.transaction_id) for share in row.proposals[0].shares] == [True, is_typed]
+    slip_share, other_share = row.proposals[0].shares
+    assert slip_share.transaction_id
+    assert not other_share.transaction_id
 
     accept_first_proposals(app, row)
-    assert get_balances_by_account(app) == {"Banque": 635}
+    assert get_balances_by_account(app) == {"Banque": 600 + 35}
 
     app.service(BankService).unmatch(row.id)
     assert get_balances_by_account(app) == before
 
 
-@pytest.mark.parametrize("is_locked", [False, True])
+def test_a_deposit_line_matches_a_slip_plus_a_typed_cheque(app: Application, brume_due_id: int) -> None:
+    app.dues.create_deposit_slip([pay(app, brume_due_id, 600, MAY_3, method=PaymentMethod.CHEQUE)])
+    pay(app, None, 35, MAY_3, method=PaymentMethod.CHEQUE, payer="Inconnu")
+    before = get_balances_by_account(app)
+
+    (row,) = import_bank_lines(app, f"{app.today:%d/%m/%Y};REMISE CHEQUES;;635,00")
+    slip_share, cheque_share = row.proposals[0].shares
+    assert slip_share.transaction_id
+    assert cheque_share.transaction_id
+
+    accept_first_proposals(app, row)
+    assert get_balances_by_account(app) == {"Banque": 600 + 35}
+
+    app.service(BankService).unmatch(row.id)
+    assert get_balances_by_account(app) == before
+
+
+@pytest.mark.parametrize(
+    ("is_locked", "account_on_may_10"), [(False, "Livret"), (True, "Banque")], ids=["open period", "locked period"]
+)
 def test_a_payment_moves_to_the_account_whose_line_confirms_it(
-    app: Application, brume_due_id: int, is_locked: bool
+    app: Application, brume_due_id: int, is_locked: bool, account_on_may_10: str
 ) -> None:
     pay(app, brume_due_id, 600, MAY_3)
     savings_id = app.ledger.save_account(SaveAccount(name="Livret", kind=AccountKind.SAVINGS))
@@ -588,7 +631,7 @@ def test_a_payment_moves_to_the_account_whose_line_confirms_it(
     take(app, f"Date;Libellé;Débit;Crédit\n{BRUME}\n", account_id=savings_id, answers={"days": "dmy"})
     assert_undoable(app, lambda: accept_first_proposals(app, *app.service(BankService).unmatched_lines()))
     assert get_balances_by_account(app) == {"Livret": 600}
-    assert get_balances_by_account(app, LOCKED.last_on) == {"Banque" if is_locked else "Livret": 600}
+    assert get_balances_by_account(app, LOCKED.last_on) == {account_on_may_10: 600}
 
 
 def test_both_sides_of_a_transfer_confirm_one_transaction(app: Application) -> None:
@@ -607,17 +650,19 @@ def test_both_sides_of_a_transfer_confirm_one_transaction(app: Application) -> N
     assert get_balances_by_account(app) == {}
 
 
-@pytest.mark.parametrize("name", ["", "Crédit Mutuel"])
+@pytest.mark.parametrize(
+    ("is_created_by_hand", "name"), [(False, "Banque"), (True, "Crédit Mutuel")], ids=["default account", "own account"]
+)
 def test_the_first_statement_sets_the_opening_balance_of_the_only_bank_account_until_removed(
-    app: Application, name: str
+    app: Application, is_created_by_hand: bool, name: str
 ) -> None:
-    if name:
+    if is_created_by_hand:
         app.ledger.save_account(SaveAccount(name=name, kind=AccountKind.BANK))
     count = len(app.ledger.accounts())
 
     take(app, APRIL)
     assert len(app.ledger.accounts()) == count
-    assert get_balances_by_account(app) == {name or "Banque": Decimal("2653.78")}
+    assert get_balances_by_account(app) == {name: Decimal("2653.78")}
 
     app.service(BankService).remove_statement(app.service(BankService).statements(get_account_id(app))[0].id)
     assert len(app.ledger.accounts()) == count

@@ -71,33 +71,26 @@ def read_season(app: Application, year: int) -> dict[str, Any]:
     return {row.name: (row.rate, row.asked, row.paid) for row in rows if row.is_enrolled}
 
 
-@pytest.mark.parametrize("way", ["on time", "past season first", "members first"])
-def test_a_season_that_is_caught_up_has_the_figures_of_one_entered_on_time(app: Application, way: str) -> None:
-    if way == "on time":
-        create_file(app, SEPTEMBER, adult=120, jazz=200)
-    else:
-        create_file(app)
-        price_past_season(app)
+def enrol_first_members(app: Application) -> int:
+    """Add Anne, Bea and Fred to the season of 2026, and return Anne's id."""
+    assert 2026 in app.dues.enrolment_draft().seasons
+    anne = add_person(app, "Anne Petit", joined_on=SEPTEMBER, season_year=2026)
+    add_person(app, "Bea Noel", joined_on=SEPTEMBER, season_year=2026)
+    add_person(app, "Fred Tardy", joined_on=SEPTEMBER, season_year=2026)
+    return anne
 
-    anne, bea, *_others, fred = NAMES
-    if way == "members first":
-        ids = {name: add_person(app, name, joined_on=OCTOBER) for name in (*NAMES, "Gil Nouveau")}
-        assert read_season(app, 2026) == {}
-        app.dues.enrol([ids[fred]], 2026, on=SEPTEMBER)
-    else:
-        assert 2026 in app.dues.enrolment_draft().seasons
-        ids = {name: add_person(app, name, joined_on=SEPTEMBER, season_year=2026) for name in (anne, bea, fred)}
-    following = read_season(app, 2027)
 
-    # Anne's payment is typed, Bea's is on a statement, Cyril orders online, and Dora and Eva come from a list.
-    pay(app, ids[anne], 100)
+def enter_payments(app: Application, anne: int) -> None:
+    """Type Anne's payment, match Bea's on a statement, then import Cyril's order and the list of Dora and Eva."""
+    pay(app, anne, 100)
     accept_first_proposals(app, *import_bank_lines(app, "14/09/2026;VIR SEPA BEA NOEL COTISATION;;120,00"))
     order = SampleOrder(1, SEPTEMBER, "Cyril Ozan", [OrderedMember("Cyril Ozan", "Enfant", 80)])
     import_members_list(app, build_members_list(order))
     app.service(BankService).import_file(build_payments_list(order))
     import_members_list(app, MEMBERS_LIST, year=2026)
 
-    set_today(app, OCTOBER)
+
+def assert_figures_of_2026(app: Application) -> None:
     assert read_season(app, 2026) == {
         "Anne Petit": ("Adulte", 120, 100),
         "Bea Noel": ("Adulte", 120, 120),
@@ -107,9 +100,48 @@ def test_a_season_that_is_caught_up_has_the_figures_of_one_entered_on_time(app: 
         "Fred Tardy": ("Adulte", 120, 0),
     }
     report = app.ledger.report(2026)
-    assert {row.name: row.amount for row in report.categories if row.amount} == {"Cotisations": 580}
-    assert (report.owed, report.credits) == (260, 0)
-    assert sum(row.closing for row in report.accounts) == 580
+    paid = 100 + 120 + 80 + 280
+    assert {row.name: row.amount for row in report.categories if row.amount} == {"Cotisations": paid}
+    assert report.owed == 20 + 120 + 120  # Anne, Eva and Fred
+    assert report.credits == 0
+    assert sum(row.closing for row in report.accounts) == paid
+
+
+def test_a_season_entered_on_time_gives_the_reference_figures(app: Application) -> None:
+    create_file(app, SEPTEMBER, adult=120, jazz=200)
+    anne = enrol_first_members(app)
+    following = read_season(app, 2027)
+
+    enter_payments(app, anne)
+
+    set_today(app, OCTOBER)
+    assert_figures_of_2026(app)
+    assert read_season(app, 2027) == following
+
+
+def test_a_past_season_caught_up_first_has_the_figures_of_one_entered_on_time(app: Application) -> None:
+    create_file(app)
+    price_past_season(app)
+    anne = enrol_first_members(app)
+    following = read_season(app, 2027)
+
+    enter_payments(app, anne)
+
+    assert_figures_of_2026(app)
+    assert read_season(app, 2027) == following
+
+
+def test_a_past_season_caught_up_after_adding_the_members_has_the_same_figures(app: Application) -> None:
+    create_file(app)
+    price_past_season(app)
+    ids = {name: add_person(app, name, joined_on=OCTOBER) for name in (*NAMES, "Gil Nouveau")}
+    assert read_season(app, 2026) == {}
+    app.dues.enrol([ids["Fred Tardy"]], 2026, on=SEPTEMBER)
+    following = read_season(app, 2027)
+
+    enter_payments(app, ids["Anne Petit"])
+
+    assert_figures_of_2026(app)
     assert read_season(app, 2027) == following
 
 
@@ -164,9 +196,9 @@ def test_a_households_past_payment_does_not_enrol_a_member_known_to_have_joined_
 @pytest.mark.parametrize(
     ("is_locked", "applies", "asked", "owed"),
     [
-        pytest.param(False, False, 245, 125, id="paid due is kept"),
-        pytest.param(False, True, 250, 130, id="paid due is repriced"),
-        pytest.param(True, True, 250, 120, id="locked report does not move"),
+        pytest.param(False, False, 120 + 125, 125, id="paid due is kept"),
+        pytest.param(False, True, 125 + 125, 5 + 125, id="paid due is repriced"),
+        pytest.param(True, True, 125 + 125, 120, id="locked report does not move"),
     ],
 )
 def test_changing_a_past_price_reprices_its_dues_but_not_the_following_season(
@@ -187,7 +219,7 @@ def test_changing_a_past_price_reprices_its_dues_but_not_the_following_season(
     assert app.dues.season_totals(2026).asked == asked
     assert app.ledger.report(2026).owed == owed
     assert app.dues.current_season() == running
-    assert app.dues.season_totals(2027).asked == 240
+    assert app.dues.season_totals(2027).asked == 2 * 120
 
 
 def test_a_past_seasons_rates_are_replaced_for_that_season_alone_unless_they_are_in_use(app: Application) -> None:

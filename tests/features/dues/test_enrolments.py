@@ -151,10 +151,10 @@ def test_a_lower_rate_turns_the_excess_into_credit_and_a_higher_one_uses_it(
 
     change_rate(app, anne, rates["Réduit"])
     assert get_debts_by_name(app) == {}
-    assert app.dues.payment_draft(anne).credit == 15
+    assert app.dues.payment_draft(anne).credit == 40 - 25
 
     change_amount(app, "Réduit", 45)
-    assert get_debts_by_name(app) == {"Anne Roy": 5}
+    assert get_debts_by_name(app) == {"Anne Roy": 45 - 40}
     assert app.dues.payment_draft(anne).credit == 0
 
     change_rate(app, anne, rates["Gratuit"])
@@ -229,7 +229,7 @@ def test_marking_a_selection_paid_counts_a_household_once_and_is_one_undo_step(
         mark_paid(app, *everybody)
 
     app.undo()
-    assert sum(get_debts_by_name(app).values()) == 105
+    assert sum(get_debts_by_name(app).values()) == 65 + 40
 
 
 @pytest.mark.usefixtures("_changes_accepted")
@@ -244,17 +244,22 @@ def test_two_members_who_paid_separately_get_credit_when_they_share_a_household_
     change_rate(app, michel, rates["Couple"])
     change_rate(app, annie, rates["Couple"])
     assert list_statuses(app, michel, annie) == [UP_TO_DATE, UP_TO_DATE]
-    assert sum(payment.credit for payment in app.dues.payments()) == 15
+    assert sum(payment.credit for payment in app.dues.payments()) == 2 * 40 - 65
 
 
-@pytest.mark.parametrize("has_paid", [True, False])
-def test_the_survivor_keeps_the_household_due(app: Application, rates: dict[str, int], has_paid: bool) -> None:
+def test_the_survivor_stays_covered_by_a_paid_household_due(app: Application, rates: dict[str, int]) -> None:
     michel, annie = add_couple(app, rates)
-    if has_paid:
-        mark_paid(app, michel)
+    mark_paid(app, michel)
     leave(app, michel, State.DECEASED)
-    assert get_debts_by_name(app) == ({} if has_paid else {"Annie Duval": 65})
-    assert list_statuses(app, annie) == [UP_TO_DATE if has_paid else LATE]
+    assert get_debts_by_name(app) == {}
+    assert list_statuses(app, annie) == [UP_TO_DATE]
+
+
+def test_the_survivor_owes_an_unpaid_household_due(app: Application, rates: dict[str, int]) -> None:
+    michel, annie = add_couple(app, rates)
+    leave(app, michel, State.DECEASED)
+    assert get_debts_by_name(app) == {"Annie Duval": 65}
+    assert list_statuses(app, annie) == [LATE]
 
 
 def test_erasing_the_payer_leaves_the_spouse_paid_up(app: Application, rates: dict[str, int]) -> None:
@@ -331,7 +336,7 @@ def test_paying_before_the_call_settles_one_member_and_the_call_takes_the_others
 
     # The call takes only those who have not paid.
     call = copy_fields(CallDues, app.dues.campaign_draft())
-    assert app.dues.preview_campaign(call).total == 105
+    assert app.dues.preview_campaign(call).total == 40 + 65
     app.dues.call_dues(call)
     assert get_debts_by_name(app) == {"Paul Fabre": 40, "Michel Duval et Annie Duval": 65}
     assert app.dues.campaign_detail().uncalled_count == 0
@@ -411,7 +416,7 @@ def test_the_forecast_counts_a_household_rate_once(app: Application, rates: dict
     add_person(app, "Yves Briand", category_id=rates["Normal"])
     scale = app.dues.scale_detail().scales[0]
     detail = app.dues.simulate_scale(SimulateScale(id=scale.id, effective_on=scale.effective_on, lines=scale.lines))
-    assert detail.total.amount == 105
+    assert detail.total.amount == 65 + 40
 
 
 def test_a_credit_is_used_by_the_enrolment_and_not_by_the_start_of_the_season(
@@ -421,10 +426,10 @@ def test_a_credit_is_used_by_the_enrolment_and_not_by_the_start_of_the_season(
     app.dues.record_payment(RecordPayment(party_id=anne, amount=Decimal(50), paid_on=app.today, keep_credit=True))
     go_to_next_season(app, clock)
     assert get_debts_by_name(app) == {}
-    assert app.dues.payments()[0].credit == 10
+    assert app.dues.payments()[0].credit == 50 - 40
 
     app.dues.enrol([anne])
-    assert get_debts_by_name(app) == {"Anne Roy": 30}
+    assert get_debts_by_name(app) == {"Anne Roy": 40 - 10}
     assert app.dues.payments()[0].credit == 0
 
 
@@ -446,7 +451,7 @@ def test_a_rate_change_after_payment_asks_first_and_by_default_waits_for_the_nex
     # A change that is agreed to reprices the paid season too.
     with answering(lambda _question: True):
         app.members.bulk_change(BulkChange(party_ids=(anne,), add_activity_ids=(piano,)))
-    assert get_amounts_by_year(app, anne) == {2026: 175, 2027: 190}
+    assert get_amounts_by_year(app, anne) == {2026: 25 + 150, 2027: 40 + 150}
 
 
 def test_leaving_a_paid_household_costs_nothing_until_the_next_season(
@@ -472,7 +477,7 @@ def test_a_newcomer_to_a_paid_household_adds_only_her_activities_without_a_quest
 
     add_person(app, "Léa Duval", category_id=rates["Couple"], housemate_id=michel, activity_ids=(piano,))
     assert len(questions) == 0
-    assert get_amounts_by_year(app, michel) == {2026: 215}
+    assert get_amounts_by_year(app, michel) == {2026: 65 + 150}
 
 
 @pytest.mark.usefixtures("_changes_accepted")
@@ -483,7 +488,7 @@ def test_a_widow_who_takes_a_personal_rate_keeps_what_the_couple_paid(app: Appli
     change_rate(app, annie, rates["Normal"])
     assert get_amounts_by_year(app, annie) == {2026: 40}
     assert get_debts_by_name(app) == {}
-    assert app.dues.payments()[0].credit == 25
+    assert app.dues.payments()[0].credit == 65 - 40
 
 
 def test_the_holders_discount_reduces_the_household_rate_and_each_members_discount_her_own_activities(
@@ -492,18 +497,22 @@ def test_the_holders_discount_reduces_the_household_rate_and_each_members_discou
     michel, annie = add_couple(app, rates)
     give_discount(app, michel, Discount(percent=20))
     give_discount(app, annie, Discount(amount=Decimal(30), year=2026))
-    assert get_amounts_by_year(app, annie) == {2026: 52}
+    assert get_amounts_by_year(app, annie) == {2026: 52}  # 65 less 20 %
 
     app.members.bulk_change(BulkChange(party_ids=(annie,), add_activity_ids=(piano,)))
     app.dues.enrol([michel], 2027, with_household=False)
-    assert get_amounts_by_year(app, michel) == {2026: 172, 2027: 52}
+    assert get_amounts_by_year(app, michel) == {2026: 52 + 150 - 30, 2027: 52}
 
     app.dues.enrol([annie], 2027)
-    assert get_amounts_by_year(app, annie) == {2026: 172, 2027: 202}
+    assert get_amounts_by_year(app, annie) == {2026: 52 + 150 - 30, 2027: 52 + 150}
 
 
 @pytest.mark.parametrize(
-    ("percent", "expected"), [(10, "76.00"), (33, "63.65")], ids=["first-year reduction wins", "own discount wins"]
+    ("percent", "expected"),
+    [
+        pytest.param(10, "76.00", id="first-year reduction wins"),  # half of 40 + 150 less 20 %
+        pytest.param(33, "63.65", id="own discount wins"),  # half of 40 + 150 less 33 %
+    ],
 )
 def test_the_better_reduction_applies_before_late_joining(
     app: Application, piano: int, percent: int, expected: str
@@ -637,7 +646,7 @@ def test_a_rolling_year_is_to_renew_from_its_anniversary(app: Application, clock
 def test_correcting_the_first_month_moves_the_season_with_its_enrolments(app: Application, piano: int) -> None:
     anne = add_person(app, "Anne Roy", activity_ids=(piano,))
     app.association.update_association(copy_fields(UpdateAssociation, app.association.detail(), year_start_month=2))
-    assert get_amounts_by_year(app, anne) == {2027: 190}
+    assert get_amounts_by_year(app, anne) == {2027: 40 + 150}
     assert app.dues.unrenewed_ids() == set()
 
 
@@ -652,7 +661,7 @@ def test_an_activity_can_be_dropped_for_the_next_season_but_not_while_somebody_i
     app.dues.save_activities([PricedActivity(name="piano", amount=Decimal(160))])
     app.dues.save_activities([], 2027)
     app.dues.enrol(year=2027)
-    assert get_amounts_by_year(app, anne) == {2026: 200, 2027: 40}
+    assert get_amounts_by_year(app, anne) == {2026: 40 + 160, 2027: 40}
 
 
 @pytest.mark.usefixtures("piano")

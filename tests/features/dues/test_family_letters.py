@@ -6,6 +6,8 @@ from dataclasses import replace
 import pytest
 
 from secretariat.application import Application
+from secretariat.features.dues.documents.reminder_letters import ReminderLetters
+from secretariat.features.dues.documents.renewal_letters import RenewalLetters
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.due_shares import LicenceClub
@@ -13,18 +15,14 @@ from tests.helpers.families import SENDER, send_emails
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.dues_letters_sample import read_letter_texts
 
+each_family_price = pytest.mark.parametrize(
+    ("is_per_household", "price"), [(True, 620), (False, 640)], ids=["household rate", "personal rates"]
+)
 
-@pytest.mark.parametrize("is_reminder", [True, False])
-@pytest.mark.parametrize(("is_per_household", "price"), [(True, 620), (False, 640)])
-def test_a_family_gets_one_total_by_email_and_on_paper(
-    app: Application, is_reminder: bool, is_per_household: bool, price: int
+
+def assert_one_total_by_email_and_on_paper(
+    app: Application, letters: ReminderLetters | RenewalLetters, total: int
 ) -> None:
-    club = LicenceClub(app, is_per_household=is_per_household)
-    lou, _mia = club.add_sisters()
-    club.pay(lou, 100)
-    letters = app.dues_letters.prepare_reminders() if is_reminder else app.dues_letters.prepare_renewals(2027)
-    total = price - 100 if is_reminder else price
-
     channels = {row.party_id: (Channel.EMAIL,) for row in letters.addressees}
     queue_mailing(app, letters, channels, enclosures=("letter",), sender=SENDER, held_s=0)
     (email,) = send_emails(app)
@@ -38,6 +36,28 @@ def test_a_family_gets_one_total_by_email_and_on_paper(
         assert "Mia Marin Jazz 300,00 €" in text
         assert f"Total à payer {total},00 €" in text
         assert text.casefold().count("comment payer") == 1
+
+
+@each_family_price
+def test_a_familys_reminder_has_one_total_less_what_was_paid(
+    app: Application, is_per_household: bool, price: int
+) -> None:
+    club = LicenceClub(app, is_per_household=is_per_household)
+    lou, _mia = club.add_sisters()
+    club.pay(lou, 100)
+
+    assert_one_total_by_email_and_on_paper(app, app.dues_letters.prepare_reminders(), total=price - 100)
+
+
+@each_family_price
+def test_a_familys_renewal_letter_has_one_total_for_the_whole_next_season(
+    app: Application, is_per_household: bool, price: int
+) -> None:
+    club = LicenceClub(app, is_per_household=is_per_household)
+    lou, _mia = club.add_sisters()
+    club.pay(lou, 100)
+
+    assert_one_total_by_email_and_on_paper(app, app.dues_letters.prepare_renewals(2027), total=price)
 
 
 def test_a_joint_reminder_is_withdrawn_when_either_child_pays(app: Application) -> None:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -163,7 +163,7 @@ def test_a_correction_is_refused_if_the_amounts_changed_since_they_were_shown(
     declare_headcount(app, members["Brume"], 60)
     with pytest.raises(CallsChangedError):
         app.dues.correct_calls(shown)
-    assert app.dues.campaign_detail().figures.called.amount == 2100
+    assert app.dues.campaign_detail().figures.called.amount == 600 + 300 + 1200
 
 
 def test_a_correction_cannot_be_applied_twice(app: Application, members: dict[str, int]) -> None:
@@ -188,7 +188,7 @@ def test_a_correction_cannot_be_undone_once_one_of_its_dues_is_paid(app: Applica
 def test_correcting_a_due_up_and_back_down_recomputes_its_vat(app: Application, members: dict[str, int]) -> None:
     (due,) = app.dues.member_dues(members["Brume"])
     app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
-    for count, amount in ((60, 1440), (12, 720)):
+    for count, amount in ((60, 1200 + 240), (12, 600 + 120)):  # the bracket's amount and its VAT
         app.dues.correct_calls(build_correction(app, declare_headcount(app, members["Brume"], count)))
         assert app.dues.member_dues(members["Brume"])[0].called == amount
 
@@ -359,25 +359,31 @@ def test_the_correction_letter_states_both_amounts_and_what_happens_to_the_diffe
     ] == [shrunk]
 
 
-@pytest.mark.parametrize("way", ["headcount", "amount", "line"])
-def test_a_credit_pays_any_increase_of_a_due(app: Application, members: dict[str, int], way: str) -> None:
+def raise_by_headcount(app: Application, _due_id: int, _version: int) -> None:
+    app.dues.correct_calls(build_correction(app))
+
+
+def raise_by_amount(app: Application, due_id: int, version: int) -> None:
+    app.dues.adjust_due(AdjustDue(id=due_id, version=version, reason="Effectif", amount=Decimal(600)))
+
+
+def raise_by_line(app: Application, due_id: int, version: int) -> None:
+    amounts = {AdjustmentKind.COMPLEMENT: Decimal(300)}
+    app.dues.add_due_lines(AddDueLines(id=due_id, version=version, reason="Effectif", amounts=amounts))
+
+
+@pytest.mark.parametrize("raise_due", [raise_by_headcount, raise_by_amount, raise_by_line])
+def test_a_credit_pays_any_increase_of_a_due(
+    app: Application, members: dict[str, int], raise_due: Callable[[Application, int, int], None]
+) -> None:
     paid = RecordPayment(party_id=members["Caillou"], paid_on=date(2027, 2, 1), amount=Decimal(610), keep_credit=True)
     app.dues.record_payment(paid)
     row = declare_headcount(app, members["Caillou"], 12)
     (due,) = (due for due in app.dues.campaign_detail().rows if due.id == row.due_id)
-    fields: dict[str, Any] = {"id": due.id, "version": due.version, "reason": "Effectif"}
 
-    def raise_due() -> None:
-        if way == "headcount":
-            app.dues.correct_calls(build_correction(app))
-        elif way == "amount":
-            app.dues.adjust_due(AdjustDue(**fields, amount=Decimal(600)))
-        else:
-            app.dues.add_due_lines(AddDueLines(**fields, amounts={AdjustmentKind.COMPLEMENT: Decimal(300)}))
-
-    assert_undoable(app, raise_due)
+    assert_undoable(app, lambda: raise_due(app, due.id, due.version))
     assert due.id not in [debt.id for debt in app.dues.debts()]
-    assert app.dues.payments()[0].credit == 10
+    assert app.dues.payments()[0].credit == 610 - 600
 
 
 def test_reminders_warn_that_no_call_was_sent(app: Application, members: dict[str, int]) -> None:

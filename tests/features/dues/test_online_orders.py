@@ -128,21 +128,23 @@ def test_each_list_is_one_undo_step(club: Club) -> None:
 
 
 @pytest.mark.parametrize(
-    ("is_locked", "ranks"),
+    ("is_locked", "ranks", "is_correction_noted"),
     [
-        pytest.param(False, (0, 1, 2), id="in order"),
-        pytest.param(True, (0, 1, 2), id="in order after a lock"),
-        pytest.param(True, (2, 0, 1), id="last first after a lock"),
+        pytest.param(False, (0, 1, 2), [True, False, False], id="in order"),
+        pytest.param(True, (0, 1, 2), [True, False, False], id="in order after a lock"),
+        pytest.param(True, (2, 0, 1), [False, True, False], id="last first after a lock"),
     ],
 )
-def test_monthly_lists_of_instalments_add_up_to_the_order(club: Club, is_locked: bool, ranks: tuple[int, ...]) -> None:
+def test_monthly_instalment_lists_add_up_to_the_order_with_a_correction_noted_for_the_first_instalment(
+    club: Club, is_locked: bool, ranks: tuple[int, ...], is_correction_noted: list[bool]
+) -> None:
     club.import_members(INSTALMENT_ORDER)
     if is_locked:
         club.app.closing.lock(date(2026, 9, 30))
 
-    for rank in ranks:
-        notes = club.import_payments(INSTALMENT_ORDER._replace(instalments=[INSTALMENT_ORDER.instalments[rank]]))
-        assert ("corrigé" in notes) == (rank == 0)
+    instalments = [INSTALMENT_ORDER.instalments[rank] for rank in ranks]
+    notes = [club.import_payments(INSTALMENT_ORDER._replace(instalments=[instalment])) for instalment in instalments]
+    assert ["corrigé" in note for note in notes] == is_correction_noted
     assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
     assert club.bank.unmatched_lines() == ()
 
@@ -196,7 +198,7 @@ def test_summer_orders_stay_in_their_season(club: Club) -> None:
     club.import_members(june, build_adult_order(602, "Hana Henry")._replace(day=date(2027, 8, 26)))
     assert club.dues(2027) == {"Chloé": (80, 80), "David": (80, 80), "Hana": (120, 120)}
     assert "Hana" not in club.dues(2026)
-    assert club.figures(2026) == {"HelloAsso": 450, "Cotisations": 160, "Dons": 10}
+    assert club.figures(2026) == {"HelloAsso": 170 + 160 + 120, "Cotisations": 160, "Dons": 10}
 
 
 def test_known_order_under_another_name_adds_no_money(club: Club) -> None:
@@ -205,12 +207,18 @@ def test_known_order_under_another_name_adds_no_money(club: Club) -> None:
     assert club.figures()["HelloAsso"] == 120
 
 
-@pytest.mark.parametrize("with_members", [True, False])
-def test_order_imported_without_its_reference_is_not_counted_again(club: Club, with_members: bool) -> None:
+def test_order_imported_without_its_reference_is_not_counted_again_by_the_payments_list(club: Club) -> None:
     club.import_members_as_before(FAMILY_ORDER)
-    if with_members:
-        club.import_members(FAMILY_ORDER, with_gifts=False)
-        assert club.figures() == {"Banque": 160, "Cotisations": 160}
+    club.import_payments(FAMILY_ORDER)
+    assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
+
+
+def test_order_imported_without_its_reference_is_not_counted_again_by_both_lists(club: Club) -> None:
+    club.import_members_as_before(FAMILY_ORDER)
+
+    club.import_members(FAMILY_ORDER, with_gifts=False)
+    assert club.figures() == {"Banque": 160, "Cotisations": 160}
+
     club.import_payments(FAMILY_ORDER)
     assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
 
@@ -242,36 +250,49 @@ def test_renewal_with_a_code_keeps_a_lasting_discount(club: Club) -> None:
     members = [CHLOE._replace(options={"Piano": 150}, promo=23), DAVID]
     club.import_members(SampleOrder(601, date(2027, 6, 20), "Sophie Roux", members), year=2027)
 
-    assert club.dues(2026) == {"Chloé": (72, 0), "David": (80, 0)}
-    assert club.dues(2027) == {"Chloé": (207, 207), "David": (80, 80)}
+    assert club.dues(2026) == {"Chloé": (80 - 8, 0), "David": (80, 0)}
+    assert club.dues(2027) == {"Chloé": (80 + 150 - 23, 80 + 150 - 23), "David": (80, 80)}
     with club.app.store.read() as unit:
         assert [(discount.percent, discount.year) for discount in load_discounts(unit.session).values()] == [(10, None)]
 
 
-@pytest.mark.parametrize("is_payout_first", [True, False])
-def test_payout_of_a_former_import_is_in_the_bank_once(club: Club, is_payout_first: bool) -> None:
+def test_payout_of_a_former_import_is_in_the_bank_once_if_it_comes_before_the_new_list(club: Club) -> None:
     club.import_members_as_before(FAMILY_ORDER)
-    if is_payout_first:
-        import_payout(club.app, OCTOBER, 170)
+    import_payout(club.app, OCTOBER, 170)
     club.import_members(FAMILY_ORDER, with_gifts=False)
-    if not is_payout_first:
-        import_payout(club.app, OCTOBER, 170)
-    assert club.figures() == {"Banque": 170, "HelloAsso": -10, "Cotisations": 160}
+    assert club.figures() == {"Banque": 170, "HelloAsso": 160 - 170, "Cotisations": 160}
 
 
-@pytest.mark.parametrize("is_locked", [False, True])
-def test_order_that_was_counted_twice_is_corrected_or_reported(club: Club, is_locked: bool) -> None:
+def test_payout_of_a_former_import_is_in_the_bank_once_if_it_comes_after_the_new_list(club: Club) -> None:
+    club.import_members_as_before(FAMILY_ORDER)
+    club.import_members(FAMILY_ORDER, with_gifts=False)
+    import_payout(club.app, OCTOBER, 170)
+    assert club.figures() == {"Banque": 170, "HelloAsso": 160 - 170, "Cotisations": 160}
+
+
+def count_an_order_twice(club: Club) -> SampleOrder:
     order = FAMILY_ORDER._replace(gift=0)
     club.import_members_as_before(order._replace(reference=0))
     club.import_payments(order)
     accept_first_proposals(club.app, *club.bank.unmatched_lines())
-    doubled = club.figures()
-    assert doubled["credits"] == 160
+    assert club.figures()["credits"] == 160
+    return order
 
-    if is_locked:
-        club.app.closing.lock(date(2026, 9, 30))
+
+def test_order_that_was_counted_twice_is_reported_and_corrected(club: Club) -> None:
+    order = count_an_order_twice(club)
+
     assert "deux fois" in " ".join(club.import_members(order).notes)
-    assert club.figures() == (doubled if is_locked else {"HelloAsso": 160, "Cotisations": 160})
+    assert club.figures() == {"HelloAsso": 160, "Cotisations": 160}
+
+
+def test_order_that_was_counted_twice_in_a_locked_period_is_only_reported(club: Club) -> None:
+    order = count_an_order_twice(club)
+    doubled = club.figures()
+    club.app.closing.lock(date(2026, 9, 30))
+
+    assert "deux fois" in " ".join(club.import_members(order).notes)
+    assert club.figures() == doubled
 
 
 def test_instalment_is_known_by_its_reference(club: Club) -> None:
@@ -295,7 +316,7 @@ def test_instalment_is_known_by_its_reference(club: Club) -> None:
 
     # A refund finds its instalment although the date has changed.
     club.bank.import_file(redated.replace("10/2026 10:00:00;Payé".encode(), "10/2026 10:00:00;Remboursé".encode()))
-    assert club.figures()["HelloAsso"] == 120
+    assert club.figures()["HelloAsso"] == 170 - 50
     assert len(club.app.dues.payments()) == 4
 
 
@@ -374,7 +395,7 @@ def test_order_of_an_erased_member_is_not_counted_again(club: Club, with_payment
     orders.append(build_adult_order(2, "Hugo Blanc"))
     club.import_members(*orders)
     club.import_payments(*orders)
-    assert club.figures() == {"HelloAsso": 410, "Cotisations": 400, "Dons": 10}
+    assert club.figures() == {"HelloAsso": 170 + 2 * 120, "Cotisations": 160 + 2 * 120, "Dons": 10}
     assert club.bank.unmatched_lines() == ()
 
 
@@ -387,7 +408,7 @@ def test_treasurer_adds_the_money_of_a_list_that_the_secretary_imported(club: Cl
     club.app.store.role = Role.MONEY
     club.import_members(*orders)
     assert club.dues()["Eva"] == (100, 100)
-    assert club.figures()["HelloAsso"] == 270
+    assert club.figures()["HelloAsso"] == 170 + 100
 
 
 def test_typed_cheque_does_not_stop_an_import(club: Club) -> None:
@@ -419,12 +440,17 @@ def test_orders_and_refunds_after_a_lock_can_be_undone(club: Club) -> None:
     assert club.bank.unmatched_lines() == ()
 
 
-@pytest.mark.parametrize("was_imported", [False, True])
-def test_an_export_for_next_season_does_not_renew_this_seasons_orders(club: Club, was_imported: bool) -> None:
-    if was_imported:
-        import_members_list(club.app, build_members_list(FAMILY_ORDER))
-    else:
-        import_members_list(club.app, "Prénom;Nom;Tarif\nChloé;Petit;Enfant\nDavid;Petit;Enfant\n".encode())
+@pytest.mark.parametrize(
+    "first_list",
+    [
+        pytest.param(
+            "Prénom;Nom;Tarif\nChloé;Petit;Enfant\nDavid;Petit;Enfant\n".encode(), id="order not yet imported"
+        ),
+        pytest.param(build_members_list(FAMILY_ORDER), id="order already imported"),
+    ],
+)
+def test_an_export_for_next_season_does_not_renew_this_seasons_orders(club: Club, first_list: bytes) -> None:
+    import_members_list(club.app, first_list)
 
     club.go_to(2027, 6, 25)
     june = build_adult_order(9100, "Hana Henry")._replace(day=date(2027, 6, 20))

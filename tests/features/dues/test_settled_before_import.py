@@ -88,13 +88,14 @@ def club(app: Application, tmp_path: Path) -> Club:
 def test_settled_members_are_enrolled_and_up_to_date_all_season(club: Club) -> None:
     app = club.app
     alice = club.find("Alice")
-    assert [debt.amount for debt in club.report.debts] == [230, 80, 80]
+    assert [debt.amount for debt in club.report.debts] == [80 + 150, 80, 80]
     assert ["Réglé avant" in line.summary for line in club.report.lines] == [True, False, True]
     assert alice.is_enrolled
     assert alice.rate == "Adulte + Piano"
     for day in (OCTOBER, app.today):
         status = app.dues.dues_status(alice.id, day)
-        assert (status.standing, status.is_up_to_date) == (DuesStatus.UP_TO_DATE, True)
+        assert status.standing == DuesStatus.UP_TO_DATE
+        assert status.is_up_to_date
 
     assert [row.name for row in app.dues_letters.prepare_reminders().addressees] == ["Bruno Blanc"]
     with app.store.read() as unit:
@@ -134,7 +135,7 @@ def test_a_higher_price_spares_settled_dues_and_renewal_asks_it_in_full(club: Cl
     assert (club.find("Alice").owed, club.find("Bruno").owed) == (0, 90)
 
     club.app.store.clock = FixedClock(datetime(2027, 9, 10, 10, tzinfo=UTC))
-    assert (club.find("Alice").expected, club.find("Alice").earlier) == (240, 0)
+    assert (club.find("Alice").expected, club.find("Alice").earlier) == (90 + 150, 0)
 
 
 def test_marking_or_unmarking_a_due_as_settled_applies_to_the_whole_season(club: Club) -> None:
@@ -168,16 +169,29 @@ def test_a_later_online_order_replaces_the_settlement(club: Club) -> None:
     assert club.read_money("Carla") == (80, 0, 0)
 
 
-@pytest.mark.parametrize(("keeps_duplicate", "paid"), [(True, 0), (False, 0), (False, 30)])
-def test_merging_with_a_duplicate_leaves_neither_debt_nor_credit(club: Club, keeps_duplicate: bool, paid: int) -> None:
-    ids = [club.find("Carla").id, add_person(club.app, "Carla Kosta")]
-    if paid:
-        club.pay(ids[1], paid)
-    if keeps_duplicate:
-        ids.reverse()
+def test_merging_a_settled_member_into_a_duplicate_leaves_neither_debt_nor_credit(club: Club) -> None:
+    carla = club.find("Carla").id
+    duplicate = add_person(club.app, "Carla Kosta")
 
-    club.app.merge.merge(MergeRecords(kept_id=ids[0], absorbed_id=ids[1]))
-    assert club.read_money("Carla") == (paid, 0, 0)
+    club.app.merge.merge(MergeRecords(kept_id=duplicate, absorbed_id=carla))
+    assert club.read_money("Carla") == (0, 0, 0)
+
+
+def test_merging_a_duplicate_into_a_settled_member_leaves_neither_debt_nor_credit(club: Club) -> None:
+    carla = club.find("Carla").id
+    duplicate = add_person(club.app, "Carla Kosta")
+
+    club.app.merge.merge(MergeRecords(kept_id=carla, absorbed_id=duplicate))
+    assert club.read_money("Carla") == (0, 0, 0)
+
+
+def test_merging_a_duplicate_who_paid_into_a_settled_member_keeps_only_the_payment(club: Club) -> None:
+    carla = club.find("Carla").id
+    duplicate = add_person(club.app, "Carla Kosta")
+    club.pay(duplicate, 30)
+
+    club.app.merge.merge(MergeRecords(kept_id=carla, absorbed_id=duplicate))
+    assert club.read_money("Carla") == (30, 0, 0)
 
 
 @pytest.mark.parametrize("title", ["Montant dû", "Prix", "Total à payer"])

@@ -381,7 +381,7 @@ def test_negative_amounts_and_negated_statuses_reduce_what_counts_as_paid(app: A
     )
 
     assert {name: row.paid for name, row in registrations_by_name(app, event_id).items()} == {
-        "Anne Petit": 30,
+        "Anne Petit": 45 - 15,
         "Luc Roy": 0,
         "Paul Martin": 0,
         "Marc Fontanel": 45,
@@ -511,7 +511,7 @@ def test_a_promo_code_is_taken_off_once(app: Application) -> None:
     for promo in ("10,00", "-10,00"):
         sold = ticket(1, "Ulysse Perrot", "u@a.example", "90,00", tariff="Non adhérent", promo=promo)
         (step,) = plan_list_import(app, build_list_import(event_id, HELLOASSO, sold)).steps
-        assert (step.money, step.left) == (80, 0)
+        assert (step.money, step.left) == (90 - 10, 0)
 
 
 def test_a_negative_line_takes_back_its_options_too(app: Application) -> None:
@@ -520,24 +520,35 @@ def test_a_negative_line_takes_back_its_options_too(app: Application) -> None:
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-@pytest.mark.parametrize("refund_arrives", ["with its sale", "in a later whole file", "alone"])
+@pytest.mark.parametrize(
+    ("earlier_files", "last_file"),
+    [
+        pytest.param((), "whole", id="with its sale"),
+        pytest.param(("sale",), "whole", id="in a later whole file"),
+        pytest.param(("sale",), "refund", id="alone"),
+    ],
+)
 @pytest.mark.parametrize(
     ("sold", "refunded", "left"), [("45,00", "-15,00", 30), ("45,00", "-30,00", 15), ("90,00", "-45,00", 45)]
 )
 def test_a_partial_refund_is_recorded_once_and_keeps_the_registration(
-    app: Application, refund_arrives: str, sold: str, refunded: str, left: int
+    app: Application, earlier_files: tuple[str, ...], last_file: str, sold: str, refunded: str, left: int
 ) -> None:
     event_id = prepare_workshop(app)
     sale, refund = (ticket(1, "Sophie Évrard", "sophie@caillou.example", amount) for amount in (sold, refunded))
-    whole = build_list_import(event_id, HELLOASSO, sale, refund)
-    alone = build_list_import(event_id, HELLOASSO, refund)
-    if refund_arrives != "with its sale":
-        app.tickets.import_participants(build_list_import(event_id, HELLOASSO, sale))
+    files = {
+        "sale": build_list_import(event_id, HELLOASSO, sale),
+        "refund": build_list_import(event_id, HELLOASSO, refund),
+        "whole": build_list_import(event_id, HELLOASSO, sale, refund),
+    }
+    for name in earlier_files:
+        app.tickets.import_participants(files[name])
 
-    import_twice(app, alone if refund_arrives == "alone" else whole)
+    import_twice(app, files[last_file])
     row = registrations_by_name(app, event_id)["Sophie Évrard"]
     assert (row.state, row.price, row.paid) == (RegistrationState.REGISTERED, left, left)
-    assert plan_list_import(app, whole).ticked == plan_list_import(app, alone).ticked == ()
+    assert plan_list_import(app, files["whole"]).ticked == ()
+    assert plan_list_import(app, files["refund"]).ticked == ()
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
@@ -554,7 +565,7 @@ def test_a_participant_who_cancelled_and_registers_again_keeps_her_payment_and_o
     app.events.cancel_registration(before.id)
     assert_undoable(app, lambda: getattr(app.events, way)(RegisterParticipant(event_id=event_id, name="Zoé Lenoir")))
     (row,) = app.events.detail(event_id).registrations
-    assert (row.paid, row.left, row.options) == (108, 0, before.options)
+    assert (row.paid, row.left, row.options) == (90 + 18, 0, before.options)
 
 
 def test_a_ticket_with_an_invalid_order_date_is_still_read(app: Application) -> None:
@@ -563,8 +574,12 @@ def test_a_ticket_with_an_invalid_order_date_is_still_read(app: Application) -> 
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-@pytest.mark.parametrize("has_withdrawn", [False, True], ids=["registered", "withdrawn"])
-def test_refunds_are_recorded_once_each_whatever_the_order_of_rows(app: Application, has_withdrawn: bool) -> None:
+@pytest.mark.parametrize(
+    ("has_withdrawn", "price"), [(False, 90 - 15 - 20 - 15), (True, 90)], ids=["registered", "withdrawn"]
+)
+def test_refunds_are_recorded_once_each_whatever_the_order_of_rows(
+    app: Application, has_withdrawn: bool, price: int
+) -> None:
     event_id = prepare_workshop(app)
     sale, first, second = (ticket(1, "Zoé Lenoir", "", amount) for amount in ("90,00", "-15,00", "-20,00"))
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, sale))
@@ -577,4 +592,4 @@ def test_refunds_are_recorded_once_each_whatever_the_order_of_rows(app: Applicat
 
     (row,) = app.events.detail(event_id).registrations
     assert [payment.amount for payment in row.payments] == [90, -15, -20, -15]
-    assert row.price == (90 if has_withdrawn else 40)
+    assert row.price == price

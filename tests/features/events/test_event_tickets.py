@@ -103,15 +103,15 @@ def test_a_tariff_replaces_the_price_and_an_option_adds_to_it(app: Application) 
     assert_undoable(app, lambda: app.tickets.set_ticket_types(command))
     assert app.events.detail(event_id).ticket_types == TICKET_TYPES
     assert again(app, row).price == 90
-    assert edit(app, row, tariff="Étudiant", options={"Déjeuner": "Oui"}).price == 28
+    assert edit(app, row, tariff="Étudiant", options={"Déjeuner": "Oui"}).price == 10 + 18
 
     # An imported list names the tariffs and options too, whatever their case and accents.
     cells = "Nom\tTarif\tDEJEUNER\nZoé Lenoir\tetudiant\tnon\nNadia Nasri\t\toui"
     app.tickets.import_participants(ImportParticipants(event_id=event_id, text=cells))
     assert {name: registration.price for name, registration in registrations_by_name(app, event_id).items()} == {
-        "Paul Martin": 28,
+        "Paul Martin": 10 + 18,
         "Zoé Lenoir": 10,
-        "Nadia Nasri": 63,
+        "Nadia Nasri": 45 + 18,
     }
 
 
@@ -170,32 +170,41 @@ def test_paying_refunding_and_keeping_ticket_money_leaves_dues_unchanged(app: Ap
     assert app.dues.debts() == debts
 
 
-@pytest.mark.parametrize("is_bank_first", [False, True], ids=["order first", "bank first"])
-def test_a_helloasso_order_and_its_bank_line_make_one_payment_whichever_comes_first(
-    app: Application, is_bank_first: bool
-) -> None:
-    event_id = prepare_workshop(app)
-    if is_bank_first:
-        lines = TWELVE_TICKETS[8:9]
-        order = "Billetterie;6;27/05/2027;Validé;zoe@courriel.example;10,00"
-        app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Lenoir", email="zoe@courriel.example"))
-        edit(app, registrations_by_name(app, event_id)["Zoé Lenoir"], price=Decimal(10))
-    else:
-        lines = TWELVE_TICKETS[5:7]
-        order = "Billetterie;6;27/05/2027;Validé;nadia@cobalt.example;108,00"
-        app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines))
-
+def import_helloasso_payment(app: Application, order: str) -> None:
     headers = "Type de campagne;Référence commande;Date de la commande;Statut de la commande;Email payeur;Montant tarif"
     app.service(BankService).import_file(encode_lines(headers, order), file_name="paiements.csv")
-    if is_bank_first:
-        (line,) = app.service(BankService).unmatched_lines()
-        assert line.proposals[0].proof is MatchProof.TICKET
-        accept_first_proposals(app, line)
 
-    assert app.service(BankService).unmatched_lines() == ()
-    import_plan = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines)).plan
+
+def assert_each_place_is_paid_once_after_importing(app: Application, event_id: int, *tickets: str) -> None:
+    import_plan = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *tickets)).plan
     assert {step.left for step in import_plan.steps} == {0}
     assert {(row.left, len(row.payments)) for row in app.events.registrations(event_id)} == {(0, 1)}
+
+
+def test_a_helloasso_order_then_its_bank_line_make_one_payment(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    nadia_and_celine = TWELVE_TICKETS[5:7]
+    app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *nadia_and_celine))
+
+    import_helloasso_payment(app, "Billetterie;6;27/05/2027;Validé;nadia@cobalt.example;108,00")
+
+    assert app.service(BankService).unmatched_lines() == ()
+    assert_each_place_is_paid_once_after_importing(app, event_id, *nadia_and_celine)
+
+
+def test_a_bank_line_then_its_helloasso_order_make_one_payment(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    zoe = TWELVE_TICKETS[8]
+    app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Lenoir", email="zoe@courriel.example"))
+    edit(app, registrations_by_name(app, event_id)["Zoé Lenoir"], price=Decimal(10))
+
+    import_helloasso_payment(app, "Billetterie;6;27/05/2027;Validé;zoe@courriel.example;10,00")
+    (line,) = app.service(BankService).unmatched_lines()
+    assert line.proposals[0].proof is MatchProof.TICKET
+    accept_first_proposals(app, line)
+
+    assert app.service(BankService).unmatched_lines() == ()
+    assert_each_place_is_paid_once_after_importing(app, event_id, zoe)
 
 
 def test_a_matched_transfer_pays_the_unpaid_places_until_it_is_unmatched(app: Application) -> None:
@@ -266,7 +275,7 @@ def test_a_payment_or_refund_that_looks_like_a_duplicate_needs_confirmation(app:
     assert pay(app, row, 40, is_another=True).left == 0
     # The excess is an advance, which pays her company's overdue dues.
     debts = [debt for debt in app.ledger.receivables(ReceivableFilter()) if debt.party_id == row.organisation_id]
-    assert sum(debt.amount - debt.balance for debt in debts) == 30
+    assert sum(debt.amount - debt.balance for debt in debts) == 3 * 40 - 90
 
     # A refund is checked in the same two ways.
     with pytest.raises(DuplicatePaymentError, match="90"):

@@ -77,24 +77,33 @@ def test_a_vote_imported_as_open_cannot_become_secret(sample: EvotingSample) -> 
     assert not any(list_secret_flags(sample))
 
 
-@pytest.mark.parametrize("is_imported", [False, True])
-def test_the_votes_of_an_item_become_secret_with_it_unless_already_imported(
-    sample: EvotingSample, is_imported: bool
-) -> None:
+def add_open_item_with_two_votes(sample: EvotingSample) -> SaveAgendaItem:
+    """Add an item with an election and a resolution, whose votes come after the two resolutions of the sample."""
     item = add_item(sample, "Renouvellement", Ballot.OPEN)
     sample.add_election(*NAMES, agenda_item_id=item.item_id, is_secret=False)
     add_resolution(sample.app, sample.meeting, "Exclusion", agenda_item_id=item.item_id)
+    return item
 
-    if is_imported:
-        sample.import_votes(
-            build_vote_file(f"{ELECTION_HEADER};Exclusion", "1;Lucie Vannier;Pour", "2;Omar Sablier;Contre")
-        )
+
+def test_the_votes_of_an_item_become_secret_with_it(sample: EvotingSample) -> None:
+    item = add_open_item_with_two_votes(sample)
 
     notices = collect_notices(sample, lambda: sample.app.meetings.save_agenda_item(replace(item, ballot=Ballot.SECRET)))
 
-    # The first two votes are the resolutions of the sample.
-    assert list_secret_flags(sample)[2:] == [not is_imported] * 2
-    assert notices.count("ne peut plus devenir secret") == (2 if is_imported else 0)
+    assert list_secret_flags(sample)[2:] == [True, True]
+    assert "ne peut plus devenir secret" not in notices
+
+
+def test_imported_votes_stay_open_with_a_notice_when_their_item_becomes_secret(sample: EvotingSample) -> None:
+    item = add_open_item_with_two_votes(sample)
+    sample.import_votes(
+        build_vote_file(f"{ELECTION_HEADER};Exclusion", "1;Lucie Vannier;Pour", "2;Omar Sablier;Contre")
+    )
+
+    notices = collect_notices(sample, lambda: sample.app.meetings.save_agenda_item(replace(item, ballot=Ballot.SECRET)))
+
+    assert list_secret_flags(sample)[2:] == [False, False]
+    assert notices.count("ne peut plus devenir secret") == 2
 
 
 def test_the_stored_file_omits_the_column_of_a_secret_item_that_has_no_vote_yet(sample: EvotingSample) -> None:
@@ -121,32 +130,48 @@ def test_importing_into_a_later_round_needs_confirmation(sample: EvotingSample) 
     assert len(sample.app.voting.election(election).round_rows) == 2
 
 
-@pytest.mark.parametrize("is_early", [True, False])
-def test_changing_a_text_after_its_votes_were_imported_gives_a_notice_and_a_line_in_the_minutes(
-    sample: EvotingSample, is_early: bool
-) -> None:
-    app = sample.app
-    file = build_vote_file(FIRST_RESOLUTION_HEADER, "1;Pour", "2;Pour")
-    text = SaveResolution(meeting_id=sample.meeting, resolution_id=sample.first, title="Rapport moral", text="10 €.")
-    app.voting.save_resolution(text)
+def save_first_text(sample: EvotingSample, text: str) -> None:
+    command = SaveResolution(meeting_id=sample.meeting, resolution_id=sample.first, title="Rapport moral", text=text)
+    sample.app.voting.save_resolution(command)
 
-    if is_early:
-        sample.import_votes(file)
 
-    sample.open_meeting(3)
-    notices = collect_notices(sample, lambda: app.voting.save_resolution(replace(text, text="500 €.")))
-    if not is_early:
-        sample.import_votes(file)
-
-    for doubt in app.voting.advance_vote_issues(sample.meeting):
-        app.voting.record_chair_ruling(sample.meeting, doubt, are_counted=True)
-    app.voting.open_vote(sample.first)
+def adopt_first_resolution(sample: EvotingSample) -> str:
+    """Count every doubtful advance vote, adopt the first resolution, and return the minutes."""
+    voting = sample.app.voting
+    for doubt in voting.advance_vote_issues(sample.meeting):
+        voting.record_chair_ruling(sample.meeting, doubt, are_counted=True)
+    voting.open_vote(sample.first)
     vote_all_for(sample.app, sample.first)
-    app.voting.proclaim(sample.first)
+    voting.proclaim(sample.first)
+    return " ".join(read_rendered_minutes(sample.app, sample.meeting).split())
 
-    minutes = " ".join(read_rendered_minutes(app, sample.meeting).split())
-    assert ("ancien texte" in notices) is is_early
-    assert ("2 voix ont été exprimées avant la séance" in minutes) is is_early
+
+def test_changing_a_text_after_its_votes_were_imported_gives_a_notice_and_a_line_in_the_minutes(
+    sample: EvotingSample,
+) -> None:
+    save_first_text(sample, "10 €.")
+    sample.import_votes(build_vote_file(FIRST_RESOLUTION_HEADER, "1;Pour", "2;Pour"))
+    sample.open_meeting(3)
+
+    notices = collect_notices(sample, lambda: save_first_text(sample, "500 €."))
+    minutes = adopt_first_resolution(sample)
+
+    assert "ancien texte" in notices
+    assert "2 voix ont été exprimées avant la séance" in minutes
+
+
+def test_changing_a_text_before_its_votes_are_imported_gives_no_notice_and_no_line_in_the_minutes(
+    sample: EvotingSample,
+) -> None:
+    save_first_text(sample, "10 €.")
+    sample.open_meeting(3)
+
+    notices = collect_notices(sample, lambda: save_first_text(sample, "500 €."))
+    sample.import_votes(build_vote_file(FIRST_RESOLUTION_HEADER, "1;Pour", "2;Pour"))
+    minutes = adopt_first_resolution(sample)
+
+    assert "ancien texte" not in notices
+    assert "2 voix ont été exprimées avant la séance" not in minutes
 
 
 def test_adding_a_candidate_after_an_import_gives_a_notice(sample: EvotingSample) -> None:
@@ -156,9 +181,22 @@ def test_adding_a_candidate_after_an_import_gives_a_notice(sample: EvotingSample
     assert "Zoé Tard" in collect_notices(sample, lambda: sample.app.voting.save_candidate(late))
 
 
-@pytest.mark.parametrize("how", ["withdraw", "remove", "another"])
-def test_ending_a_proxy_that_has_voted_gives_a_notice_and_importing_again_corrects_the_count(
-    sample: EvotingSample, how: str
+def withdraw_proxy(sample: EvotingSample, proxy_id: int) -> None:
+    sample.app.proxies.withdraw(proxy_id)
+
+
+def remove_proxy(sample: EvotingSample, proxy_id: int) -> None:
+    sample.app.proxies.remove(proxy_id)
+
+
+def name_another_holder(sample: EvotingSample, _proxy_id: int) -> None:
+    another = RecordProxy(meeting_id=sample.meeting, giver_id=sample.members[1], holder_id=sample.members[3])
+    sample.app.proxies.record(another)
+
+
+@pytest.mark.parametrize("end_proxy", [withdraw_proxy, remove_proxy, name_another_holder])
+def test_ending_a_proxy_gives_a_notice_only_if_it_has_voted_and_importing_again_corrects_the_count(
+    sample: EvotingSample, end_proxy: Callable[[EvotingSample, int], None]
 ) -> None:
     proxies = sample.app.proxies
     file = build_vote_file(FIRST_RESOLUTION_HEADER, "2;Pour")
@@ -170,9 +208,7 @@ def test_ending_a_proxy_that_has_voted_gives_a_notice_and_importing_again_correc
     assert collect_notices(sample, lambda: proxies.withdraw(unused_proxy)) == ""
 
     sample.clock.instant += timedelta(days=1)
-    another = RecordProxy(meeting_id=sample.meeting, giver_id=sample.members[1], holder_id=sample.members[3])
-    action = (lambda: proxies.record(another)) if how == "another" else (lambda: getattr(proxies, how)(used_proxy))
-    assert "pour le remplacer" in collect_notices(sample, action)
+    assert "pour le remplacer" in collect_notices(sample, lambda: end_proxy(sample, used_proxy))
     assert counts(sample.import_votes(file, replaces=True)) == [(1, 0, 0)]
 
 

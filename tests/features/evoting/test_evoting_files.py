@@ -42,26 +42,28 @@ from tests.helpers.services.voting_sample import add_resolution
 pytestmark = pytest.mark.release  # imports of whole files
 
 RECORDS = "belenios-emargement.txt"
-# The files, the tool, the one choice that the import needs, and the totals (for, against, abstention) by resolution.
-# The choice is the meaning of unknown "words", "who" an unknown voter is, or to set that voter "aside".
-TOOLS: list[tuple[tuple[str, ...], str, str, list[tuple[int, ...]]]] = [
-    (("limesurvey.csv",), "LimeSurvey", "", [(4, 1, 1), (3, 2, 1)]),
-    (("limesurvey-codes.csv",), "LimeSurvey", "words", [(3, 1, 1), (2, 3, 0)]),
-    ((RECORDS, "belenios-resultat.json", "belenios-election.json"), "Belenios", "", [(3, 1, 1), (2, 2, 0)]),
-    (("framadate.csv",), "Framadate", "who", [(4, 2, 0), (3, 3, 0)]),
-    (("framadate-virgule.csv",), "Framadate", "who", [(4, 2, 0), (3, 3, 0)]),
-    (("google-forms.csv",), "Google Forms", "", [(4, 0, 1), (3, 1, 1)]),
-    (("microsoft-forms-en.csv",), "Microsoft Forms", "", [(3, 2, 1)]),
-    (("microsoft-forms-fr.csv",), "Microsoft Forms", "", [(3, 2, 1)]),
-    (("zoom-sondage.csv",), "Zoom", "who", [(3, 1, 1)]),
-    (("ag-vote-votes.csv",), "AG-Vote", "", [(3, 1, 1), (2, 3, 0)]),
-    ((RECORDS, "ag-vote-resultats.csv"), "AG-Vote", "", [(3, 1, 1), (2, 3, 0)]),
-    (("nextcloud-forms.csv",), "Nextcloud Forms", "aside", [(2, 1, 1), (2, 1, 0)]),
-    (("loomio.csv",), "Loomio", "", [(3, 1, 1)]),
-    (("framaforms.tsv",), "Framaforms", "", [(3, 1, 0), (1, 2, 1)]),
-    (("tally.csv",), "Tally", "", [(1, 3, 0), (3, 0, 1)]),
-    (("decidim.csv",), "Decidim", "", [(2, 0, 1), (1, 2, 0)]),
-    ((RECORDS, "helios-result.json", "helios-election.json"), "Helios", "", [(4, 1, 0), (2, 2, 1)]),
+CODED_FILE = "limesurvey-codes.csv"
+FILE_WITH_A_PROXY = "ag-vote-votes.csv"
+FILE_WITH_A_STRANGER = "nextcloud-forms.csv"
+
+# The files, their tool, and the totals (for, against, abstention) by resolution.
+CLEAR_FILES: list[tuple[tuple[str, ...], str, list[tuple[int, ...]]]] = [
+    (("limesurvey.csv",), "LimeSurvey", [(4, 1, 1), (3, 2, 1)]),
+    ((RECORDS, "belenios-resultat.json", "belenios-election.json"), "Belenios", [(3, 1, 1), (2, 2, 0)]),
+    (("google-forms.csv",), "Google Forms", [(4, 0, 1), (3, 1, 1)]),
+    (("microsoft-forms-en.csv",), "Microsoft Forms", [(3, 2, 1)]),
+    (("microsoft-forms-fr.csv",), "Microsoft Forms", [(3, 2, 1)]),
+    ((RECORDS, "ag-vote-resultats.csv"), "AG-Vote", [(3, 1, 1), (2, 3, 0)]),
+    (("loomio.csv",), "Loomio", [(3, 1, 1)]),
+    (("framaforms.tsv",), "Framaforms", [(3, 1, 0), (1, 2, 1)]),
+    (("tally.csv",), "Tally", [(1, 3, 0), (3, 0, 1)]),
+    (("decidim.csv",), "Decidim", [(2, 0, 1), (1, 2, 0)]),
+    ((RECORDS, "helios-result.json", "helios-election.json"), "Helios", [(4, 1, 0), (2, 2, 1)]),
+]
+FILES_WITH_A_LIKELY_MEMBER: list[tuple[str, str, list[tuple[int, ...]]]] = [
+    ("framadate.csv", "Framadate", [(4, 2, 0), (3, 3, 0)]),
+    ("framadate-virgule.csv", "Framadate", [(4, 2, 0), (3, 3, 0)]),
+    ("zoom-sondage.csv", "Zoom", [(3, 1, 1)]),
 ]
 
 
@@ -84,24 +86,15 @@ def ballot_statuses(preview: VoteImportPreview) -> list[BallotStatus]:
     return [line.status for line in preview.lines]
 
 
-@pytest.mark.parametrize(("names", "tool", "choice", "totals"), TOOLS, ids=[tool_case[0][-1] for tool_case in TOOLS])
-def test_each_sample_file_is_imported_with_at_most_one_choice(
-    sample: EvotingSample, names: tuple[str, ...], tool: str, choice: str, totals: list[tuple[int, ...]]
+def list_unknown_voter_lines(preview: VoteImportPreview) -> list[int]:
+    return [line.id for line in preview.unresolved_lines if line.status is not BallotStatus.UNCLEAR]
+
+
+def assert_totals_are_imported(
+    sample: EvotingSample, imported: VoteImportPreview, totals: list[tuple[int, ...]]
 ) -> None:
-    if "ag-vote-votes.csv" in names:
-        sample.give_proxy(7, 3)
-    files = [load_sample_votes(name) for name in names]
-    first = sample.examine(*files)
-    assert files[-1].tool == tool
-
-    unknown = [line for line in first.unresolved_lines if line.status is not BallotStatus.UNCLEAR]
-    assert bool(first.prompts) is (choice == "words")
-    assert len(unknown) == (1 if choice in ("who", "aside") else 0)
-
-    people = {line.id: sample.members[5] if choice == "who" else SET_ASIDE for line in unknown}
-    if choice == "who":
-        assert first.unresolved_lines[0].likely_party_id == sample.members[5]
-    assert counts(sample.import_votes(*files, meanings=get_proposals(first), people=people)) == totals
+    """Check the totals that the import gave, then those that it stored."""
+    assert counts(imported) == totals
 
     polls = sample.app.service(EvotingService).load_import_context(sample.meeting).polls
     stored_counts = [poll.counted for poll in polls if poll.counted]
@@ -109,8 +102,71 @@ def test_each_sample_file_is_imported_with_at_most_one_choice(
     assert [(tally.for_count, tally.against_count, tally.abstention_count) for tally in tallies] == totals
 
 
+@pytest.mark.parametrize(("names", "tool", "totals"), CLEAR_FILES, ids=[names[-1] for names, *_rest in CLEAR_FILES])
+def test_a_clear_sample_file_is_imported_without_a_question(
+    sample: EvotingSample, names: tuple[str, ...], tool: str, totals: list[tuple[int, ...]]
+) -> None:
+    files = [load_sample_votes(name) for name in names]
+    preview = sample.examine(*files)
+    assert files[-1].tool == tool
+    assert not preview.prompts
+    assert list_unknown_voter_lines(preview) == []
+
+    assert_totals_are_imported(sample, sample.import_votes(*files), totals)
+
+
+def test_a_file_with_a_vote_by_proxy_is_imported_without_a_question(sample: EvotingSample) -> None:
+    sample.give_proxy(7, 3)
+    file = load_sample_votes(FILE_WITH_A_PROXY)
+    preview = sample.examine(file)
+    assert file.tool == "AG-Vote"
+    assert not preview.prompts
+    assert list_unknown_voter_lines(preview) == []
+
+    assert_totals_are_imported(sample, sample.import_votes(file), [(3, 1, 1), (2, 3, 0)])
+
+
+def test_a_file_of_answer_codes_is_imported_with_their_proposed_meanings(sample: EvotingSample) -> None:
+    file = load_sample_votes(CODED_FILE)
+    preview = sample.examine(file)
+    assert file.tool == "LimeSurvey"
+    assert preview.prompts
+    assert list_unknown_voter_lines(preview) == []
+
+    imported = sample.import_votes(file, meanings=get_proposals(preview))
+    assert_totals_are_imported(sample, imported, [(3, 1, 1), (2, 3, 0)])
+
+
+@pytest.mark.parametrize(("name", "tool", "totals"), FILES_WITH_A_LIKELY_MEMBER)
+def test_a_file_is_imported_once_its_unknown_voter_is_identified_as_the_likely_member(
+    sample: EvotingSample, name: str, tool: str, totals: list[tuple[int, ...]]
+) -> None:
+    file = load_sample_votes(name)
+    preview = sample.examine(file)
+    assert file.tool == tool
+    assert not preview.prompts
+    (unknown_line,) = list_unknown_voter_lines(preview)
+    assert preview.unresolved_lines[0].likely_party_id == sample.members[5]
+
+    imported = sample.import_votes(file, people={unknown_line: sample.members[5]})
+    assert_totals_are_imported(sample, imported, totals)
+
+
+def test_a_file_is_imported_once_its_unknown_voter_is_set_aside(sample: EvotingSample) -> None:
+    file = load_sample_votes(FILE_WITH_A_STRANGER)
+    preview = sample.examine(file)
+    assert file.tool == "Nextcloud Forms"
+    assert not preview.prompts
+    (unknown_line,) = list_unknown_voter_lines(preview)
+
+    imported = sample.import_votes(file, people={unknown_line: SET_ASIDE})
+    assert_totals_are_imported(sample, imported, [(2, 1, 1), (2, 1, 0)])
+
+
 def test_every_sample_file_is_tested() -> None:
-    tried = {name for names, *_rest in TOOLS for name in names}
+    tried = {CODED_FILE, FILE_WITH_A_PROXY, FILE_WITH_A_STRANGER}
+    tried.update(name for names, *_rest in CLEAR_FILES for name in names)
+    tried.update(name for name, *_rest in FILES_WITH_A_LIKELY_MEMBER)
     assert {path.name for path in FILES.iterdir()} - tried == {"README.md", "membres.csv"}
 
 
@@ -320,7 +376,9 @@ def test_a_file_dated_from_another_assembly_needs_confirmation(sample: EvotingSa
 def test_the_day_and_month_of_a_timestamp_are_swapped_only_when_the_context_suggests_it(
     cell: str, held_on: date, today: date, meant: date
 ) -> None:
-    assert [instant and instant.date() for instant in parse_vote_timestamps((cell,), held_on, today, UTC)] == [meant]
+    (instant,) = parse_vote_timestamps((cell,), held_on, today, UTC)
+    assert instant is not None
+    assert instant.date() == meant
 
 
 def test_a_list_of_members_is_accepted_as_the_voters_only_after_confirmation(sample: EvotingSample) -> None:

@@ -210,7 +210,7 @@ def test_a_claim_is_offered_in_the_expense_form_paid_from_the_receivables_list_a
     # Lowering the payment leaves the difference owed.
     book.run_action("Essence", "Modifier")
     book.save(amount="30")
-    assert [row.balance for row in book.page.book.owed] == [-6]
+    assert [row.balance for row in book.page.book.owed] == [30 - 36]
 
 
 def test_an_expense_is_split_for_an_event_with_a_new_category_and_a_receipt(
@@ -222,7 +222,12 @@ def test_an_expense_is_split_for_an_event_with_a_new_category_and_a_receipt(
     opened = list[QUrl]()
     scan.write_bytes(b"scan")
     book.window.context.ask_open = lambda *_given: scan
-    monkeypatch.setattr(QDesktopServices, "openUrl", lambda url: not opened.append(url))
+
+    def open_url(url: QUrl) -> bool:
+        opened.append(url)
+        return True
+
+    monkeypatch.setattr(QDesktopServices, "openUrl", open_url)
 
     book.click(book.page.expense_button)
     form = book.form
@@ -292,7 +297,7 @@ def test_a_report_figure_lists_its_transactions_under_removable_filter_chips(boo
     assert not chips.chip("other").isVisible()
 
     show_book(book.window, TransactionsRoute(TransactionFilter(**year, account_id=1, figure=BookFigure.BALANCE)))
-    assert book.footer() == "2 lignes · Solde final : −22"
+    assert book.footer() == "2 lignes · Solde final : −22"  # both rents: 15 + 7
 
     chips.chip("year").removed.emit()
     settle(book.window)
@@ -403,7 +408,7 @@ def test_the_footer_shows_an_early_renewal_as_received_in_advance_like_the_repor
     add_rent(book, 10)
 
     assert book.footer() == "3 lignes · Recettes : 40 · Dépenses : 10 · Différence : 30 · Reçu d’avance : 40"
-    assert book.app.ledger.report(2026).result == 30
+    assert book.app.ledger.report(2026).result == 40 - 10
 
     with on_day(book.app, date(2027, 9, 5)):
         add_rent(book, 15, on=book.app.today)
@@ -412,7 +417,7 @@ def test_the_footer_shows_an_early_renewal_as_received_in_advance_like_the_repor
         assert book.footer() == (
             "1 ligne · Recettes : 40 · Dépenses : 15 · Différence : 25 · Reçu d’avance : 40 au début, 0 à la fin"
         )
-        assert book.app.ledger.report(2027).result == 25
+        assert book.app.ledger.report(2027).result == 40 - 15
 
 
 def test_dues_of_the_next_season_are_not_listed_as_receivable_before_it_starts(book: BookDriver) -> None:
@@ -434,7 +439,7 @@ def test_a_refund_by_cheque_is_limited_to_its_expense_lowers_it_and_awaits_a_sli
     book.save(amount="40")
     report = book.app.ledger.report()
     assert report.income == 0
-    assert report.expenses == 60
+    assert report.expenses == 100 - 40
     assert book.app.dues.undeposited_cheques().total == 40
 
 
@@ -442,7 +447,12 @@ def test_the_same_refund_is_recorded_again_once_confirmed(book: BookDriver) -> N
     add_rent(book, 100)
     rent = book.select("Salle").transaction
     questions: list[str] = []
-    book.window.context.ask = lambda _parent, title, *_more, **_options: not questions.append(title)
+
+    def confirm(_parent: object, title: str, *_more: object, **_options: object) -> bool:
+        questions.append(title)
+        return True
+
+    book.window.context.ask = confirm
 
     # Only the second, identical refund asks for confirmation.
     for _time in range(2):
@@ -451,7 +461,7 @@ def test_the_same_refund_is_recorded_again_once_confirmed(book: BookDriver) -> N
         book.save(amount="10")
 
     assert len(questions) == 1
-    assert book.app.ledger.report().expenses == 80
+    assert book.app.ledger.report().expenses == 100 - 2 * 10
 
 
 def test_a_claim_holds_its_receipt_and_is_waived(book: BookDriver, home: Path) -> None:
@@ -481,19 +491,36 @@ def test_a_claim_holds_its_receipt_and_is_waived(book: BookDriver, home: Path) -
     assert book.lines("account", "income", "expense") == ["Abandon de frais 36 36"]
 
 
-@pytest.mark.parametrize("is_member", [True, False])
-def test_only_a_person_of_the_directory_is_called_a_volunteer(book: BookDriver, is_member: bool) -> None:
-    add_alice(book)
+def add_travel_claim(book: BookDriver, *, party_id: int | None = None, counterparty: str = "") -> None:
     category = next(row for row in book.app.ledger.categories() if row.name == "Déplacements")
-    creditor = {"party_id": book.app.overview.rows()[0].id} if is_member else {"counterparty": "Cars Martin"}
-    book.app.ledger.save_receivable(
-        SaveReceivable(
-            called_on=book.app.today, amount=Decimal(-90), category_id=category.id, description="Trajet", **creditor
-        )
+    claim = SaveReceivable(
+        called_on=book.app.today,
+        amount=Decimal(-90),
+        category_id=category.id,
+        description="Trajet",
+        party_id=party_id,
+        counterparty=counterparty,
     )
+    book.app.ledger.save_receivable(claim)
     show_book(book.window, ReceivablesRoute())
 
-    book.run_action("Trajet", "Le bénévole y renonce" if is_member else "Transformer en don")
+
+def test_the_action_that_waives_a_claim_calls_a_person_of_the_directory_a_volunteer(book: BookDriver) -> None:
+    add_alice(book)
+    add_travel_claim(book, party_id=book.app.overview.rows()[0].id)
+
+    book.run_action("Trajet", "Le bénévole y renonce")
+    book.save()
+
+    show_book(book.window)
+    assert book.lines("account", "income", "expense") == ["Abandon de frais 90 90"]
+
+
+def test_the_action_that_waives_a_claim_speaks_of_a_gift_for_a_creditor_without_a_record(book: BookDriver) -> None:
+    add_alice(book)
+    add_travel_claim(book, counterparty="Cars Martin")
+
+    book.run_action("Trajet", "Transformer en don")
     book.save()
 
     show_book(book.window)
@@ -561,7 +588,7 @@ def test_refunds_together_cannot_exceed_their_expense(book: BookDriver) -> None:
         book.page.transactions.start_refund(rent)
         settle(book.window)
         book.save(amount=amount)
-    assert "30,00" in book.form.fields["amount"].message
+    assert "30,00" in book.form.fields["amount"].message  # 100 - 70 is left to refund
 
     book.save(amount="30")
 
@@ -599,12 +626,14 @@ def test_an_income_is_split_for_an_event_with_a_new_category(book: BookDriver) -
     assert row.share == 100
 
 
-@pytest.mark.parametrize("has_past_season", [False, True])
-def test_opening_balances_are_proposed_for_the_first_year_entered(book: BookDriver, has_past_season: bool) -> None:
-    if has_past_season:
-        book.app.dues.start_season(StartSeason(year=2025, rates=book.app.dues.rates()))
-    else:
-        add_rent(book, 30, on=date(2026, 2, 2))
+def test_opening_balances_are_proposed_for_the_year_of_the_first_transaction(book: BookDriver) -> None:
+    add_rent(book, 30, on=date(2026, 2, 2))
+    book.click(book.page.opening_button)
+    assert book.form.value("opened_on") == date(2025, 9, 1)
+
+
+def test_opening_balances_are_proposed_for_the_year_of_the_first_season(book: BookDriver) -> None:
+    book.app.dues.start_season(StartSeason(year=2025, rates=book.app.dues.rates()))
     book.click(book.page.opening_button)
     assert book.form.value("opened_on") == date(2025, 9, 1)
 

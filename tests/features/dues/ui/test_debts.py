@@ -92,7 +92,7 @@ def test_the_remind_button_counts_the_members_that_the_composer_then_selects(
     status_column = view.list.model.columns[7]
     cell_texts = [status_column.text(row) for row in view.list.model.shown_rows()]
     assert cell_texts[0] == "Désaccord"
-    assert cell_texts[1][:11] == "Promis pour"
+    assert cell_texts[1].startswith("Promis pour")
 
     wanted = {row.id for row in view.list.model.rows if row.collection_status is CollectionStatus.TO_REMIND}
     assert view.card.remind.text() == f"Relancer ({len(wanted)})"
@@ -228,21 +228,32 @@ def test_a_reminder_by_e_mail_and_on_paper_is_one_reminder(demo_window: MainWind
     assert [debt.reminded for debt in app.dues.debts_detail().rows if debt.id == row.id] == [(app.today,)]
 
 
-@pytest.mark.parametrize("since", ["paid", "reminded"])
-def test_a_refused_reminder_is_not_resent_by_post_after_a_payment_or_a_newer_reminder(
-    demo_window: MainWindow, since: str
-) -> None:
+def _record_refused_reminder(app: Application, party_id: int) -> int:
+    """Queue a member's reminder by e-mail, record its refusal, and return the id of the message."""
+    (refused,) = app.outbox.messages(_queue_reminder(app, party_id, Channel.EMAIL))
+    _record_email_outcome(app, MessageState.REFUSED, "550 5.1.1 unknown")
+    return refused.id
+
+
+def test_a_refused_reminder_is_not_resent_by_post_after_a_payment(demo_window: MainWindow) -> None:
     app = get_app(demo_window)
     row = next(debt for debt in app.dues.debts_detail().rows if debt.email and debt.late)
-    (refused,) = app.outbox.messages(_queue_reminder(app, row.id, Channel.EMAIL))
-    _record_email_outcome(app, MessageState.REFUSED, "550 5.1.1 unknown")
-    if since == "paid":
-        paid = RecordPayment(party_id=row.id, amount=row.owed, paid_on=app.today, method=PaymentMethod.CASH)
-        app.dues.record_payment(paid)
-    else:
-        _queue_reminder(app, row.id, Channel.PAPER)
-    with pytest.raises(UserError, match="depuis" if since == "paid" else "un courrier plus récent"):
-        app.outbox.resend([refused.id], by_post=True)
+    refused_id = _record_refused_reminder(app, row.id)
+
+    paid = RecordPayment(party_id=row.id, amount=row.owed, paid_on=app.today, method=PaymentMethod.CASH)
+    app.dues.record_payment(paid)
+    with pytest.raises(UserError, match="depuis"):
+        app.outbox.resend([refused_id], by_post=True)
+
+
+def test_a_refused_reminder_is_not_resent_by_post_after_a_newer_reminder(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
+    row = next(debt for debt in app.dues.debts_detail().rows if debt.email and debt.late)
+    refused_id = _record_refused_reminder(app, row.id)
+
+    _queue_reminder(app, row.id, Channel.PAPER)
+    with pytest.raises(UserError, match="un courrier plus récent"):
+        app.outbox.resend([refused_id], by_post=True)
 
 
 def test_the_subtab_counts_the_debtors_while_another_subtab_is_shown(
@@ -323,7 +334,9 @@ def test_ctrl_n_opens_batch_entry_even_with_a_debtor_selected(
     assert demo_window.current_page().batch.isVisible()  # type: ignore[attr-defined]
 
 
-def test_payments_are_totalled_by_year(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_payments_are_filtered_and_totalled_by_year_until_their_route_is_opened_again(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     demo_window.go_to(PaymentsRoute())
     user.wait(200)
     page = demo_window.current_page()

@@ -127,7 +127,7 @@ def test_the_form_pays_the_season_on_screen_and_its_amount_follows_the_ticks(
     form = club.open_form(party_id=club.paul, year=2027)
     debt = next(box for box in form.findChildren(QCheckBox) if "2026-2027" in box.accessibleName())
     debt.click()
-    assert form.amount.value() == 80
+    assert form.amount.value() == 40 + 40
 
     debt.click()
     form.submit()
@@ -145,7 +145,7 @@ def test_the_form_deducts_a_credit_from_only_one_of_two_seasons_to_renew(
 
     form = club.open_form(party_id=club.anne)
     next(box for box in form.findChildren(QCheckBox) if "2028-2029" in box.accessibleName()).click()
-    assert form.amount.value() == 70
+    assert form.amount.value() == 2 * 40 - 10
 
     form.amount.set_value(Decimal(paid))
     form.submit()
@@ -164,7 +164,7 @@ def test_three_cheques_renew_a_household_and_are_undone_together(club: ClubWindo
 
     form.submit()
     club.settle()
-    cheques = app.dues.payments()[2::-1]
+    cheques = list(reversed(app.dues.payments()[:3]))  # in the order of entry
     assert [str(cheque.amount) for cheque in cheques] == ["71.66", "71.67", "71.67"]
     assert [cheque.kept_until.month if cheque.kept_until else None for cheque in cheques] == [None, 7, 8]
     assert app.dues.payment_draft(club.annie, 2027).expected == 0
@@ -314,7 +314,7 @@ def test_a_large_overpayment_fits_the_form_and_is_kept_once_confirmed(
     qtbot.waitUntil(lambda: not form._double_enter_timer.isActive())
     dialog.record.click()
     club.settle()
-    assert app.dues.payments()[0].credit == 230
+    assert app.dues.payments()[0].credit == 270 - 40
 
 
 def test_a_deposited_cheque_is_edited_from_its_panel_after_a_preview(
@@ -342,7 +342,7 @@ def test_a_deposited_cheque_is_edited_from_its_panel_after_a_preview(
     club.settle()
 
     assert app.dues.deposit_slips()[0].total == 25
-    assert club.balances(club.paul) == {2026: 15}
+    assert club.balances(club.paul) == {2026: 40 - 25}
 
 
 @pytest.mark.parametrize("is_full_form", [False, True])
@@ -375,19 +375,10 @@ def show_season(club: ClubWindow, year: int) -> DuesPage:
     return page
 
 
-@pytest.mark.parametrize("way", ["has paid", "link", "full form"])
-def test_a_payment_for_a_chosen_ended_season_needs_its_date(club: ClubWindow, app: Application, way: str) -> None:
-    page = show_season(club, 2026)
-    if way == "full form":
-        page.season.enter_payment(club.paul)
-    else:
-        page.season.mark_selection_paid()
-    club.settle()
-    if way == "link":
-        club.window.findChild(MarkPaidDialog).full_form_link.click()
-        club.settle()
-    form = club.window.findChild(MarkPaidDialog if way == "has paid" else PaymentForm)
-
+def assert_pauls_payment_needs_a_full_date(
+    club: ClubWindow, app: Application, form: MarkPaidDialog | PaymentForm
+) -> None:
+    """Check that the form records nothing with an empty or partial date, and pays Paul's due with a full one."""
     for incomplete in ("", "15/10"):
         QTest.keyClicks(form.paid_on, incomplete)
         club.settle()
@@ -402,6 +393,31 @@ def test_a_payment_for_a_chosen_ended_season_needs_its_date(club: ClubWindow, ap
     club.settle()
     assert club.balances(club.paul) == {2026: 0}
     assert [row.paid_on for row in app.dues.payments() if row.party_id == club.paul] == [date(2026, 10, 15)]
+
+
+def test_the_mark_paid_dialog_needs_a_date_for_a_chosen_ended_season(club: ClubWindow, app: Application) -> None:
+    show_season(club, 2026).season.mark_selection_paid()
+    club.settle()
+
+    assert_pauls_payment_needs_a_full_date(club, app, club.window.findChild(MarkPaidDialog))
+
+
+def test_the_form_linked_from_the_mark_paid_dialog_needs_a_date_for_a_chosen_ended_season(
+    club: ClubWindow, app: Application
+) -> None:
+    show_season(club, 2026).season.mark_selection_paid()
+    club.settle()
+    club.window.findChild(MarkPaidDialog).full_form_link.click()
+    club.settle()
+
+    assert_pauls_payment_needs_a_full_date(club, app, club.window.findChild(PaymentForm))
+
+
+def test_the_payment_form_needs_a_date_for_a_chosen_ended_season(club: ClubWindow, app: Application) -> None:
+    show_season(club, 2026).season.enter_payment(club.paul)
+    club.settle()
+
+    assert_pauls_payment_needs_a_full_date(club, app, club.window.findChild(PaymentForm))
 
 
 @pytest.mark.parametrize(("year", "proposed"), [(2026, None), (2027, date(2028, 1, 2))])
@@ -443,4 +459,4 @@ def test_the_season_field_follows_a_corrected_date(club: ClubWindow, app: Applic
     qtbot.waitUntil(lambda: dialog.form.value("year") == 2026)
     dialog.record.click()
     club.settle()
-    assert club.balances(club.paul)[2026] == 10
+    assert club.balances(club.paul)[2026] == 40 - 30

@@ -82,7 +82,7 @@ def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleVie
     user.wait(300)
 
     assert list_bracket_effects(view) == ["1 adhérent", "1 adhérent", "0 adhérent", "1 adhérent"]
-    assert read_total(view) == "Total attendu : 2 070,00 € pour 3 adhérents"
+    assert read_total(view) == "Total attendu : 2 070,00 € pour 3 adhérents"  # 300 + 620 + 1 150
     assert len(view._app.dues.scale_detail().scales) == 1, "nothing is saved while typing"
     assert_accessible(view)
     assert_no_cut_text(view)
@@ -92,7 +92,7 @@ def test_the_forecast_omits_a_bracket_without_an_amount(view: ScaleView, user: S
     # The amount of the first bracket is selected.
     user.press("Del")
     user.wait(300)
-    assert read_total(view) == "Total attendu : 1 800,00 € pour 2 adhérents"
+    assert read_total(view) == "Total attendu : 1 800,00 € pour 2 adhérents"  # 600 + 1 200
     assert flat(view.frame.left_out.text()) == "L’adhérent de « Entreprises 0–9 » n’est pas compté : son tarif manque."
 
 
@@ -258,18 +258,7 @@ def test_shift_tab_returns_to_the_previous_amount_and_left_moves_to_its_bracket(
     assert QApplication.focusWidget() is rows[1].to_edit
 
 
-@pytest.mark.parametrize("is_new_scale", [False, True], ids=["used scale", "unsaved scale"])
-def test_add_a_rate_gives_a_category_and_its_amount_to_a_used_or_unsaved_scale(
-    screen: Screen,  # noqa: F811
-    user: SimulatedUser,
-    is_new_scale: bool,
-) -> None:
-    screen.page.go_to(DuesScalesRoute())
-    user.wait()
-    view = screen.page.scale
-    if is_new_scale:
-        view.new_record()
-
+def add_family_rate(screen: Screen, view: ScaleView) -> None:  # noqa: F811
     view.amounts.add_rate.click()
     dialog = screen.page.findChild(NewRateDialog)
     dialog.form.set_values({"name": "Famille", "amount": Decimal(65), "is_per_household": True})
@@ -277,9 +266,30 @@ def test_add_a_rate_gives_a_category_and_its_amount_to_a_used_or_unsaved_scale(
     screen.settle()
     screen.settle()
 
-    assert [(line.category, line.amount) for line in view.amounts.value()[0]][-1] == ("Famille", 65)
-    saved = screen.context.opened.dues.rates()
-    assert [rate.is_per_household for rate in saved if rate.name == "Famille"] == ([] if is_new_scale else [True])
+
+def test_a_rate_added_to_a_used_scale_is_shown_and_saved(screen: Screen, user: SimulatedUser) -> None:  # noqa: F811
+    screen.page.go_to(DuesScalesRoute())
+    user.wait()
+    view = screen.page.scale
+
+    add_family_rate(screen, view)
+
+    last_line = view.amounts.value()[0][-1]
+    assert (last_line.category, last_line.amount) == ("Famille", 65)
+    assert [rate.is_per_household for rate in screen.context.opened.dues.rates() if rate.name == "Famille"] == [True]
+
+
+def test_a_rate_added_to_an_unsaved_scale_is_only_shown(screen: Screen, user: SimulatedUser) -> None:  # noqa: F811
+    screen.page.go_to(DuesScalesRoute())
+    user.wait()
+    view = screen.page.scale
+    view.new_record()
+
+    add_family_rate(screen, view)
+
+    last_line = view.amounts.value()[0][-1]
+    assert (last_line.category, last_line.amount) == ("Famille", 65)
+    assert "Famille" not in [rate.name for rate in screen.context.opened.dues.rates()]
 
 
 def test_rows_stay_in_place_while_a_bound_is_wrong(view: ScaleView, user: SimulatedUser) -> None:

@@ -59,6 +59,7 @@ from tests.helpers.ui.menus import list_entries
 
 pytestmark = pytest.mark.gate
 
+# The club asks for 130 € a season: 40 from Alice, 25 from Bruno, 65 from the couple, and nothing from Emma.
 RATES = {"Alice": "Normal", "Bruno": "Réduit", "Claire": "Couple", "Denis": "Couple", "Emma": "Gratuit"}
 
 
@@ -344,7 +345,7 @@ def test_a_cancelled_due_can_be_requested_again_from_the_menu(club: Club) -> Non
     club.app.dues.cancel_dues((CancelDue(id=due.id, version=due.version, reason="Erreur"),))
     club.choose_action("Alice", "Demander de nouveau…")
     assert club.statuses()["Alice"] == "Annulée"
-    assert club.totals() == (0, 90)
+    assert club.totals() == (0, 130 - 40)
 
     club.click(club.page.findChild(EnrolDialog).save_button)
     assert club.statuses()["Alice"] == "Pas payé"
@@ -363,7 +364,7 @@ def test_an_enrolment_takes_an_activity_and_the_list_filters_on_it(club: Club) -
 
     club.view.activity.set_value(piano_id)
     (alice,) = club.view.list.model.shown_rows()
-    assert (alice.rate, alice.asked) == ("Normal + Piano", 171)
+    assert (alice.rate, alice.asked) == ("Normal + Piano", 171)  # 40 + 150 less 10 %
     assert flat(club.view.list.table.shown_columns()[-1].text(alice)) == "Réduction de 10 % (fratrie)"
 
     club.view.list.clear_filters()
@@ -381,10 +382,9 @@ def test_a_lasting_discount_given_on_next_seasons_list_leaves_this_season_alone(
     assert club.totals() == (0, 130)
 
 
-@pytest.mark.parametrize("is_lasting", [True, False], ids=["lasting", "for one season"])
-def test_giving_a_discount_a_reason_keeps_its_size_and_duration(club: Club, app: Application, is_lasting: bool) -> None:
+@pytest.mark.parametrize("year", [None, 2026], ids=["lasting", "for one season"])
+def test_giving_a_discount_a_reason_keeps_its_size_and_duration(club: Club, app: Application, year: int | None) -> None:
     alice_id = club.view.season.rows[0].id
-    year = None if is_lasting else club.view.season.year
     give_discount(app, alice_id, Discount(percent=50, year=year))
     club.qtbot.waitUntil(lambda: club.view.season.rows[0].discount is not None)
 
@@ -409,17 +409,21 @@ def open_form_from_dialog(club: Club) -> PaymentDialog:
     return club.page.findChild(PaymentDialog)
 
 
-@pytest.mark.parametrize("in_form", [False, True], ids=["in the dialog", "in the full form"])
-def test_the_list_of_earlier_debts_collects_the_debt_without_enrolling(club: Club, in_form: bool) -> None:
+def test_the_list_of_earlier_debts_collects_the_debt_in_the_dialog_without_enrolling(club: Club) -> None:
     club.move_to(date(2027, 9, 20))
     club.view.list.select_filter(EARLIER)
 
     club.choose_action("Alice", "A payé…")
-    save = club.page.findChild(MarkPaidDialog).save_button
-    if in_form:
-        payment = open_form_from_dialog(club)
-        save = payment.record
-    club.click(save)
+    club.click(club.page.findChild(MarkPaidDialog).save_button)
+    assert [(due.year, due.balance) for due in club.app.dues.member_dues(club.ids["Alice"])] == [(2026, 0)]
+
+
+def test_the_list_of_earlier_debts_collects_the_debt_in_the_full_form_without_enrolling(club: Club) -> None:
+    club.move_to(date(2027, 9, 20))
+    club.view.list.select_filter(EARLIER)
+
+    club.choose_action("Alice", "A payé…")
+    club.click(open_form_from_dialog(club).record)
     assert [(due.year, due.balance) for due in club.app.dues.member_dues(club.ids["Alice"])] == [(2026, 0)]
 
 
@@ -434,12 +438,14 @@ def test_the_season_can_be_unticked_to_pay_only_an_earlier_debt(club: Club) -> N
     assert [(due.year, due.balance) for due in club.app.dues.member_dues(club.ids["Alice"])] == [(2026, 0)]
 
 
-def test_one_cheque_in_the_form_renews_the_family_and_its_notice_counts_the_enrolments(club: Club) -> None:
+def test_one_cheque_in_the_form_renews_the_family_in_one_undo_step_whose_notice_counts_the_enrolments(
+    club: Club,
+) -> None:
     club.app.members.group_into_household([club.ids[name] for name in ("Alice", "Bruno", "Emma")])
     club.open_next_season()
     club.choose_action("Alice", "A payé…")
     payment = open_form_from_dialog(club)
-    assert payment.form.amount.value() == 65
+    assert payment.form.amount.value() == 40 + 25
 
     changes: list[Changes] = []
     club.app.changes.subscribe(changes.append)
@@ -589,26 +595,46 @@ def test_batch_entry_offers_the_household_and_counts_a_shared_due_once(club: Clu
     assert len(club.app.dues.payments()) == 1
 
 
-@pytest.mark.parametrize(("action", "count"), [("enrol", 1), ("enrol", 2), ("pay", 1), ("pay", 2), ("form", 1)])
-def test_ticks_are_cleared_once_members_are_enrolled_or_have_paid(club: Club, action: str, count: int) -> None:
+def tick(club: Club, *names: str) -> None:
     table = club.view.list.table
-
-    def tick(name: str) -> None:
+    for name in names:
         box = table.visualRect(table.model().index(table.rows_model().line_of(club.ids[name]), 0))
         club.qtbot.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=box.center())
 
+
+def assert_ticks_were_cleared(club: Club) -> None:
+    """Tick Emma, who must then be the only member selected."""
+    tick(club, "Emma")
+    assert [row.id for row in club.view.list.table.selected_rows()] == [club.ids["Emma"]]
+
+
+@pytest.mark.parametrize("names", [("Alice",), ("Alice", "Bruno")], ids=["one member", "two members"])
+def test_ticks_are_cleared_once_members_are_enrolled(club: Club, names: tuple[str, ...]) -> None:
     club.open_next_season()
-    for name in ("Alice", "Bruno")[:count]:
-        tick(name)
+    tick(club, *names)
 
-    club.click(club.view.enrol if action == "enrol" else club.view.paid_button)
-    if action == "form":
-        club.click(open_form_from_dialog(club).record)
-    else:
-        club.click(club.page.findChild(EnrolDialog if action == "enrol" else MarkPaidDialog).save_button)
+    club.click(club.view.enrol)
+    club.click(club.page.findChild(EnrolDialog).save_button)
+    assert_ticks_were_cleared(club)
 
-    tick("Emma")
-    assert [row.id for row in table.selected_rows()] == [club.ids["Emma"]]
+
+@pytest.mark.parametrize("names", [("Alice",), ("Alice", "Bruno")], ids=["one member", "two members"])
+def test_ticks_are_cleared_once_members_are_marked_as_paid(club: Club, names: tuple[str, ...]) -> None:
+    club.open_next_season()
+    tick(club, *names)
+
+    club.click(club.view.paid_button)
+    club.click(club.page.findChild(MarkPaidDialog).save_button)
+    assert_ticks_were_cleared(club)
+
+
+def test_ticks_are_cleared_after_a_payment_in_the_full_form(club: Club) -> None:
+    club.open_next_season()
+    tick(club, "Alice")
+
+    club.click(club.view.paid_button)
+    club.click(open_form_from_dialog(club).record)
+    assert_ticks_were_cleared(club)
 
 
 def test_the_footer_gives_the_total_of_the_chosen_activity_alone(club: Club) -> None:
@@ -664,7 +690,7 @@ def test_removing_an_enrolment_with_a_cancelled_due_leaves_the_member_to_renew(c
 def test_a_due_is_marked_as_settled_before_the_import_and_back(club: Club) -> None:
     club.choose_action("Alice", "Noter comme réglé avant l’import")
     assert club.statuses()["Alice"] == "Payé"
-    assert club.totals() == (0, 90)
+    assert club.totals() == (0, 130 - 40)
     assert "Réglé avant l’import : 40,00 €" in flat(club.view.card.apart.text())
 
     club.choose_action("Alice", "Remettre à payer")
