@@ -76,21 +76,29 @@ def resign(club, person_id, day):
             club.app.committees.end_mandate(EndMandate(mandate_id=mandate.id, ended_on=day))
 
 
-@pytest.mark.parametrize("kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
-@pytest.mark.parametrize("is_in_order", [True, False], ids=["typed in order", "renewal typed first"])
-@pytest.mark.parametrize("days_late", [-2, 0, 12, 300])
-def test_a_renewal_declares_the_same_change_early_or_late(club, days_late, is_in_order, kind):
-    if is_in_order:
-        elect_first_board(club, days_late, body_id=kind)
-    election_id = renew(club, body_id=kind)
-    if not is_in_order:
-        elect_first_board(club, days_late, body_id=kind)
-
+def assert_renewed_until_removal(club, election_id, kind):
+    """Check the change that the renewal declares, and that removing it gives the first board its seats back."""
     assert read_change(club) == RENEWAL
     assert club.seats(kind) == ["Alice", "Camille", "Denise", "Étienne"]
 
     club.remove(election_id)
     assert club.seats(kind) == ["Alice", "Bruno", "Denise", "Étienne"]
+
+
+@pytest.mark.parametrize("kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
+@pytest.mark.parametrize("days_late", [-2, 0, 12, 300])
+def test_a_renewal_declares_the_same_change_early_or_late(club, days_late, kind):
+    elect_first_board(club, days_late, body_id=kind)
+    election_id = renew(club, body_id=kind)
+    assert_renewed_until_removal(club, election_id, kind)
+
+
+@pytest.mark.parametrize("kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
+@pytest.mark.parametrize("days_late", [-2, 0, 12, 300])
+def test_a_renewal_typed_before_the_first_election_declares_the_same_change(club, days_late, kind):
+    election_id = renew(club, body_id=kind)
+    elect_first_board(club, days_late, body_id=kind)
+    assert_renewed_until_removal(club, election_id, kind)
 
 
 @pytest.mark.both_databases
@@ -214,11 +222,8 @@ def test_the_home_page_still_asks_for_an_assembly_after_two_years(club):
     assert "aucune assemblée générale n’est prévue" in read_todos(club.app)["Renouveler le conseil"]
 
 
-@pytest.mark.parametrize("has_members", [True, False], ids=["with members", "without members"])
-def test_a_winner_is_said_not_to_be_a_member_only_if_the_file_has_members(app, has_members):
-    create_club(app)
-    if has_members:
-        add_person(app, "Alice Zola", joined_on=app.today - YEAR)
+def elect_a_non_member(app):
+    """Type up the election of somebody without a record, and return the texts of the checks of the minutes."""
     meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today - timedelta(days=2), starts=None)
     meeting_id = app.meetings.save_meeting(meeting)
     item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du conseil"))
@@ -229,7 +234,20 @@ def test_a_winner_is_said_not_to_be_a_member_only_if_the_file_has_members(app, h
         )
     )
 
-    assert any("éligibilité" in check.text for check in app.minutes.checks(meeting_id)) is has_members
+    return [check.text for check in app.minutes.checks(meeting_id)]
+
+
+def test_a_winner_who_is_not_a_member_is_flagged_if_the_file_has_members(app):
+    create_club(app)
+    add_person(app, "Alice Zola", joined_on=app.today - YEAR)
+    checks = elect_a_non_member(app)
+    assert any("éligibilité" in text for text in checks)
+
+
+def test_a_winner_who_is_not_a_member_is_not_flagged_if_the_file_has_no_members(app):
+    create_club(app)
+    checks = elect_a_non_member(app)
+    assert not any("éligibilité" in text for text in checks)
 
 
 def test_the_bureau_may_be_typed_before_the_board_of_the_same_day(club):
@@ -330,13 +348,17 @@ def read_printed_list(club, path, day):
     return flat(" ".join(texts(path.read_bytes())))
 
 
-@pytest.mark.parametrize("is_known", [True, False], ids=["former board known", "former board unknown"])
-def test_the_list_says_that_nobody_left_only_if_the_former_board_is_known(club, tmp_path, is_known):
-    if is_known:
-        club.name_first_officers()
+def test_the_list_says_that_nobody_left_if_the_former_board_is_known(club, tmp_path):
+    club.name_first_officers()
     club.elect_board(club.denise)
 
-    assert ("quitté ses fonctions" in read_printed_list(club, tmp_path / "list.pdf", club.day)) is is_known
+    assert "quitté ses fonctions" in read_printed_list(club, tmp_path / "list.pdf", club.day)
+
+
+def test_the_list_does_not_say_that_nobody_left_if_the_former_board_is_unknown(club, tmp_path):
+    club.elect_board(club.denise)
+
+    assert "quitté ses fonctions" not in read_printed_list(club, tmp_path / "list.pdf", club.day)
 
 
 def test_the_list_covers_every_undeclared_change(club, tmp_path):

@@ -52,36 +52,18 @@ def count_then_replace_a_voter(
     return sample
 
 
-@pytest.mark.parametrize(
-    ("method", "marks_voters"),
-    [
-        pytest.param(VoteProcedure.ROLL_CALL, False, id="roll call"),
-        pytest.param(VoteProcedure.SECRET, True, id="secret with voters marked"),
-        pytest.param(VoteProcedure.SECRET, False, id="secret without voters marked"),
-        pytest.param(VoteProcedure.SHOW_OF_HANDS, False, id="show of hands"),
-    ],
-)
-def test_member_who_voted_and_left_stays_in_the_count(
-    driver: LiveMeetingDriver,
-    method: VoteProcedure,
-    marks_voters: bool,
-) -> None:
+def open_vote_of_seventeen(driver: LiveMeetingDriver, method: VoteProcedure) -> tuple[VotingSample, list[int]]:
+    """Open the meeting and its first vote; return the sample and the ids of the 17 members present."""
     open_live_meeting(driver)
-    voting = driver.app.voting
-    people = list(driver.people.values())[:17]
     sample = build_voting_sample(driver)
-
     open_vote_by(sample, method)
-    if method is VoteProcedure.ROLL_CALL:
-        choices = dict.fromkeys(people, BallotChoice.FOR)
-        voting.record_named_votes(RecordNamedVotes(resolution_id=sample.resolution, choices=choices))
-    else:
-        sample.vote(12, 5)
-    if marks_voters:
-        voting.mark_voted(MarkVoted(resolution_id=sample.resolution, party_ids=tuple(people)))
+    return sample, list(driver.people.values())[:17]
 
-    # Nine of the 17 voters leave, so the meeting loses its quorum.
-    for minute, party_id in enumerate(people[8:], start=5):
+
+def assert_count_survives_departures(driver: LiveMeetingDriver, sample: VotingSample, voters: list[int]) -> None:
+    """Let nine of the 17 voters leave, so that the quorum is lost, and check that the vote still counts them all."""
+    voting = driver.app.voting
+    for minute, party_id in enumerate(voters[8:], start=5):
         leave(driver, minute, party_id)
 
     assert driver.page.vote.entry is not None
@@ -92,6 +74,30 @@ def test_member_who_voted_and_left_stays_in_the_count(
     assert voting.proclaim(sample.resolution).votes_present == 17
     assert "pas pris part" not in generate_minutes(driver.app, driver.meeting)
     assert driver.states()[0] is ResolutionState.ADOPTED
+
+
+@pytest.mark.parametrize("method", [VoteProcedure.SECRET, VoteProcedure.SHOW_OF_HANDS])
+def test_member_who_voted_and_left_stays_in_the_count(driver: LiveMeetingDriver, method: VoteProcedure) -> None:
+    sample, voters = open_vote_of_seventeen(driver, method)
+    sample.vote(12, 5)
+
+    assert_count_survives_departures(driver, sample, voters)
+
+
+def test_member_who_answered_a_roll_call_and_left_stays_in_the_count(driver: LiveMeetingDriver) -> None:
+    sample, voters = open_vote_of_seventeen(driver, VoteProcedure.ROLL_CALL)
+    choices = dict.fromkeys(voters, BallotChoice.FOR)
+    driver.app.voting.record_named_votes(RecordNamedVotes(resolution_id=sample.resolution, choices=choices))
+
+    assert_count_survives_departures(driver, sample, voters)
+
+
+def test_member_who_was_marked_at_the_ballot_box_and_left_stays_in_the_count(driver: LiveMeetingDriver) -> None:
+    sample, voters = open_vote_of_seventeen(driver, VoteProcedure.SECRET)
+    sample.vote(12, 5)
+    driver.app.voting.mark_voted(MarkVoted(resolution_id=sample.resolution, party_ids=tuple(voters)))
+
+    assert_count_survives_departures(driver, sample, voters)
 
 
 @pytest.mark.parametrize(
@@ -202,4 +208,4 @@ def test_a_mistaken_arrival_leaves_no_trace(driver: LiveMeetingDriver) -> None:
     panel.mistake.click()
     panel.leaver.picked.emit(list(driver.people.values())[5], False)
     driver.settle()
-    assert len(driver.app.live_meeting.detail(driver.meeting).movements) == 11
+    assert len(driver.app.live_meeting.detail(driver.meeting).movements) == 12 - 1

@@ -3,6 +3,7 @@
 # ruff: noqa: F811
 from __future__ import annotations
 
+from collections.abc import Callable
 from datetime import date
 from itertools import product
 
@@ -54,15 +55,21 @@ def card_code(driver: LiveMeetingDriver, number: str) -> str:
 
 
 @pytest.mark.parametrize(
-    ("method", "keys"),
-    [(None, ()), (None, ("Return", "C", "1")), (VoteProcedure.ROLL_CALL, ("Return", "C"))],
-    ids=["not open", "being counted", "roll call"],
+    ("method", "keys", "is_running", "names"),
+    [
+        pytest.param(None, (), False, NAMES, id="not open"),
+        pytest.param(None, ("Return", "C", "1"), True, NAMES, id="being counted"),
+        # In a roll call, the last name cannot be told from three answers.
+        pytest.param(VoteProcedure.ROLL_CALL, ("Return", "C"), True, NAMES[:-1], id="roll call"),
+    ],
 )
 def test_a_name_or_a_card_is_an_arrival_and_leaves_the_vote_as_it_was(
     assembly: LiveMeetingDriver,
     user: SimulatedUser,
     method: VoteProcedure | None,
     keys: tuple[str, ...],
+    is_running: bool,
+    names: tuple[str, ...],
 ) -> None:
     page = assembly.page
     resolution = open_without_abeille(assembly, user, method)
@@ -76,10 +83,8 @@ def test_a_name_or_a_card_is_an_arrival_and_leaves_the_vote_as_it_was(
         return detail.resolution.state, detail.tally, [box.value for box in page.vote.boxes.values()]
 
     before = read_vote()
-    assert page.vote.is_running == bool(keys)
+    assert page.vote.is_running == is_running
 
-    # In a roll call, the last name cannot be told from three answers.
-    names = NAMES[:-1] if method else NAMES
     for word in (*names, card_code(assembly, page.finder.elector(latecomer).number)):
         page.presence.check_in.arrival.clear()
         page.take_focus()
@@ -169,42 +174,59 @@ def test_departure_panel_names_the_proxies_that_the_member_holds(
     assert "Abeille" in assembly.page.presence.check_in.leaver_label.text()
 
 
-@pytest.mark.parametrize("is_requested", [True, False], ids=["requested by voters", "chosen in the menu"])
-def test_switching_to_a_secret_ballot_clears_the_show_of_hands_count(
-    assembly: LiveMeetingDriver, user: SimulatedUser, is_requested: bool
-) -> None:
-    resolution = open_without_abeille(assembly, user)
-    actions = assembly.page.vote_actions
-    user.type("p2c1")
-
-    if is_requested:
-        actions.request_secret_ballot(3)
-    else:
-        actions.set_method(resolution, VoteProcedure.SECRET)
-    user.wait(GAP_MS)
-
-    detail = assembly.app.voting.vote_detail(resolution)
+def assert_secret_and_uncounted(driver: LiveMeetingDriver, resolution: int) -> None:
+    detail = driver.app.voting.vote_detail(resolution)
     assert detail.resolution.method == VoteProcedure.SECRET
     assert detail.tally.total == 0
-    assert not assembly.page.vote.proclaim.isEnabled()
+    assert not driver.page.vote.proclaim.isEnabled()
 
 
-@pytest.mark.parametrize("method", [None, VoteProcedure.ROLL_CALL], ids=["show of hands", "roll call"])
+def test_a_secret_ballot_requested_by_voters_clears_the_show_of_hands_count(
+    assembly: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    resolution = open_without_abeille(assembly, user)
+    user.type("p2c1")
+
+    assembly.page.vote_actions.request_secret_ballot(3)
+    user.wait(GAP_MS)
+
+    assert_secret_and_uncounted(assembly, resolution)
+
+
+def test_a_secret_ballot_chosen_in_the_menu_clears_the_show_of_hands_count(
+    assembly: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    resolution = open_without_abeille(assembly, user)
+    user.type("p2c1")
+
+    assembly.page.vote_actions.set_method(resolution, VoteProcedure.SECRET)
+    user.wait(GAP_MS)
+
+    assert_secret_and_uncounted(assembly, resolution)
+
+
+@pytest.mark.parametrize(
+    ("method", "keys_before", "keys_after"),
+    [
+        pytest.param(None, "c1c", "a1", id="show of hands"),
+        pytest.param(VoteProcedure.ROLL_CALL, "c", "a", id="roll call"),
+    ],
+)
 def test_counting_goes_on_around_a_scanned_card(
-    assembly: LiveMeetingDriver, user: SimulatedUser, method: VoteProcedure | None
+    assembly: LiveMeetingDriver, user: SimulatedUser, method: VoteProcedure | None, keys_before: str, keys_after: str
 ) -> None:
     page = assembly.page
     resolution = open_without_abeille(assembly, user, method)
     latecomer = assembly.people["Abeille"]
     user.press("Return")
-    user.type("c" if method else "c1c")
+    user.type(keys_before)
     called = page.vote.voters.list.current_id()
 
     user.type(card_code(assembly, page.finder.elector(latecomer).number))
     user.press("Return")
     assert page.vote.voters.list.current_id() == called
 
-    user.type("a" if method else "a1")
+    user.type(keys_after)
     user.wait(GAP_MS)
     tally = assembly.app.voting.vote_detail(resolution).tally
     assert page.live.is_present(latecomer)
@@ -241,24 +263,11 @@ def test_card_scanned_into_a_note_checks_the_member_in_and_leaves_the_note_intac
     assert [note.text for note in page.live.detail.notes] == ["Il dit"]
 
 
-@pytest.mark.parametrize("location", ["opening", "officers", "resolution", "correction"])
-def test_card_scanned_into_any_field_checks_the_member_in_and_leaves_the_text_intact(
-    assembly: LiveMeetingDriver, user: SimulatedUser, location: str
-) -> None:
+def assert_scanning_spares_every_field(assembly: LiveMeetingDriver, user: SimulatedUser) -> None:
+    """Scan Abeille's card into each visible text field, and check that it checks her in and leaves the text intact."""
     page = assembly.page
-    latecomer = assembly.people["Abeille"]
-    page.activateWindow()
-    if location != "opening":
-        open_without_abeille(assembly, user)
-
     panel = page.presence.check_in
-    if location == "officers":
-        page.show_officers()
-    elif location == "resolution":
-        page.meeting_actions.begin_resolution()
-    elif location == "correction":
-        panel.correction.show_for(page.finder.elector(assembly.people["Brume"]))
-        panel.correction.begin()
+    latecomer = assembly.people["Abeille"]
     user.wait()
 
     fields = [
@@ -282,6 +291,37 @@ def test_card_scanned_into_any_field_checks_the_member_in_and_leaves_the_text_in
         assert page.live.is_present(latecomer)
         assembly.app.undo()
         user.wait()
+
+
+def test_card_scanned_into_the_opening_form_checks_the_member_in_and_leaves_the_text_intact(
+    assembly: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    assembly.page.activateWindow()
+    assert_scanning_spares_every_field(assembly, user)
+
+
+def show_officers(driver: LiveMeetingDriver) -> None:
+    driver.page.show_officers()
+
+
+def begin_resolution(driver: LiveMeetingDriver) -> None:
+    driver.page.meeting_actions.begin_resolution()
+
+
+def begin_roll_correction(driver: LiveMeetingDriver) -> None:
+    correction = driver.page.presence.check_in.correction
+    correction.show_for(driver.page.finder.elector(driver.people["Brume"]))
+    correction.begin()
+
+
+@pytest.mark.parametrize("show_form", [show_officers, begin_resolution, begin_roll_correction])
+def test_card_scanned_into_a_form_of_the_open_meeting_checks_the_member_in_and_leaves_the_text_intact(
+    assembly: LiveMeetingDriver, user: SimulatedUser, show_form: Callable[[LiveMeetingDriver], None]
+) -> None:
+    assembly.page.activateWindow()
+    open_without_abeille(assembly, user)
+    show_form(assembly)
+    assert_scanning_spares_every_field(assembly, user)
 
 
 def test_enter_checks_in_neither_of_two_namesakes_until_one_is_chosen(
@@ -355,34 +395,47 @@ def test_mistyped_key_after_roll_call_answers_cancels_none_of_them(
     assert assembly.app.voting.vote_detail(resolution).tally.total == 3
 
 
-@pytest.mark.parametrize("where", ["a choice", "the screen of the room"])
-def test_card_scanned_on_a_combo_box_or_the_projector_window_checks_the_member_in(
-    assembly: LiveMeetingDriver, user: SimulatedUser, where: str
-) -> None:
-    open_without_abeille(assembly, user)
-    page = assembly.page
-    latecomer = assembly.people["Abeille"]
-    page.meeting_actions.begin_resolution()
+def show_resolution_choices(driver: LiveMeetingDriver, user: SimulatedUser) -> list[QComboBox]:
+    """Open the meeting, begin a new resolution, and return the combo boxes that can be used."""
+    open_without_abeille(driver, user)
+    driver.page.meeting_actions.begin_resolution()
     user.wait()
-    choices = [widget for widget in page.findChildren(QComboBox) if widget.isVisible() and widget.isEnabled()]
+    choices = [widget for widget in driver.page.findChildren(QComboBox) if widget.isVisible() and widget.isEnabled()]
     assert choices
+    return choices
+
+
+def scan_abeilles_card(driver: LiveMeetingDriver, user: SimulatedUser) -> None:
+    user.type(card_code(driver, driver.page.finder.elector(driver.people["Abeille"]).number))
+    user.press("Return")
+
+
+def test_card_scanned_on_a_combo_box_checks_the_member_in_and_changes_no_choice(
+    assembly: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    choices = show_resolution_choices(assembly, user)
     before = [widget.currentIndex() for widget in choices]
 
-    def scan_card() -> None:
-        user.type(card_code(assembly, page.finder.elector(latecomer).number))
-        user.press("Return")
-        assert page.live.is_present(latecomer)
+    for widget in choices:
+        widget.setFocus()
+        scan_abeilles_card(assembly, user)
+        assert assembly.page.live.is_present(assembly.people["Abeille"])
 
-    if where == "a choice":
-        for widget in choices:
-            widget.setFocus()
-            scan_card()
-    else:
-        page.show_screen()
-        page.screen_window.activateWindow()
-        user.wait()
-        scan_card()
+    assert [widget.currentIndex() for widget in choices] == before
 
+
+def test_card_scanned_on_the_projector_window_checks_the_member_in_and_changes_no_choice(
+    assembly: LiveMeetingDriver, user: SimulatedUser
+) -> None:
+    choices = show_resolution_choices(assembly, user)
+    before = [widget.currentIndex() for widget in choices]
+
+    assembly.page.show_screen()
+    assembly.page.screen_window.activateWindow()
+    user.wait()
+    scan_abeilles_card(assembly, user)
+
+    assert assembly.page.live.is_present(assembly.people["Abeille"])
     assert [widget.currentIndex() for widget in choices] == before
 
 

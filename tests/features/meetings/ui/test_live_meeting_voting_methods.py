@@ -83,7 +83,8 @@ def test_approval_election_sorts_its_candidates_by_result_and_is_proclaimed(
     # A strong line separates the two elected from the others.
     has_strong_rule = [bool(card.lines[candidate_id].rule.property("strong")) for candidate_id in card.order]
     assert has_strong_rule == [False, False, True, False]
-    assert read_result_strip(page)[::2] == ("2 élus pour 3 ans", "Proclamer l’élection")
+    text, _detail, verb = read_result_strip(page)
+    assert (text, verb) == ("2 élus pour 3 ans", "Proclamer l’élection")
 
     for size in ((1366, 720), (911, 485)):
         page.resize(*size)
@@ -104,7 +105,8 @@ def test_a_seat_for_which_nobody_is_approved_is_left_vacant(driver: LiveMeetingD
     count_boxes(user, 17, 0, 0, 8, 8, 9, 1)
     user.press("Return", "Return")
     user.wait()
-    assert read_result_strip(driver.page)[::2] == ("1 élu, 1 poste vacant", "Nouveau tour")
+    text, _detail, verb = read_result_strip(driver.page)
+    assert (text, verb) == ("1 élu, 1 poste vacant", "Nouveau tour")
     assert driver.page.election.end.text() == "Laisser vacant"
 
     driver.page.election.end.click()
@@ -137,9 +139,27 @@ def test_whole_list_is_elected_by_one_vote_and_can_be_split_on_request(
     assert [bool(candidate.mandate_id) for candidate in candidates] == [True, True, True]
 
 
-@pytest.mark.parametrize("is_by_enter", [False, True], ids=["by choosing a method", "by Enter"])
+def press_enter(user: SimulatedUser) -> None:
+    user.press("Return")
+    user.wait()
+
+
+def choose_approval_voting(user: SimulatedUser) -> None:
+    choose_voting_method(user, 2)
+
+
+@pytest.mark.parametrize(
+    ("begin_election", "kind"),
+    [
+        pytest.param(choose_approval_voting, ElectionKind.APPROVAL, id="by choosing a method"),
+        pytest.param(press_enter, ElectionKind.SEVERAL, id="by Enter"),
+    ],
+)
 def test_first_election_creates_its_committee_and_is_secret_like_its_item(
-    assembly: LiveMeetingDriver, user: SimulatedUser, is_by_enter: bool
+    assembly: LiveMeetingDriver,
+    user: SimulatedUser,
+    begin_election: Callable[[SimulatedUser], None],
+    kind: ElectionKind,
 ) -> None:
     app = assembly.app
     page = assembly.page
@@ -160,11 +180,7 @@ def test_first_election_creates_its_committee_and_is_secret_like_its_item(
     assert not page.vote.enter_key.isVisible()
     assert_accessible_and_uncut(assembly)
 
-    if is_by_enter:
-        user.press("Return")
-        user.wait()
-    else:
-        choose_voting_method(user, 2)
+    begin_election(user)
 
     shown = (widget for widget in QApplication.topLevelWidgets() if widget.isVisible())
     dialog = next(widget for widget in shown if isinstance(widget, ElectionSetupDialog))
@@ -180,7 +196,7 @@ def test_first_election_creates_its_committee_and_is_secret_like_its_item(
     assert election.body == "Conseil d’administration"
     assert election.term_months == 24
     assert len(election.candidates) == 2
-    assert election.kind == (ElectionKind.SEVERAL if is_by_enter else ElectionKind.APPROVAL)
+    assert election.kind == kind
     assert election.is_secret
     assert page.current_key == f"election:{election.id}"
 
@@ -253,7 +269,7 @@ def test_digits_typed_beside_votes_cast_in_advance_are_those_of_the_room(
     with driver.app.store.write("Online") as unit:
         unit.add(VoteCount(resolution_id=first, counted_as=VoteChannel.ELECTRONIC, for_count=5))
     count_keys(user, "p12")
-    assert driver.page.vote.boxes[BallotChoice.FOR].value == 17
+    assert driver.page.vote.boxes[BallotChoice.FOR].value == 12 + 5
 
 
 def test_approval_counts_being_saved_survive_a_stale_load(driver: LiveMeetingDriver, user: SimulatedUser) -> None:
