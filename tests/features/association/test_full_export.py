@@ -4,12 +4,10 @@ import re
 import shutil
 from collections.abc import Iterator
 from contextlib import closing
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
 from hashlib import sha256
-from io import BytesIO
 from pathlib import Path
-from zipfile import ZipFile
 
 import pytest
 from sqlalchemy import delete, select
@@ -18,8 +16,9 @@ from secretariat.application import Application
 from secretariat.bootstrap import new_association, open_association
 from secretariat.core.errors import InfrastructureError, OperationCancelledError
 from secretariat.core.i18n import set_language
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
-from secretariat.core.registry import find_feature, list_optional_features
+from secretariat.core.registry import find_feature
 from secretariat.core.roles import Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.attachments import attachment, store_attachment
@@ -28,53 +27,32 @@ from secretariat.db.raw_sqlite import read_file_key
 from secretariat.features.association.export_archive import FULL_EXPORT, NOT_EXPORTED
 from secretariat.features.association.export_service import FullExportService
 from secretariat.features.association.models import Association, AssociationSignatory
-from secretariat.features.dues.commands import SaveScale
-from secretariat.features.dues.queries.scales import load_scale_rows
 from secretariat.features.dues.queries.season_list import load_season_list
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.events.models import Registration
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.meetings.models.meetings import Meeting
-from secretariat.features.member_import.rows import ImportAnswers, ImportReport
-from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules.members import Channel, State
+from secretariat.features.members.rules.members import Channel
 from secretariat.features.tasks.commands import AddNote
 from secretariat.features.tasks.models import Note, PartyFile
-from secretariat.formats.table_reader import read_table
 from tests.helpers.cli.runner import Run
 from tests.helpers.club import create_club
 from tests.helpers.club_lists import GYM
 from tests.helpers.dues_sheets import import_as_proposed
 from tests.helpers.encrypted_files import encrypt_file
-from tests.helpers.families import add_families, add_person
+from tests.helpers.families import add_person
+from tests.helpers.services.full_export import (
+    MEMBERS,
+    ExportedDemonstration,
+    export,
+    export_demonstration,
+    hash_tables,
+    read_column,
+    unzip,
+)
 
-MEMBERS = "Adhérents/Adhérents.xlsx"
 READ_ME = "À lire en premier.txt"
-SIGNATURE = b"picture of a signature"
-
-
-def unzip(content: bytes) -> dict[str, bytes]:
-    with ZipFile(BytesIO(content)) as archive:
-        return {name: archive.read(name) for name in archive.namelist()}
-
-
-def export(app: Application, folder: Path) -> dict[str, bytes]:
-    result = app.service(FullExportService).write_archive(folder / "export.zip")
-    assert result.warnings == ()
-    return unzip((folder / "export.zip").read_bytes())
-
-
-def read_column(files: dict[str, bytes], name: str, header: str) -> list[str]:
-    table = read_table(files[name], file_name=Path(name).name, has_header=True)
-    return [row.cells[table.headers.index(header)] for row in table.rows]
-
-
-def hash_tables(app: Application) -> dict[str, int]:
-    with app.store.read() as unit:
-        return {
-            name: hash(repr(unit.session.execute(select(table)).all())) for name, table in Base.metadata.tables.items()
-        }
 
 
 def attach(app: Application, party_id: int, name: str) -> None:
@@ -85,6 +63,7 @@ def attach(app: Application, party_id: int, name: str) -> None:
 
 
 def build_email(name: str, *file_names: str) -> OutgoingMessage:
+    """Build an e-mail with attachments whose content is their name."""
     files = tuple(MailAttachment(name=file, content=file.encode()) for file in file_names)
     return OutgoingMessage(
         party_id=0, name=name, channel=Channel.EMAIL, address=f"{name}@example.org", text=f"Bonjour {name}", files=files
@@ -97,30 +76,13 @@ def app(app: Application) -> Application:
     return app
 
 
-@dataclass(frozen=True)
-class ExportedDemonstration:
-    app: Application
-    files: dict[str, bytes]
-    tables_before: dict[str, int]
-
-
 @pytest.fixture(scope="module", params=["club_demonstration", "small_demonstration"])
 def exported(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[ExportedDemonstration]:
     """Export a demonstration whose optional features are all switched off."""
-    folder = tmp_path_factory.mktemp("export")
-    file = shutil.copy(request.getfixturevalue(request.param), folder / "demo.secretariat")
-    app = open_association(file, Settings())
-    with closing(app.store):
-        for feature in list_optional_features():
-            app.association.set_feature_enabled(feature.name, False)
-        with app.store.write("Signature added") as unit:
-            digest = store_attachment(unit.session, SIGNATURE, file_name="signature.png", media_type="image/png")
-            unit.add(AssociationSignatory(name="Anne Roy", title="", position=9, signature_digest=digest))
-
-        tables = hash_tables(app)
-        yield ExportedDemonstration(app, export(app, folder), tables)
+    with export_demonstration(request.getfixturevalue(request.param), tmp_path_factory.mktemp("export")) as result:
+        yield result
 
 
 @pytest.mark.quick
@@ -151,10 +113,11 @@ def test_export_does_not_hold_the_key_that_signs_cards(exported: ExportedDemonst
 
 
 def test_export_holds_the_lists_of_features_that_are_off(exported: ExportedDemonstration) -> None:
-    expected = {"Dons/Dons.xlsx"}
-    if exported.app.member_kind.has_organisations:
-        expected = {"Presse/Contacts.xlsx", "Projets/Projets.xlsx", "Subventions/Subventions.xlsx"}
-    assert expected <= exported.files.keys()
+    lists_by_kind = {
+        MemberKind.PERSONS: {"Dons/Dons.xlsx"},
+        MemberKind.BOTH: {"Presse/Contacts.xlsx", "Projets/Projets.xlsx", "Subventions/Subventions.xlsx"},
+    }
+    assert lists_by_kind[exported.app.member_kind] <= exported.files.keys()
 
 
 def test_export_holds_every_registration(exported: ExportedDemonstration) -> None:
@@ -173,186 +136,23 @@ def test_dues_of_a_season_add_up_to_its_totals(exported: ExportedDemonstration, 
     assert f"Comptes/{season.label}/Opérations.xlsx" in exported.files
 
 
-def load_amounts(app: Application) -> dict[str, tuple[Decimal, ...]]:
-    """Return by name what each member's due for this season asks, has received, and had settled before an import."""
-    with app.store.read() as unit:
-        season = load_season_list(unit.session, None, app.today)
-    amounts = {row.name: (row.due.called, row.due.paid, row.due.settled) for row in season.rows if row.due}
-    return amounts | {"total": (season.totals.asked, season.totals.received, season.totals.settled)}
-
-
-def copy_scale(app: Application, file: Path) -> None:
-    """Enter the scale of ``app`` in another association, for the categories that both have."""
-    with app.store.read() as unit:
-        (scale,) = load_scale_rows(unit.session)
-    names = {category.id: category.name for category in app.members.categories()}
-    copy = open_association(file, Settings())
-    with closing(copy.store):
-        ids = {category.name: category.id for category in copy.members.categories()}
-        used = [line for line in scale.lines if names[line.category_id] in ids]
-        lines = tuple(replace(line, category_id=ids[names[line.category_id]]) for line in used)
-        copy.dues.save_scale(SaveScale(name=scale.name, effective_on=scale.effective_on, lines=lines))
-
-
-def check_round_trip(app: Application, files: dict[str, bytes], run: Run, folder: Path) -> None:
-    """Import the exported members twice into a new association, and compare it with ``app``."""
-    members = folder / "members.xlsx"
-    members.write_bytes(files[MEMBERS])
-    file = folder / "new.secretariat"
-    assert run("new", file, "--name", "Essai", "--members", app.member_kind.value).code == 0
-    prices = []
-    if not app.member_kind.has_organisations:  # a club is asked for its prices
-        prices = ["--rate=Famille=60/household", "--rate=Adulte=35", "--rate=Jeune=15"]
-        prices += ["--activity=Marche nordique=20", "--activity=Orientation=10"]
-    else:
-        assert "Saisissez les tarifs" in run("--db", file, "members", "import", members).err
-        copy_scale(app, file)
-
-    # The second import must change nothing.
-    for _attempt in range(2):
-        result = run("--db", file, "members", "import", members, *prices)
-        assert result.code == 0, result
-        copy = open_association(file, Settings())
-        with closing(copy.store):
-            again = export(copy, folder)
-            amounts = load_amounts(copy)
-
-        headers = ["Numéro d’adhérent", "État", "E-mail", "Ville", "Notes", "Inscrit pour la saison"]
-        if not app.member_kind.has_organisations:
-            headers += ["Foyer", "Responsable légal", "E-mail utilisé pour les envois", "Tarif", "Activités"]
-        for header in headers:
-            assert read_column(again, MEMBERS, header) == read_column(files, MEMBERS, header), header
-        assert amounts == load_amounts(app)
-
-
-def test_list_of_members_imports_back(exported: ExportedDemonstration, run: Run, tmp_path: Path) -> None:
-    assert set(read_column(exported.files, MEMBERS, "État")) > {"Actif"}
-    check_round_trip(exported.app, exported.files, run, tmp_path)
-
-
-def test_list_of_members_changes_nothing_in_its_own_association(
-    exported: ExportedDemonstration, tmp_path: Path
-) -> None:
-    members = tmp_path / "members.xlsx"
-    members.write_bytes(exported.files[MEMBERS])
-
-    report = exported.app.imports.import_file(members, dry_run=True, records_dues=True)
-
-    assert report.to_create == 0
-    assert report.to_change == 0
-    assert report.payments.count == 0
-    assert report.proposals == ()
-
-
-@pytest.fixture
-def new_club(app: Application, tmp_path: Path) -> Iterator[Application]:
-    club = new_association(tmp_path / "new.secretariat", Settings())
+def test_list_of_rates_marks_a_rate_per_household(tmp_path: Path) -> None:
+    club = new_association(tmp_path / "club.secretariat", Settings())
     with closing(club.store):
-        club.store.clock = app.store.clock
-        create_club(club)
-        yield club
+        create_club(club, (Rate(name="Famille", amount=Decimal(20), is_per_household=True),))
+        import_as_proposed(club, GYM, accepts_households=True)
 
-
-def import_export(app: Application, target: Application, folder: Path, year: int | None = None) -> ImportReport:
-    members = folder / "members.xlsx"
-    members.write_bytes(export(app, folder)[MEMBERS])
-    return target.imports.import_file(members, answers=ImportAnswers(year=year))
-
-
-def test_families_import_back_and_neighbours_stay_apart(
-    app: Application, new_club: Application, tmp_path: Path
-) -> None:
-    families = add_families(app)
-    app.members.group_into_household([families.hugo, families.mother])
-    add_person(app, "Paul Barbier")
-
-    report = import_export(app, new_club, tmp_path)
-
-    assert report.proposals == ()
-    assert report.new_fields == ()
-    files = export(app, tmp_path)
-    again = export(new_club, tmp_path)
-    for header in ("Foyer", "Responsable légal", "E-mail", "E-mail utilisé pour les envois"):
-        assert read_column(again, MEMBERS, header) == read_column(files, MEMBERS, header)
-
-
-def add_dues(app: Application, folder: Path) -> None:
-    """Add a settled due, one that is partly paid and then settled, and a couple's at a special price."""
-    file = folder / "list.csv"
-    file.write_text(
-        "Nom;Prénom;Tarif;Foyer;Montant dû;Montant payé\n"
-        "Aubert;Alice;Normal;;40;\nBlanc;Bruno;Normal;;40;15\nCosta;Zoé;Couple;Costa;50;20\nCosta;Luc;Couple;Costa;;\n",
-        encoding="utf-8",
-    )
-    app.imports.import_file(file)
-
-    due_ids = [row.due.id for row in app.dues.season_list().rows if row.due and not row.shared_with]
-    app.dues.set_settled_before_import(due_ids, is_settled=True)
-    assert load_amounts(app)["total"] == (65, 35, 65)
-
-
-def test_settled_dues_import_back_without_debt_or_income(
-    app: Application, new_club: Application, tmp_path: Path
-) -> None:
-    add_dues(app, tmp_path)
-
-    report = import_export(app, new_club, tmp_path)
-
-    assert report.debts == ()
-    assert report.column_questions == ()
-    assert report.new_fields == ()
-    assert load_amounts(new_club) == load_amounts(app)
-    assert new_club.imports.import_file(tmp_path / "members.xlsx").to_change == 0
-
-
-def test_list_of_members_imports_back_at_the_proposed_prices(tmp_path: Path) -> None:
-    source = new_association(tmp_path / "source.secretariat", Settings())
-    copy = new_association(tmp_path / "copy.secretariat", Settings())
-    with closing(source.store), closing(copy.store):
-        create_club(source, (Rate(name="Famille", amount=Decimal(20), is_per_household=True),))
-        import_as_proposed(source, GYM, accepts_households=True)
-        files = export(source, tmp_path)
-        members = tmp_path / "members.xlsx"
-        members.write_bytes(files[MEMBERS])
-
-        create_club(copy, ())
-        report = import_as_proposed(copy, members)
-
-        assert load_amounts(copy)["total"] == load_amounts(source)["total"]
-        prices = {activity.name: activity.amount for activity in source.dues.activities()}
-        assert {activity.name: activity.amount for activity in copy.dues.activities()} == prices
-    assert not [title for title in report.new_fields if title.startswith("Prix")]
+        files = export(club, tmp_path)
 
     assert read_column(files, "Cotisations/Tarifs.xlsx", "Par foyer") == ["Oui"]
 
 
-def test_exported_amounts_do_not_pay_another_season(app: Application, new_club: Application, tmp_path: Path) -> None:
-    add_dues(app, tmp_path)
-
-    report = import_export(app, new_club, tmp_path, app.dues.season_list().year + 1)
-
-    assert report.totals is not None
-    assert (report.totals.asked, report.totals.received, report.totals.settled) == (145, 0, 0)
-    assert any("ne sont pas importés" in note for note in report.notes)
-
-
-def test_former_member_gets_no_credit_for_what_she_paid_when_imported_back(
-    app: Application, new_club: Application, tmp_path: Path
-) -> None:
-    add_dues(app, tmp_path)
-    bruno = next(row for row in app.dues.season_list().rows if row.name == "Bruno Blanc")
-    app.members.change_state(ChangeState(party_id=bruno.id, state=State.RESIGNED, since=app.today))
-
-    report = import_export(app, new_club, tmp_path)
-
-    assert report.season.left_out_count == 1
-    assert new_club.dues.season_totals().credit == 0
-
-
-def test_protected_file_exports_in_clear_and_stays_protected(new_club: Application, run: Run, tmp_path: Path) -> None:
-    attach(new_club, add_person(new_club, "Anne Roy"), "certificat.txt")
-    new_club.store.close()
+def test_protected_file_exports_in_clear_and_stays_protected(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "new.secretariat"
+    club = new_association(file, Settings())
+    with closing(club.store):
+        create_club(club)
+        attach(club, add_person(club, "Anne Roy"), "certificat.txt")
     key = encrypt_file(file)
     target = tmp_path / "exports" / "export.zip"
     target.parent.mkdir()
@@ -457,11 +257,15 @@ def test_proxy_forms_are_exported_only_after_their_meeting(club_demonstration: P
     assert b"Bonjour anne" not in coming_text
 
 
-def test_voting_link_is_in_neither_the_text_nor_a_letter(app: Application, tmp_path: Path) -> None:
+def test_voting_link_is_removed_from_the_text_and_the_attached_letter_is_left_out(
+    app: Application, tmp_path: Path
+) -> None:
+    # The message's digest says which attachment is the personal letter, which repeats the text and so its link.
+    letter_digest = sha256(b"Lettre.pdf").hexdigest()
     email = replace(
         build_email("anne", "Lettre.pdf", "Candidats.pdf"),
         text="Votez sur https://site.example/jeton avant lundi.",
-        digest=sha256(b"Lettre.pdf").hexdigest(),
+        digest=letter_digest,
     )
     app.outbox.enqueue(QueueMailing(title="Bureau", sender="club@example.org", messages=[email]))
 

@@ -1,4 +1,8 @@
-"""Test what the form of an enrolment saves: its season, date, amount and refund, and what a renewal then proposes."""
+"""Test what the form of an enrolment saves: its season, date, amount and refund, and what a renewal then proposes.
+
+The dance club asks 20 for a household, 200 for Éveil, 300 for Jazz and 50 for Licence. Each test on that club starts
+on 15 January 2027. Bea has paid 370 (20 + 300 + 50) for the season that starts in 2026.
+"""
 
 from datetime import date
 from decimal import Decimal
@@ -29,6 +33,7 @@ from tests.helpers.services.online_orders import import_members_list
 pytestmark = pytest.mark.both_databases
 JANUARY = date(2027, 1, 15)
 YEARS_LATER = date(2028, 10, 10)
+on_time_or_years_later = pytest.mark.parametrize("typed_on", [JANUARY, YEARS_LATER], ids=["on time", "years later"])
 
 
 @pytest.fixture
@@ -40,21 +45,55 @@ def sum_debts(app: Application, on: date | None = None) -> Decimal:
     return sum(due.balance for due in app.dues.debts(on))
 
 
-@pytest.mark.parametrize("typed_on", [JANUARY, YEARS_LATER])
-def test_a_class_is_stopped_with_a_part_refund_in_one_step(app: Application, club: DanceClub, typed_on: date) -> None:
+def stop_jazz_with_refund(club: DanceClub, typed_on: date) -> None:
+    """Stop Bea's Jazz in January, charging 100 of its 300: her due falls to 170, and 200 is paid back."""
     club.go_to(typed_on)
     club.change_bea(stop=club.jazz, changed_on=JANUARY, amount=Decimal(170), refund_method=PaymentMethod.TRANSFER)
+
+
+def set_due_by_hand(club: DanceClub, amount: Decimal) -> None:
+    (due,) = club.app.dues.member_dues(club.bea)
+    club.app.dues.adjust_due(copy_fields(AdjustDue, due, amount=amount, reason="Arrêt", keep_credit=True))
+
+
+@on_time_or_years_later
+def test_stopping_a_class_refunds_the_excess_on_the_date_of_the_change(
+    app: Application, club: DanceClub, typed_on: date
+) -> None:
+    stop_jazz_with_refund(club, typed_on)
 
     (due,) = app.dues.member_dues(club.bea)
     assert due.called == 170
     assert due.paid == 170
-    assert club.renewal() == 70
     with app.store.read() as unit:
         assert unit.session.execute(select(Refund.paid_on, Refund.amount)).all() == [(JANUARY, -200)]
-        lines = {share.activity_id: share.amount for share in load_due_shares(unit.session, [due.id])[due.id]}
-    assert lines == {None: 20, club.licence: 50, club.jazz: 100}
+
+
+@on_time_or_years_later
+def test_a_stopped_class_keeps_the_share_of_the_due_that_was_not_refunded(
+    app: Application, club: DanceClub, typed_on: date
+) -> None:
+    stop_jazz_with_refund(club, typed_on)
+
+    (due,) = app.dues.member_dues(club.bea)
+    with app.store.read() as unit:
+        shares = {share.activity_id: share.amount for share in load_due_shares(unit.session, [due.id])[due.id]}
+    assert shares == {None: 20, club.licence: 50, club.jazz: 100}  # the household's rate has no activity
+
+
+@on_time_or_years_later
+def test_a_stopped_class_is_left_out_of_the_renewal(club: DanceClub, typed_on: date) -> None:
+    stop_jazz_with_refund(club, typed_on)
+
+    assert club.renewal() == 70  # 20 + Licence 50
+
+
+@on_time_or_years_later
+def test_one_undo_restores_a_class_stopped_with_a_refund(app: Application, club: DanceClub, typed_on: date) -> None:
+    stop_jazz_with_refund(club, typed_on)
 
     app.undo()
+
     assert club.asked() == {2026: 370}
     assert sum_debts(app) == 0
     assert club.renewal() == 370
@@ -67,7 +106,7 @@ def test_a_class_can_be_stopped_while_the_amount_stays(app: Application, club: D
     assert set(app.dues.enrolment(club.bea, 2026).activities) == {club.licence}
 
 
-@pytest.mark.parametrize("typed_on", [JANUARY, YEARS_LATER])
+@on_time_or_years_later
 def test_a_sister_owes_her_class_from_her_joining_date(app: Application, club: DanceClub, typed_on: date) -> None:
     club.go_to(typed_on)
     joined_on = date(2026, 10, 3)
@@ -76,13 +115,13 @@ def test_a_sister_owes_her_class_from_her_joining_date(app: Application, club: D
     )
     assert sum_debts(app, date(2026, 10, 2)) == 0
     assert sum_debts(app, joined_on) == 200
-    assert club.asked() == {2026: 570}
+    assert club.asked() == {2026: 570}  # the household's 370 + Éveil 200
 
 
-def test_a_sister_who_comes_in_a_list_owes_her_class(app: Application, club: DanceClub) -> None:
+def test_a_sister_imported_from_a_list_owes_her_class(app: Application, club: DanceClub) -> None:
     members = "Nom;Prénom;Tarif;Foyer;Activités\nNoel;Bea;Foyer;Noel;\nNoel;Mia;Foyer;Noel;Éveil\n"
     import_members_list(app, members.encode())
-    assert club.asked() == {2026: 570}
+    assert club.asked() == {2026: 570}  # the household's 370 + Éveil 200
     assert sum_debts(app) == 200
 
 
@@ -91,21 +130,28 @@ def test_an_activity_added_by_a_bulk_change_is_owed(app: Application, club: Danc
     assert sum_debts(app) == 200
 
 
-@pytest.mark.parametrize(
-    ("adds", "stops", "expected"),
-    [
-        pytest.param(False, True, 170, id="removal"),
-        pytest.param(True, False, 370, id="addition"),
-        pytest.param(True, True, 70, id="both"),
-    ],
-)
-def test_an_amount_set_by_hand_follows_added_activities_but_not_a_removal_alone(
-    app: Application, club: DanceClub, adds: bool, stops: bool, expected: int
-) -> None:
-    (due,) = app.dues.member_dues(club.bea)
-    app.dues.adjust_due(copy_fields(AdjustDue, due, amount=Decimal(170), reason="Arrêt", keep_credit=True))
-    club.change_bea(add=club.eveil if adds else 0, stop=club.jazz if stops else 0)
-    assert club.asked() == {2026: expected}
+def test_an_amount_set_by_hand_stays_when_a_class_is_only_stopped(club: DanceClub) -> None:
+    set_due_by_hand(club, Decimal(170))
+
+    club.change_bea(stop=club.jazz)
+
+    assert club.asked() == {2026: 170}
+
+
+def test_an_amount_set_by_hand_rises_by_the_price_of_an_added_class(club: DanceClub) -> None:
+    set_due_by_hand(club, Decimal(170))
+
+    club.change_bea(add=club.eveil)
+
+    assert club.asked() == {2026: 370}  # 170 + Éveil 200
+
+
+def test_an_amount_set_by_hand_moves_by_the_difference_when_a_class_replaces_another(club: DanceClub) -> None:
+    set_due_by_hand(club, Decimal(170))
+
+    club.change_bea(add=club.eveil, stop=club.jazz)
+
+    assert club.asked() == {2026: 70}  # 170 + Éveil 200 - Jazz 300
 
 
 @pytest.mark.parametrize("changed_on", [None, date(2029, 1, 1), date(2026, 12, 1)], ids=["missing", "future", "locked"])
@@ -117,76 +163,110 @@ def test_a_missing_future_or_locked_date_is_refused(app: Application, club: Danc
     assert set(error.value.errors) == {"changed_on"}
 
 
-def test_a_quote_saves_nothing_and_saving_is_refused_if_the_amount_differs_from_the_one_seen(
-    app: Application, club: DanceClub
-) -> None:
+def test_a_quote_gives_the_amounts_without_saving_them(app: Application, club: DanceClub) -> None:
     edit = EnrolmentEdit(removed_ids=frozenset({club.jazz}))
-    quote = app.dues.quote_enrolment(SaveEnrolment(party_ids=(club.bea,), year=2026, edit=edit))
-    assert quote.before == 370
-    assert quote.after == 70
-    assert quote.excess == 300
-    assert quote.is_protected
 
+    quote = app.dues.quote_enrolment(SaveEnrolment(party_ids=(club.bea,), year=2026, edit=edit))
+
+    assert quote.before == 370
+    assert quote.after == 70  # 20 + Licence 50
+    assert quote.excess == 300
+    assert quote.is_protected  # because the due is paid
+    assert club.asked() == {2026: 370}
+
+
+def test_changing_a_paid_due_is_refused_if_the_new_amount_is_not_the_one_seen(club: DanceClub) -> None:
+    # Without Jazz the due would be 70, and the refusal says so.
     with pytest.raises(UserError, match="70,00"):
         club.change_bea(stop=club.jazz, seen_amount=Decimal(370))
+
     assert club.asked() == {2026: 370}
 
 
-def test_a_choice_for_the_renewal_enrols_nobody_and_outlasts_a_change_of_this_season(club: DanceClub) -> None:
+def test_saving_only_a_choice_for_next_season_changes_the_renewal_and_creates_no_due(club: DanceClub) -> None:
+    club.open_next_season()
+
+    club.change_bea(stop=club.jazz, year=2027, is_choice_only=True)
+
+    assert club.asked() == {2026: 370}
+    assert club.renewal() == 70  # 20 + Licence 50
+
+
+def test_a_class_added_this_season_does_not_alter_the_choice_saved_for_the_next(club: DanceClub) -> None:
     club.open_next_season()
     club.change_bea(stop=club.jazz, year=2027, is_choice_only=True)
-    assert club.asked() == {2026: 370}
-    assert club.renewal() == 70
 
     club.change_bea(add=club.eveil)
-    assert club.asked() == {2026: 570}
-    assert club.renewal() == 70
+
+    assert club.asked() == {2026: 570}  # 370 + Éveil 200
+    assert club.renewal() == 70  # 20 + Licence 50
 
 
 def test_changing_one_seasons_activities_leaves_the_other_season_unchanged(club: DanceClub) -> None:
     club.open_next_season()
+
     club.change_bea(add=club.eveil, stop=club.jazz, year=2027)
     club.change_bea(stop=club.licence)
+
+    # 2026 is 20 + Jazz 300. 2027 is 20 + Éveil 200 + Licence 50, which the renewal for 2028 proposes again.
     assert club.asked() == {2026: 320, 2027: 270}
     assert club.app.dues.preview_enrolment([club.bea], 2028).dues[0].owed == 270
 
 
-@pytest.mark.parametrize("is_on_record", [False, True])
-def test_the_lasting_discount_returns_after_one_for_a_season(
-    app: Application, club: DanceClub, is_on_record: bool
+def test_a_discount_for_one_season_set_on_the_record_replaces_the_lasting_one_for_that_season_only(
+    app: Application, club: DanceClub
+) -> None:
+    anne = add_person(app, "Anne Roy", activity_ids=(club.jazz,), discount=Discount(percent=10))
+
+    give_discount(app, anne, Discount(amount=Decimal(50), year=2026))
+    app.dues.enrol([anne], 2027)
+
+    assert club.asked(anne) == {2026: 270, 2027: 288}  # 20 + Jazz 300, less 50 and then less 10 %
+
+
+def test_a_discount_for_one_season_given_to_several_members_replaces_the_lasting_one_for_that_season_only(
+    app: Application, club: DanceClub
 ) -> None:
     anne = add_person(app, "Anne Roy", activity_ids=(club.jazz,), discount=Discount(percent=10))
     season_discount = Discount(amount=Decimal(50), year=2026)
 
-    if is_on_record:
-        give_discount(app, anne, season_discount)
-    else:
-        app.dues.set_discount(SetDiscount(party_ids=(anne, club.bea), year=2026, discount=season_discount))
+    app.dues.set_discount(SetDiscount(party_ids=(anne, club.bea), year=2026, discount=season_discount))
     app.dues.enrol([anne], 2027)
-    assert club.asked(anne) == {2026: 270, 2027: 288}
+
+    assert club.asked(anne) == {2026: 270, 2027: 288}  # 20 + Jazz 300, less 50 and then less 10 %
 
 
-def test_a_choice_of_discount_for_one_season_never_erases_the_lasting_one(app: Application, club: DanceClub) -> None:
+@pytest.mark.usefixtures("club")
+def test_a_discount_for_a_season_not_yet_enrolled_in_is_refused_to_a_member_with_a_lasting_one(
+    app: Application,
+) -> None:
     anne = add_person(app, "Anne Roy", discount=Discount(percent=10))
+
     with pytest.raises(ValidationError, match="Anne Roy"):
         app.dues.set_discount(SetDiscount(party_ids=(anne,), year=2027, discount=Discount(percent=50, year=2027)))
 
 
-def test_nobody_is_enrolled_before_the_call(app: Application) -> None:
+def test_saving_an_enrolment_before_dues_are_called_returns_the_price_and_enrols_nobody(app: Application) -> None:
     InitialSetup(CreateAssociation(name="Amicale", member_kind=MemberKind.BOTH), CHOIR_RATES).perform(app)
     anne = add_person(app, "Anne Roy", season_year=2027)
-    edit = EnrolmentEdit(category_id=app.dues.rates()[1].category_id)
+    reduced_rate = next(rate for rate in app.dues.rates() if rate.name == "Réduit")
+    edit = EnrolmentEdit(category_id=reduced_rate.category_id)
+
     quote = app.dues.save_enrolment(SaveEnrolment(party_ids=(anne,), year=2027, edit=edit))
-    assert quote.after == 25
+
+    assert quote.after == 25  # the price of « Réduit »
     assert app.dues.enrolment(anne, 2027) is None
 
 
-def test_a_role_without_money_rights_cannot_change_a_paid_due(app: Application, club: DanceClub) -> None:
+def test_a_role_without_money_rights_can_discount_an_unpaid_due_but_not_a_paid_one(
+    app: Application, club: DanceClub
+) -> None:
     anne = add_person(app, "Anne Roy")
     free = Discount(percent=100, year=2026)
     app.store.role = Role.SECRETARIAT
 
     app.dues.set_discount(SetDiscount(party_ids=(anne,), year=2026, discount=free))
+    # Bea has paid. Her record refuses too, even when the question about her due is answered.
     with pytest.raises(UserError, match="ne permet pas"):
         app.dues.set_discount(SetDiscount(party_ids=(club.bea,), year=2026, discount=free))
     with pytest.raises(UserError, match="ne permet pas"), answering(lambda _question: True):

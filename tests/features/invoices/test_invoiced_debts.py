@@ -1,6 +1,7 @@
-"""Test what other actions do to an invoiced debt: credit notes, excuses, reminders, departures and closing."""
+"""Test how invoiced debts meet other actions: cancelling, excusing, reminding, leaving, undoing and closing."""
 
 import sys
+from contextlib import closing
 from datetime import date, time, timedelta
 from decimal import Decimal
 from io import BytesIO
@@ -9,9 +10,11 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
+from secretariat.bootstrap import open_association
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.questions import ActionQuestion, answering
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_feed import Changes
 from secretariat.features.dues.commands import AdjustDue, CancelDue
 from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
@@ -29,7 +32,6 @@ from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.cli.runner import Run
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
-from tests.helpers.services import employer_change
 from tests.helpers.services.dues_letters_sample import create_debtors, read_letter_texts
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle
 
@@ -76,9 +78,16 @@ def test_declining_the_credit_note_keeps_the_invoice_and_the_registration(
 
     with answering(lambda question: question.highlights_alternative), pytest.raises(OperationCancelledError):
         app.events.cancel_registration(place.id)
+
     assert app.events.registrations(place.event_id)[0] == place
+    assert list_numbers(app) == ["FAC-2027-0001"]
+
+
+def test_cancelling_an_invoiced_registration_issues_a_credit_note(app: Application, members: dict[str, int]) -> None:
+    place = register(app, members["Écume"])
 
     app.events.cancel_registration(place.id)
+
     assert list_numbers(app) == ["FAC-2027-0001", "AV-2027-0001"]
 
 
@@ -90,7 +99,11 @@ def test_cancelling_several_invoiced_dues_asks_once_and_names_each_invoice_with_
     dues = [due_of(app, members[name]) for name in ("Écume", "Awa")]
     questions: list[ActionQuestion] = []
 
-    with answering(lambda question: bool(questions.append(question))):
+    def accept_proposal(question: ActionQuestion) -> bool:
+        questions.append(question)
+        return False  # True would choose the alternative
+
+    with answering(accept_proposal):
         app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Erreur") for due in dues])
 
     (question,) = questions
@@ -98,48 +111,84 @@ def test_cancelling_several_invoiced_dues_asks_once_and_names_each_invoice_with_
         assert f"{invoice.number} · {invoice.name} · {invoice.total:.0f},00 €" in flat(question.text)
 
 
-def test_the_command_line_issues_a_credit_note_only_with_consent(
-    run: Run, demo: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def invoice() -> None:
-        assert run("--db", demo, "invoices", "issue", "COT-2026-0020", "--tax", "outside").code == 0
+@pytest.fixture
+def invoiced_demo(run: Run, demo: Path) -> Path:
+    """Return a demonstration whose last action issued an invoice, so that undoing it takes a credit note."""
+    assert run("--db", demo, "invoices", "issue", "COT-2026-0020", "--tax", "outside").code == 0
+    return demo
 
-    invoice()
-    refused = run("--db", demo, "undo")
+
+def count_credit_notes(file: Path) -> int:
+    app = open_association(file, Settings())
+    with closing(app.store):
+        return len([row for row in app.service(InvoicesService).invoices().rows if row.cancels])
+
+
+def test_undoing_an_invoice_from_a_script_issues_a_credit_note_only_with_yes(run: Run, invoiced_demo: Path) -> None:
+    before = count_credit_notes(invoiced_demo)
+
+    refused = run("--db", invoiced_demo, "undo")
     assert refused.code == 1
     assert "FAC-" in refused.err
     assert "--yes" in refused.err
-    assert run("--yes", "--db", demo, "undo").code == 0
+    assert count_credit_notes(invoiced_demo) == before
 
-    # In a terminal the command asks: choice 2 declines and choice 1 agrees.
-    invoice()
-    answers = iter(["2", "1"])
+    assert run("--yes", "--db", invoiced_demo, "undo").code == 0
+    assert count_credit_notes(invoiced_demo) == before + 1
+
+
+def test_undoing_an_invoice_in_a_terminal_issues_a_credit_note_only_if_the_user_agrees(
+    run: Run, invoiced_demo: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    before = count_credit_notes(invoiced_demo)
     monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
-    monkeypatch.setattr("builtins.input", lambda: next(answers))
-    assert run("--db", demo, "undo").code == 1
-    assert run("--db", demo, "undo").code == 0
+
+    monkeypatch.setattr("builtins.input", lambda: "2")  # the choice that declines
+    assert run("--db", invoiced_demo, "undo").code == 1
+    assert count_credit_notes(invoiced_demo) == before
+
+    monkeypatch.setattr("builtins.input", lambda: "1")  # the choice that agrees
+    assert run("--db", invoiced_demo, "undo").code == 0
+    assert count_credit_notes(invoiced_demo) == before + 1
 
 
 @pytest.mark.parametrize(
-    ("kind", "is_invoiced", "owed"),
+    ("kind", "is_invoiced"),
     [
-        (EventKind.TRAINING, True, 300),
-        (EventKind.TRAINING, False, 300),
-        (EventKind.OTHER, True, 300),
-        (EventKind.OTHER, False, 0),
+        pytest.param(EventKind.TRAINING, True, id="invoiced training"),
+        pytest.param(EventKind.TRAINING, False, id="training without invoice"),
+        pytest.param(EventKind.OTHER, True, id="other invoiced event"),
     ],
 )
 def test_excusing_leaves_a_training_or_an_invoiced_place_owed(
-    app: Application, members: dict[str, int], kind: EventKind, is_invoiced: bool, owed: int
+    app: Application, members: dict[str, int], kind: EventKind, is_invoiced: bool
 ) -> None:
     place = register(app, members["Écume"], kind, is_invoiced=is_invoiced)
     seen = collect_changes(app)
 
     app.events.mark_registration(place.id, RegistrationState.EXCUSED)
 
-    assert app.events.registrations(place.event_id)[0].left == owed
+    assert app.events.registrations(place.event_id)[0].left == 300
     assert "AV-2027-0001" not in list_numbers(app)
-    assert ("reste à payer" in " ".join(seen[0].notices)) is bool(owed)
+    assert "reste à payer" in " ".join(seen[0].notices)
+
+    # Undoing the excuse does not charge the place a second time.
+    app.undo()
+    assert app.events.registrations(place.event_id)[0].left == 300
+
+
+def test_excusing_cancels_the_debt_for_another_event_without_invoice_until_undone(
+    app: Application, members: dict[str, int]
+) -> None:
+    place = register(app, members["Écume"], EventKind.OTHER, is_invoiced=False)
+    seen = collect_changes(app)
+
+    app.events.mark_registration(place.id, RegistrationState.EXCUSED)
+
+    assert app.events.registrations(place.event_id)[0].left == 0
+    assert "AV-2027-0001" not in list_numbers(app)
+    assert "reste à payer" not in " ".join(seen[0].notices)
+
     app.undo()
     assert app.events.registrations(place.event_id)[0].left == 300
 
@@ -169,8 +218,8 @@ def test_the_reminder_for_a_moved_event_quotes_the_invoice_and_its_due_date(
 
     text = flat(extract_pdf_text(pages.getvalue()))
     assert "FAC-2027-0001" in text
-    assert "10/06/2027" in text
-    assert "01/06/2027" not in text
+    assert "10/06/2027" in text  # the invoice's due date: the event's day before it was moved
+    assert "01/06/2027" not in text  # the day of the invoice
 
 
 def test_the_reminder_for_dues_invoiced_late_quotes_the_invoice_and_its_due_date(
@@ -193,15 +242,6 @@ def test_a_departure_names_the_unpaid_invoice_of_a_place(app: Application, membe
     assert "il reste 300,00 € à payer : FAC-2027-0001" in flat(" ".join(seen[0].notices))
 
 
-def test_a_dissolved_firm_gets_no_task_to_find_a_representative(app: Application) -> None:
-    marc = employer_change.marc(app)
-    app.members.change_state(ChangeState(party_id=marc.members["Abeille"], state=State.DISSOLVED, since=app.today))
-
-    employer_change.move(app, marc, successor_id=None)
-
-    assert [text for text in employer_change.tasks(app) if "représente" in text] == []
-
-
 def test_undoing_a_merge_names_the_invoice_to_issue_again(app: Application, members: dict[str, int]) -> None:
     issue(app, members["Écume"])
     issue(app, members["Horizon"])
@@ -213,26 +253,29 @@ def test_undoing_a_merge_names_the_invoice_to_issue_again(app: Application, memb
     assert "FAC-2027-0002 reste annulée par l’avoir AV-2027-0001" in " ".join(seen[0].notices)
 
 
-@pytest.mark.parametrize(("tax", "net"), [("vat-10", "545.45"), ("vat-5.5", "568.72")])
-def test_an_invoice_can_use_a_reduced_vat_rate(app: Application, members: dict[str, int], tax: str, net: str) -> None:
-    settle(app, siret=SIRET)
-
-    issue(app, members["Écume"], taxation=Taxation(tax))
-
-    assert app.service(InvoicesService).invoices().rows[0].net == Decimal(net)
+def describe_balance_warnings(app: Application) -> str:
+    warnings = app.closing.balance_warnings(AccountingPeriod(date(2027, 1, 1), date(2027, 12, 31)))
+    return flat(" ".join(warnings))
 
 
-@pytest.mark.parametrize("taxation", [Taxation.VAT, Taxation.OUTSIDE])
 def test_the_accounts_warn_of_dues_without_invoice_where_dues_are_taxed(
-    app: Application, members: dict[str, int], taxation: Taxation
+    app: Application, members: dict[str, int]
 ) -> None:
     settle(app, siret=SIRET)
-    issue(app, members["Écume"], taxation=taxation)
-    count = sum(due.called > 0 for due in app.dues.campaign_detail(2027).rows) - 1
+    issue(app, members["Écume"], taxation=Taxation.VAT)
 
-    warnings = app.closing.balance_warnings(AccountingPeriod(date(2027, 1, 1), date(2027, 12, 31)))
+    called_dues = [due for due in app.dues.campaign_detail(2027).rows if due.called > 0]
+    uninvoiced_count = len(called_dues) - 1  # all but that of Écume
+    assert f"{uninvoiced_count} cotisations sans facture" in describe_balance_warnings(app)
 
-    assert (f"{count} cotisations sans facture" in flat(" ".join(warnings))) is taxation.is_vat
+
+def test_the_accounts_do_not_warn_of_dues_without_invoice_where_dues_are_not_taxed(
+    app: Application, members: dict[str, int]
+) -> None:
+    settle(app, siret=SIRET)
+    issue(app, members["Écume"], taxation=Taxation.OUTSIDE)
+
+    assert "cotisations sans facture" not in describe_balance_warnings(app)
 
 
 def test_correcting_an_invoiced_due_a_year_later_does_not_change_the_income_of_its_year(

@@ -14,13 +14,15 @@ from secretariat.core.errors import UserError
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
+from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Message
+from secretariat.features.mail.rows import OutgoingMessage
 from secretariat.features.mail.rules.message_states import MessageState, StaleReason
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.merge.rules import CannotMergeError, CannotUnmergeError
-from tests.helpers.services.duplicates_sample import edit, merge, prepare_duplicates
+from tests.helpers.services.duplicates_sample import DuplicatesSample, edit, merge, prepare_duplicates
 from tests.helpers.services.events import draft
 from tests.helpers.services.privacy_sample import add_person_member, resign_member
 from tests.helpers.tables import dump_tables
@@ -28,6 +30,7 @@ from tests.helpers.tables import dump_tables
 pytestmark = pytest.mark.gate
 
 SENDER = "bureau@example.org"
+ABSORBED_REFUSAL = "fusionnée avec «\u00a0Tramontane I"
 
 
 def create_event(app: Application) -> int:
@@ -46,10 +49,15 @@ def test_an_absorbed_firm_is_found_by_the_phone_number_that_was_not_kept(app: Ap
 def test_a_merge_and_its_separation_each_add_one_journal_line_and_no_field_change(app: Application) -> None:
     duplicates = prepare_duplicates(app)
     before = {party_id: app.overview.load_record(party_id).journal for party_id in (duplicates.old, duplicates.new)}
-    app.merge.unmerge(merge(app, duplicates.old, duplicates.new))
+
+    merge_id = merge(app, duplicates.old, duplicates.new)
+    app.merge.unmerge(merge_id)
+
     for party_id, lines in before.items():
         added = [line for line in app.overview.load_record(party_id).journal if line not in lines]
-        assert [line.key.partition(":")[0] for line in added] == ["act", "act"]
+        assert len(added) == 2
+        # The key of an action's line starts with "act:". That of changed fields would start with "changes:".
+        assert all(line.key.startswith("act:") for line in added)
         assert any("sépar" in line.title for line in added)
 
 
@@ -57,8 +65,9 @@ def test_two_merges_into_one_record_must_be_separated_latest_first(app: Applicat
     """Test that the name is restored: the second merge overwrote the one that the first had set."""
     duplicates = prepare_duplicates(app)
     before = dump_tables(app.store)
-    others = (duplicates.new, duplicates.members["Brume"])
-    first, second = (merge(app, duplicates.old, party_id, sources={"name": party_id}) for party_id in others)
+    brume = duplicates.members["Brume"]
+    first = merge(app, duplicates.old, duplicates.new, sources={"name": duplicates.new})
+    second = merge(app, duplicates.old, brume, sources={"name": brume})
 
     assert "Atelier Brume" in app.merge.preview_unmerge(first).obstacle
     with pytest.raises(CannotUnmergeError, match="Atelier Brume"):
@@ -78,10 +87,6 @@ def test_two_merges_into_one_record_must_be_separated_latest_first(app: Applicat
             ),
             id="contact",
         ),
-        pytest.param(
-            lambda app, id_: app.events.register(RegisterParticipant(event_id=1, name="Luc Roy", organisation_id=id_)),
-            id="registration",
-        ),
         pytest.param(lambda app, id_: edit(app, id_, phone="04 71 00 00 52"), id="edit"),
         pytest.param(
             lambda app, id_: app.dues.record_payment(
@@ -93,43 +98,77 @@ def test_two_merges_into_one_record_must_be_separated_latest_first(app: Applicat
 )
 def test_nothing_is_written_on_an_absorbed_record(app: Application, write: Callable[..., object]) -> None:
     duplicates = prepare_duplicates(app)
-
-    # The event is the one that the registration names by its id, 1.
-    create_event(app)
     merge(app, duplicates.old, duplicates.new, sources={"name": duplicates.old})
     before = dump_tables(app.store)
-    with pytest.raises(UserError, match="fusionnée avec «\u00a0Tramontane I"):
+
+    with pytest.raises(UserError, match=ABSORBED_REFUSAL):
         write(app, duplicates.new)
+
     assert dump_tables(app.store) == before
 
 
-@pytest.mark.parametrize("is_one_email", [False, True])
-def test_only_one_queued_message_is_sent_to_two_merged_records(app: Application, *, is_one_email: bool) -> None:
-    """Test two separate convocations, and one common text that was queued as a single e-mail to both."""
+def test_nobody_is_registered_under_the_id_of_an_absorbed_firm(app: Application) -> None:
     duplicates = prepare_duplicates(app)
-    ids = (duplicates.old, duplicates.new)
-    if is_one_email:
-        text = app.member_letters.build_letters(ids).with_body("Bonjour")
-    else:
-        text = app.meetings.convocation_letters(duplicates.meeting_id)
+    event_id = create_event(app)
+    merge(app, duplicates.old, duplicates.new, sources={"name": duplicates.old})
+    before = dump_tables(app.store)
 
+    with pytest.raises(UserError, match=ABSORBED_REFUSAL):
+        app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy", organisation_id=duplicates.new))
+
+    assert dump_tables(app.store) == before
+
+
+def queue_to_both_records(app: Application, text: Correspondence, duplicates: DuplicatesSample) -> int:
+    """Queue the text for both records at one address, with its letter attached, and return the mailing id."""
     readers = [
         replace(addressee, email="a@tramontane.example.org")
         for addressee in text.addressees
-        if addressee.party_id in ids
+        if addressee.party_id in (duplicates.old, duplicates.new)
     ]
     text = replace(text, addressees=tuple(readers))
-    chosen = {addressee.party_id: (Channel.EMAIL,) for addressee in readers}
-    mailing_id = queue_mailing(app, text, chosen, enclosures=[text.letter_key], sender=SENDER, held_s=0)
-    with app.store.read() as unit:
-        assert len({message.number for message in unit.session.query(Message)}) == (1 if is_one_email else 2)
+    channels = {addressee.party_id: (Channel.EMAIL,) for addressee in readers}
+    return queue_mailing(app, text, channels, enclosures=[text.letter_key], sender=SENDER, held_s=0)
 
-    merge(app, duplicates.old, duplicates.new)
+
+def count_emails(app: Application) -> int:
+    """Count the distinct e-mails: messages that are sent together share their number."""
+    with app.store.read() as unit:
+        return len({message.number for message in unit.session.query(Message)})
+
+
+def send_queued_emails(app: Application) -> list[OutgoingMessage]:
     sent = []
     while (email := app.outbox.claim_next_email(SENDER)) is not None:
-        sent.append((email.content.party_id, len(email.content.files)))
+        sent.append(email.content)
         app.outbox.record_outcome(email.number, MessageState.ACCEPTED)
-    assert sent == [(duplicates.old, 1)]
+    return sent
+
+
+def test_of_two_convocations_queued_before_a_merge_only_that_of_the_kept_record_is_sent(app: Application) -> None:
+    duplicates = prepare_duplicates(app)
+    mailing_id = queue_to_both_records(app, app.meetings.convocation_letters(duplicates.meeting_id), duplicates)
+    assert count_emails(app) == 2
+
+    merge(app, duplicates.old, duplicates.new)
+
+    (sent,) = send_queued_emails(app)
+    assert sent.party_id == duplicates.old
+    assert len(sent.files) == 1
+    assert {row.reply for row in app.outbox.messages(mailing_id)} == {"", StaleReason.MERGED}
+
+
+def test_one_email_queued_for_both_records_before_a_merge_holds_only_the_kept_records_letter(app: Application) -> None:
+    duplicates = prepare_duplicates(app)
+    text = app.member_letters.build_letters((duplicates.old, duplicates.new)).with_body("Bonjour")
+    mailing_id = queue_to_both_records(app, text, duplicates)
+    assert count_emails(app) == 1
+
+    merge(app, duplicates.old, duplicates.new)
+
+    (sent,) = send_queued_emails(app)
+    assert sent.party_id == duplicates.old
+    assert len(sent.files) == 1
     assert {row.reply for row in app.outbox.messages(mailing_id)} == {"", StaleReason.MERGED}
 
 
@@ -152,9 +191,9 @@ def test_a_registration_under_the_name_of_an_absorbed_firm_goes_to_the_kept_firm
 
 def test_an_anonymised_record_can_be_neither_merged_nor_separated(app: Application) -> None:
     prepare_duplicates(app)
-    anonymised, duplicate, other = (
-        add_person_member(app, "Ysolde", name) for name in ("Quillévéré", "Quillevere", "Trégarantec")
-    )
+    anonymised = add_person_member(app, "Ysolde", "Quillévéré")
+    duplicate = add_person_member(app, "Ysolde", "Quillevere")
+    other = add_person_member(app, "Ysolde", "Trégarantec")
     merge_id = merge(app, anonymised, duplicate)
     resign_member(app, anonymised)
     app.anonymise([anonymised])

@@ -8,7 +8,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
-from secretariat.features.members.commands import AddMember
+from secretariat.features.members.commands import AddMember, ChangeState
 from secretariat.features.members.queries.member_emails import MemberEmailResolver
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
 from secretariat.features.merge.commands import BecomeContact
@@ -90,6 +90,16 @@ def test_moving_to_a_non_member_ends_club_mandates_and_a_seat_without_a_successo
     assert len(mandates(app)) == 2
     assert tasks(app)[0].startswith("Poste à pourvoir")
     assert app.members.member(sample.person).email == NEW_MAIL
+
+
+@pytest.mark.both_databases
+def test_a_dissolved_firm_gets_no_task_to_find_a_representative(app: Application) -> None:
+    sample = marc(app)
+    app.members.change_state(ChangeState(party_id=sample.members["Abeille"], state=State.DISSOLVED, since=app.today))
+
+    move(app, sample, successor_id=None)
+
+    assert [text for text in tasks(app) if "représente" in text] == []
 
 
 def test_after_the_convocation_the_roll_names_the_successor_and_a_task_asks_to_convene_him(app: Application) -> None:

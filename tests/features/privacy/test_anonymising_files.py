@@ -1,5 +1,7 @@
-"""Test that erasure lists the imported and attached files that it keeps, and those that it cannot read."""
+"""Test which imported and attached files erasure deletes, keeps, or lists as unreadable."""
 
+from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date
 from io import BytesIO
 from pathlib import Path
@@ -20,7 +22,7 @@ from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.meetings.models.meetings import Annex, Meeting
 from secretariat.features.meetings.models.voting import OnlineVote
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.privacy.rows import RemainingCopies
+from secretariat.features.privacy.rows import ErasurePlan, RemainingCopies
 from secretariat.features.privacy.text import describe_erasure_plan
 from tests.helpers.services import dues_sample
 from tests.helpers.services.accounting_sample import statement
@@ -69,39 +71,80 @@ def embed_in_pdf(content: bytes) -> bytes:
     return buffer.getvalue()
 
 
-@pytest.mark.parametrize("is_annexed", [False, True])
-def test_a_file_of_online_votes_is_listed_in_the_plan_and_deleted_unless_annexed(
-    app: Application, clock: FixedClock, is_annexed: bool
-) -> None:
+def describe_section(plan: ErasurePlan, heading: str) -> str:
+    """Return the text that the user reads under one heading of the plan."""
+    sections = dict(describe_erasure_plan(plan, RemainingCopies()))
+    return "\n".join(sections[heading])
+
+
+@dataclass(frozen=True)
+class ImportedVote:
+    """Hold an online vote, the file that it came from, and the contact whom that file names."""
+
+    id: int
+    meeting_id: int
+    file_digest: str
+    file_content: bytes
+    voter_id: int
+    voter_name: str
+
+
+@pytest.fixture
+def vote(app: Application, clock: FixedClock) -> ImportedVote:
+    """Import a firm's vote from « votes.csv », close the meeting, and let the firm resign."""
     sample = prepare_evoting(app, clock)
-    service = app.service(EvotingService)
-    (contact,) = app.members.member(sample.members[1]).contacts
-    address = app.members.member(sample.members[1]).email
-    votes = build_vote_file("E-mail;Votant;Résolution 1", f"{address};{contact.name};Pour")
-    service.import_online_votes(
-        ImportOnlineVotes(meeting_id=sample.meeting, files=(votes,), answers=VoteImportOptions())
+    member = app.members.member(sample.members[1])
+    (contact,) = member.contacts
+    file = build_vote_file("E-mail;Votant;Résolution 1", f"{member.email};{contact.name};Pour")
+    app.service(EvotingService).import_online_votes(
+        ImportOnlineVotes(meeting_id=sample.meeting, files=(file,), answers=VoteImportOptions())
     )
 
     with app.store.write("Held") as unit:
-        digest = unit.get(OnlineVote, 1).digest
         unit.get(Meeting, sample.meeting).state = MeetingState.CLOSED
-        if is_annexed:
-            unit.add(Annex(meeting_id=sample.meeting, title="Votes", file_name="votes.csv", digest=digest))
     resign_member(app, sample.members[1], app.today)
 
-    plan = app.privacy.plan_erasure([contact.person_id])
-    assert "votes.csv" in str(plan.kept_files if is_annexed else plan.documents)
-    assert bool(plan.documents) != is_annexed
-
-    app.anonymise([contact.person_id], with_documents=True)
     with app.store.read() as unit:
-        assert unit.get(OnlineVote, 1).digest == digest
-        if is_annexed:
-            assert load_attachment_content(unit.session, digest) == votes.content
-            return
-    assert find_values_in_tables(app, (contact.name,)) == {("roll_line", contact.name)}  # the attendance sheet
+        row = unit.session.scalars(select(OnlineVote)).one()
+        return ImportedVote(
+            id=row.id,
+            meeting_id=sample.meeting,
+            file_digest=row.digest,
+            file_content=file.content,
+            voter_id=contact.person_id,
+            voter_name=contact.name,
+        )
+
+
+def test_a_file_of_online_votes_is_listed_and_deleted_while_the_vote_stays(
+    app: Application, vote: ImportedVote
+) -> None:
+    plan = app.privacy.plan_erasure([vote.voter_id])
+    assert any(title.startswith("votes.csv") for title in plan.documents)
+
+    app.anonymise([vote.voter_id], with_documents=True)
+
+    with app.store.read() as unit:
+        assert unit.get(OnlineVote, vote.id).digest == vote.file_digest
+    # Only the attendance sheet still names the voter.
+    assert find_values_in_tables(app, (vote.voter_name,)) == {("roll_line", vote.voter_name)}
     with pytest.raises(NotFoundError, match="restent comptés"):
-        service.load_imported_file(1)
+        app.service(EvotingService).load_imported_file(vote.id)
+
+
+def test_a_file_of_online_votes_annexed_to_the_minutes_is_listed_and_kept(app: Application, vote: ImportedVote) -> None:
+    with app.store.write("Annexed") as unit:
+        unit.add(Annex(meeting_id=vote.meeting_id, title="Votes", file_name="votes.csv", digest=vote.file_digest))
+
+    plan = app.privacy.plan_erasure([vote.voter_id])
+    assert any(title.startswith("votes.csv") for title in plan.kept_files)
+    assert plan.documents == ()
+
+    app.anonymise([vote.voter_id], with_documents=True)
+
+    with app.store.read() as unit:
+        assert unit.get(OnlineVote, vote.id).digest == vote.file_digest
+        assert load_attachment_content(unit.session, vote.file_digest) == vote.file_content
 
 
 def test_a_list_that_was_both_imported_and_attached_is_deleted(
@@ -126,21 +169,41 @@ def test_a_bank_statement_that_names_the_person_outside_its_lines_is_listed_and_
         row.digest = store_attachment(unit.session, ADDRESS.encode(), file_name=row.file_name, media_type="")
 
     plan = app.privacy.plan_erasure(person_ids)
-    assert "février.csv" in str(describe_erasure_plan(plan, RemainingCopies()))
+    assert "février.csv" in describe_section(plan, "Données conservées avec le nom, comme la loi le demande")
 
     app.anonymise(person_ids, with_documents=True)
     assert find_values_in_tables(app, (ADDRESS,)) == {("attachment", ADDRESS)}
 
 
+def list_stored_files(app: Application, names: Iterable[str]) -> set[str]:
+    """Return those of the file names that are still among the attachments."""
+    return {name for table, name in find_values_in_tables(app, tuple(names)) if table == "attachment"}
+
+
 def test_unreadable_files_are_listed_and_never_deleted(app: Application, firm: int, person_ids: list[int]) -> None:
-    unread = {
+    unreadable = {
         "photo.png": b"\x89PNG",
-        "scan.pdf": build_pdf("Page de garde", ""),
+        "scan.pdf": build_pdf("Page de garde", ""),  # the second page has no text
         "formulaire.pdf": build_pdf("Inscription", field=ADDRESS),
         "secret.pdf": build_pdf(ADDRESS, password="secret"),
         "ancien.doc": b"\xd0\xcf\x11\xe0\0",
         "lot.zip": zipped({"a.txt": "Bonjour", "b.pdf": "%PDF-"}),
     }
+    for name, content in unreadable.items():
+        attach_file(app, firm, name, content)
+
+    plan = app.privacy.plan_erasure(person_ids)
+    assert plan.documents == ()
+    assert plan.unread_files == tuple(f"{name} · Atelier Brume" for name in unreadable)
+    assert "scan.pdf" in describe_section(plan, "Fichiers non vérifiés")
+
+    app.anonymise(person_ids, with_documents=True)
+    assert list_stored_files(app, unreadable) == set(unreadable)
+
+
+def test_a_readable_file_is_listed_and_deleted_only_if_it_holds_the_address(
+    app: Application, firm: int, person_ids: list[int]
+) -> None:
     with_address = {
         "liste.pdf": build_pdf(ADDRESS),
         "annexe.pdf": embed_in_pdf(ADDRESS.encode()),
@@ -151,17 +214,31 @@ def test_unreadable_files_are_listed_and_never_deleted(app: Application, firm: i
         "lettre.docx": zipped({"word/document.xml": "Bonjour", "word/styles.xml": "<a/>", "logo.png": b"\x89PNG"}),
         "message.eml": b"From: a@b.example\nTo: c@d.example\nSubject: Bonjour\n\nMerci\n",
     }
-
-    for name, content in (unread | with_address | clean).items():
+    for name, content in (with_address | clean).items():
         attach_file(app, firm, name, content)
-    attach_file(app, person_ids[0], "portrait.png", b"\x89PNG-")
-    send_email_to(app, add_person_member(app, "Pim", "Zwolle", email="pim@ailleurs.example"), body="Bonjour")
 
     plan = app.privacy.plan_erasure(person_ids)
     assert plan.documents == tuple(f"{name} · Atelier Brume" for name in with_address)
-    assert plan.unread_files == tuple(f"{name} · Atelier Brume" for name in unread)
-    assert "scan.pdf" in str(dict(describe_erasure_plan(plan, RemainingCopies()))["Fichiers non vérifiés"])
+    assert plan.unread_files == ()
 
     app.anonymise(person_ids, with_documents=True)
-    stored = find_values_in_tables(app, (*unread, *with_address, *clean))
-    assert {name for table, name in stored if table == "attachment"} == {*unread, *clean}
+    assert list_stored_files(app, with_address | clean) == set(clean)
+
+
+def test_a_picture_on_the_record_being_erased_is_not_listed(app: Application, person_ids: list[int]) -> None:
+    attach_file(app, person_ids[0], "portrait.png", b"\x89PNG-")
+
+    plan = app.privacy.plan_erasure(person_ids)
+
+    assert plan.documents == ()
+    assert plan.unread_files == ()
+
+
+def test_a_letter_sent_to_somebody_else_without_the_name_is_not_listed(app: Application, person_ids: list[int]) -> None:
+    other_id = add_person_member(app, "Pim", "Zwolle", email="pim@ailleurs.example")
+    send_email_to(app, other_id, body="Bonjour")
+
+    plan = app.privacy.plan_erasure(person_ids)
+
+    assert plan.documents == ()
+    assert plan.unread_files == ()
