@@ -333,13 +333,13 @@ def test_a_purpose_word_in_the_name_of_the_member_leaves_its_reference_certain()
     [("Adhésion", MatchProof.EMAIL), ("Billetterie", MatchProof.TICKET), ("Don", MatchProof.GIFT)],
 )
 def test_the_campaign_type_decides_between_dues_and_a_ticket_of_the_same_price(
-    campaign_type: str, proof: MatchProof | None
+    campaign_type: str, proof: MatchProof
 ) -> None:
     email = "karim@ardoise.example"
     payment = build_line(f"Voile (type : {campaign_type})", email=email, is_online=True)
     proposal = get_best_proposal(payment, receivables=[build_ticket_due(1, 600)])
     assert proposal.proof == proof
-    assert proposal.is_certain == proof is not None
+    assert proposal.is_certain
 
 
 @pytest.mark.parametrize(
