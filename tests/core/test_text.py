@@ -76,7 +76,7 @@ def test_words_leave_punctuation_out() -> None:
 @example(["Les", "s¨a", "´"])
 def test_sort_key_equals_the_normalised_name_without_its_legal_form(parts: list[str]) -> None:
     name = " ".join(parts)
-    assert sort_name(name) == normalize(" ".join(texts._split_without_legal_form(name)))
+    assert sort_name(name) == normalize(" ".join(texts.split_without_legal_form(name)))
 
 
 @pytest.mark.parametrize(
