@@ -11,6 +11,7 @@ import pytest
 import secretariat.core.name_comparison
 import secretariat.features.association.export_archive
 import secretariat.features.bank.cli.statements
+import secretariat.features.bank.rules.line_text_parsing
 import secretariat.features.dues.cli.dues
 import secretariat.features.dues.cli.enrolments
 import secretariat.features.dues.cli.never_reduced
@@ -33,6 +34,7 @@ import secretariat.features.members.service.saved_lists
 import secretariat.features.members_tab.cli.imports
 import secretariat.features.members_tab.cli.members
 import secretariat.features.newsletter.service
+import secretariat.features.privacy.queries.data_subjects
 import secretariat.formats.worksheet_choice
 import secretariat.formats.worksheet_limits
 from secretariat.core.name_comparison import NamesakeGroups, is_name_prefix, is_named_in, is_same_name
@@ -57,6 +59,7 @@ DIRECT_COMPARISON = re.compile(
 ALLOWED = {
     # Names of domains, categories, activities, fields, lists, scales, accounts, tariffs and sheets.
     secretariat.features.bank.cli.statements: 1,
+    secretariat.features.bank.rules.line_text_parsing: 1,
     secretariat.features.members_tab.cli.imports: 2,
     secretariat.features.members_tab.cli.members: 1,
     secretariat.features.dues.cli.dues: 1,
@@ -82,6 +85,7 @@ ALLOWED = {
     secretariat.features.member_import.ui.import_columns_step: 1,
     secretariat.features.member_import.line_names: 1,  # words that stand in the place of a name
     secretariat.features.evoting.rules.voter_lookup: 1,  # an exact name, or the user is asked
+    secretariat.features.privacy.queries.data_subjects: 1,  # which word comes first, among namesakes
 }
 
 

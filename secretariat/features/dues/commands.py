@@ -510,7 +510,7 @@ class AgreeInstalments:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetDueFollowUp:
-    """Record a dispute, a promised payment date or a direct debit date, which suspends reminders."""
+    """Record a dispute, a promised payment date or a direct debit date, which suspends reminders (COT-8)."""
 
     id: int
     version: int

@@ -25,7 +25,7 @@ from secretariat.features.meetings.queries.members_to_convene import load_meetin
 from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.service.agenda_items import insert_agenda_item
-from secretariat.features.meetings.service.lifecycle import add_meeting
+from secretariat.features.meetings.service.meetings import add_meeting
 from secretariat.features.meetings.service_base import check_agenda_not_fixed, check_meeting_editable
 from secretariat.features.meetings.voting.queries.resolutions import load_recusal_rows
 from secretariat.features.meetings.voting.service.resolution_records import add_resolution

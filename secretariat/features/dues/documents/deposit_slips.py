@@ -1,4 +1,4 @@
-"""Build and write a printed cheque deposit slip."""
+"""Build and write a printed cheque deposit slip (COT-13)."""
 
 from __future__ import annotations
 

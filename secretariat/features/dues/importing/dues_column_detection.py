@@ -247,11 +247,9 @@ class PaymentColumnDetector:
                 is_method=True,
             )
 
-        return (
-            DuesColumn(index=index, read=self._parser.parse_date_cell)
-            if is_next and words in ({"date"}, {"le"})
-            else None
-        )
+        if is_next and words in ({"date"}, {"le"}):
+            return DuesColumn(index=index, read=self._parser.parse_date_cell)
+        return None
 
 
 def _repeats_names(lines: Sequence[Sequence[str]], keys: Sequence[str]) -> bool:

@@ -1,4 +1,4 @@
-"""Compute how a headcount declared after the call changes a due."""
+"""Compute how a headcount declared after the call changes a due (COT-2)."""
 
 from __future__ import annotations
 

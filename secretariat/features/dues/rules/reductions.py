@@ -1,4 +1,4 @@
-"""Decide which dues reductions a member is entitled to; only the largest applies."""
+"""Decide which dues reductions a member is entitled to; only the largest applies (COT-2)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Decide which debtors get a reminder, when, and at which level."""
+"""Decide which debtors get a reminder, when, and at which level (COT-8)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Validate the headcount brackets of a dues scale and find the line that applies to a member."""
+"""Validate the headcount brackets of a dues scale and find the line that applies to a member (COT-2)."""
 
 from __future__ import annotations
 

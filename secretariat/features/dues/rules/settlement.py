@@ -54,7 +54,7 @@ class DuesStatus(enum.StrEnum):
 
     @property
     def is_up_to_date(self) -> bool:
-        """Return whether nothing is overdue; dues called but not yet payable do not count."""
+        """Return whether nothing is overdue; dues called but not yet payable do not count (AG-12)."""
         return self is not DuesStatus.LATE
 
 

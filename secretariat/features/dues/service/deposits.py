@@ -1,4 +1,4 @@
-"""Take a batch of payments to the bank: correct its lines, then put its cheques on deposit slips.
+"""Take a batch of payments to the bank: correct its lines, then put its cheques on deposit slips (COT-13).
 
 Slips are numbered without gaps and never deleted.
 """

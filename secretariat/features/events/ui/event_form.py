@@ -195,9 +195,11 @@ class EventForm(FormWidget):
         """On leaving a date or time field, make the end follow the start and recheck the venue."""
         if event.type() == QEvent.Type.FocusOut:
             key = self._keys.get(watched)
-            if key in ("starts_on", "starts"):
+            is_start = key in ("starts_on", "starts")
+            is_end = key in ("ends_on", "ends")
+            if is_start:
                 self._move_end()
-            if key in ("starts_on", "starts", "ends_on", "ends"):
+            if is_start or is_end:
                 self.validate("place")
         return super().eventFilter(watched, event)
 

@@ -19,7 +19,8 @@ from secretariat.features.meetings.queries.meetings import load_attendance_recor
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.service.date_change import propagate_date_change, update_reference
 from secretariat.features.meetings.service.frozen_roll import delete_frozen_roll, save_frozen_roll
-from secretariat.features.meetings.service.lifecycle import add_meeting, ensure_committee_id
+from secretariat.features.meetings.service.lifecycle import ensure_committee_id
+from secretariat.features.meetings.service.meetings import add_meeting
 from secretariat.features.meetings.short_minutes import queries
 from secretariat.features.meetings.short_minutes.linked_rows import sync_linked_rows
 from secretariat.features.meetings.short_minutes.rows import ListedPerson, MinutesBody, ShortMinutes

@@ -1,4 +1,4 @@
-"""Create and end a meeting inside a unit of work."""
+"""Find the committee of a meeting and end the meeting, inside a unit of work."""
 
 from __future__ import annotations
 
@@ -6,23 +6,16 @@ from datetime import date
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.mutations import get_or_create_committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.rules.message_states import UNSENT_STATES
-from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models.meetings import Meeting
-from secretariat.features.meetings.proxies.blank_proxies import find_usual_blank_policy
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
-from secretariat.features.meetings.queries.convening_authority import load_convener_label
 from secretariat.features.meetings.rules.states import (
     ENDED_MEETING_STATES,
-    SERIES,
     MeetingState,
-    format_meeting_reference,
 )
 from secretariat.features.meetings.service.convocation_sending import withdraw_convocations
 from secretariat.features.meetings.service_base import (
@@ -44,29 +37,6 @@ def ensure_committee_id(unit: WriteUnit, kind: MeetingKind) -> int:
     """Return the id of the committee that holds this kind of meeting, creating it if needed."""
     body_kind = CommitteeKind.ASSEMBLY if kind in ASSEMBLIES else _COMMITTEE_KINDS[kind]
     return get_or_create_committee(unit, body_kind).id
-
-
-def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: int) -> Meeting:
-    """Create a meeting without an agenda, under the next reference of its kind and calendar year."""
-    assert command.held_on is not None
-    rules = association_queries.load_statutes_on(unit.session, command.kind, command.held_on)
-    year = command.held_on.year
-    number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
-    zone = association_queries.load_time_zone(unit.session)
-
-    # The minutes print who convened, so no default may stand for it.
-    convener = load_convener_label(unit.session, rules, command.held_on) if rules.specifies("convening_organ") else ""
-    return unit.save(
-        Meeting,
-        None,
-        command,
-        title=title,
-        body_id=body_id,
-        reference=format_meeting_reference(command.kind, year, number),
-        time_zone=zone,
-        blank_proxies=find_usual_blank_policy(unit.session, body_id),
-        convened_by=collapse_spaces(command.convened_by) or convener,
-    )
 
 
 def mark_meeting_ended(unit: WriteUnit, meeting: Meeting, state: MeetingState, today: date) -> None:

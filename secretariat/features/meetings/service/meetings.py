@@ -17,14 +17,17 @@ from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.rules.message_states import QUEUED_STATES
 from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting, SaveMinutes
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
+from secretariat.features.meetings.proxies.blank_proxies import find_usual_blank_policy
 from secretariat.features.meetings.proxies.mutations import changing_attendance, has_ticked_attendance
 from secretariat.features.meetings.queries.absences import load_absence_rows, load_absence_warnings
+from secretariat.features.meetings.queries.convening_authority import load_convener_label
 from secretariat.features.meetings.queries.electoral_roll import can_replace_roll
 from secretariat.features.meetings.queries.meeting_detail import load_meeting_detail
 from secretariat.features.meetings.queries.meeting_list import load_meeting_rows
@@ -42,9 +45,11 @@ from secretariat.features.meetings.queries.voters import load_children, load_joi
 from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, RollDetail
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.states import (
+    SERIES,
     MeetingState,
     MinutesState,
     awaits_closing,
+    format_meeting_reference,
 )
 from secretariat.features.meetings.rules.takeover_warnings import find_takeover_warnings
 from secretariat.features.meetings.service.agenda import AgendaActions
@@ -54,12 +59,7 @@ from secretariat.features.meetings.service.attendance_totals import AttendanceTo
 from secretariat.features.meetings.service.convocation_sending import mark_convened, withdraw_convocations
 from secretariat.features.meetings.service.convocations import ConvocationActions
 from secretariat.features.meetings.service.frozen_roll import delete_frozen_roll, offer_roll_update
-from secretariat.features.meetings.service.lifecycle import (
-    MeetingStateError,
-    add_meeting,
-    ensure_committee_id,
-    mark_meeting_ended,
-)
+from secretariat.features.meetings.service.lifecycle import MeetingStateError, ensure_committee_id, mark_meeting_ended
 from secretariat.features.meetings.service.roll import RollActions
 from secretariat.features.meetings.service_base import (
     MeetingsServiceBase,
@@ -361,4 +361,27 @@ def _ask_whether_held(quorum: QuorumCount) -> bool:
             alternative=_("It went ahead"),
             highlights_alternative=quorum.is_reached,
         )
+    )
+
+
+def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: int) -> Meeting:
+    """Create a meeting without an agenda, under the next reference of its kind and calendar year."""
+    assert command.held_on is not None
+    rules = association_queries.load_statutes_on(unit.session, command.kind, command.held_on)
+    year = command.held_on.year
+    number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
+    zone = association_queries.load_time_zone(unit.session)
+
+    # The minutes print who convened, so no default may stand for it.
+    convener = load_convener_label(unit.session, rules, command.held_on) if rules.specifies("convening_organ") else ""
+    return unit.save(
+        Meeting,
+        None,
+        command,
+        title=title,
+        body_id=body_id,
+        reference=format_meeting_reference(command.kind, year, number),
+        time_zone=zone,
+        blank_proxies=find_usual_blank_policy(unit.session, body_id),
+        convened_by=collapse_spaces(command.convened_by) or convener,
     )

@@ -55,11 +55,9 @@ _FIRST_ROUND = 0  # in the keys of the fields; a recorded round's number starts 
 _SECOND_ROUND = 1
 _ROUNDS = (_FIRST_ROUND, _SECOND_ROUND)
 _MAIN_OFFICES = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY)
-_BALLOT_LABELS = {"ballot_count": N_("Voters"), "blank_count": N_("Blank"), "null_count": N_("Null")}
-_COUNT_LABELS = {"for_count": N_("For"), "against_count": N_("Against"), "abstention_count": N_("Abstentions")}
+_BALLOT_LABELS = dict(ballot_count=N_("Voters"), blank_count=N_("Blank"), null_count=N_("Null"))  # noqa: C408
+_COUNT_LABELS = dict(for_count=N_("For"), against_count=N_("Against"), abstention_count=N_("Abstentions"))  # noqa: C408
 _COUNT_KEYS = tuple(_COUNT_LABELS)
-# The counts and the yes-or-no options have the same name in the form, the command and the record.
-_COPIED_KEYS = (*_COUNT_KEYS, "is_by_board", "is_accepted", "ends_at_next_assembly")
 
 
 class _Result(enum.StrEnum):
@@ -377,8 +375,13 @@ class _ElectionForm:
                 values[_name_ballot_field(key, round_row.number - 1)] = getattr(round_row, key) or None
 
         stated = StatedResult.from_json(election.stated) or StatedResult()
-        values |= {key: getattr(election, key) for key in _COPIED_KEYS}
         values |= {
+            "for_count": election.for_count,
+            "against_count": election.against_count,
+            "abstention_count": election.abstention_count,
+            "is_by_board": election.is_by_board,
+            "is_accepted": election.is_accepted,
+            "ends_at_next_assembly": election.ends_at_next_assembly,
             "ends_on": election.mandate_ends_on,
             "seats": election.seats if election.vacant else None,
             "is_unanimous": stated.is_unanimous,
@@ -536,7 +539,12 @@ class _ElectionForm:
             casting=typed["casting"],
             ends_on=typed["ends_on"],
             spot=None if election else spot,
-            **{key: typed[key] for key in _COPIED_KEYS},
+            for_count=typed["for_count"],
+            against_count=typed["against_count"],
+            abstention_count=typed["abstention_count"],
+            is_by_board=typed["is_by_board"],
+            is_accepted=typed["is_accepted"],
+            ends_at_next_assembly=typed["ends_at_next_assembly"],
         )
 
     def _read_line(self, line: str, typed: dict[str, Any], rounds: Sequence[int]) -> StatedCandidate | None:

@@ -112,7 +112,8 @@ class MeetingForm(FormWidget):
         self.today = today
         self._last_venues = last_venues
         self._proposed = {}
-        shown = {"kind", "body_id", "held_on", *VENUE_FIELDS} - set(LOCATION_FACTS)
+        venue_without_address = set(VENUE_FIELDS) - set(LOCATION_FACTS)
+        shown = {"kind", "body_id"} | {"held_on", *venue_without_address}
         self._folded = self.fields.keys() - shown if self.is_short else set()
         self._on_kind_changed()
 
