@@ -96,8 +96,8 @@ class EnumType(TypeDecorator[enum.StrEnum]):
     impl = String
     cache_ok = True
 
-    def __init__(self, enum_class: type[enum.StrEnum]) -> None:
-        super().__init__(32)
+    def __init__(self, enum_class: type[enum.StrEnum], length: int | None = 32) -> None:
+        super().__init__(length)
         self.enum_class = enum_class
 
     def process_bind_param(self, value: str | None, dialect: Dialect) -> str | None:

@@ -99,6 +99,11 @@ class Record(Base):
         }
 
     @classmethod
+    def list_first_rows(cls) -> list[dict[str, Any]]:
+        """List the rows that a new association starts with, by column name. A migration gives them to older ones."""
+        return []
+
+    @classmethod
     def list_announced_columns(cls) -> tuple[str, ...]:
         """Return the names of the columns marked ``ANNOUNCED``, whose changes people must be notified of."""
         return tuple(column.name for column in cls.__table__.columns if column.info.items() >= ANNOUNCED.items())

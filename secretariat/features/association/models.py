@@ -3,7 +3,7 @@
 from datetime import date
 from typing import Any
 
-from sqlalchemy import String, Text, UniqueConstraint
+from sqlalchemy import String, Text, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -50,30 +50,36 @@ class Association(Record):
     time_zone: Mapped[str] = mapped_column(default="Europe/Paris")
     iban: Mapped[str] = mapped_column(default="", info=build_permission_info(Permission.MONEY))
     bic: Mapped[str] = mapped_column(default="", info=build_permission_info(Permission.MONEY))
-    account_holder: Mapped[str] = mapped_column(default="", info=build_permission_info(Permission.MONEY))
-    enrolment_url: Mapped[str] = mapped_column(default="", info=build_permission_info(Permission.MONEY))
+    account_holder: Mapped[str] = mapped_column(
+        default="", server_default="", info=build_permission_info(Permission.MONEY)
+    )
+    enrolment_url: Mapped[str] = mapped_column(
+        default="", server_default="", info=build_permission_info(Permission.MONEY)
+    )
     year_kind: Mapped[MembershipYearKind] = mapped_column(
         EnumType(MembershipYearKind), default=MembershipYearKind.CIVIL
     )
     year_start_month: Mapped[int] = mapped_column(default=1)
     # The first days of consecutive financial years, in ISO form. Empty while they are the seasons (decision 081).
-    financial_year_starts: Mapped[list[str]] = mapped_column(Json, default=list)
+    financial_year_starts: Mapped[list[str]] = mapped_column(Json, default=list, server_default="[]")
     card_key: Mapped[str] = mapped_column(default="")
     # The keys of the member fields that are printed on membership cards.
-    card_fields: Mapped[list[str]] = mapped_column(Json, default=list)
+    card_fields: Mapped[list[str]] = mapped_column(Json, default=list, server_default="[]")
     departements: Mapped[list[str]] = mapped_column(Json, default=list)
     is_demonstration: Mapped[bool] = mapped_column(default=False)
     window_side: Mapped[str] = mapped_column(default="right")
-    reminder_after_days: Mapped[int] = mapped_column(default=15)
-    reminder_every_days: Mapped[int] = mapped_column(default=30)
-    reminder_count: Mapped[int] = mapped_column(default=3)
-    season_start_month: Mapped[int] = mapped_column(default=9)  # no longer read (decision 054)
-    late_pay_as_guests: Mapped[bool] = mapped_column(default=True)
+    reminder_after_days: Mapped[int] = mapped_column(default=15, server_default="15")
+    reminder_every_days: Mapped[int] = mapped_column(default=30, server_default="30")
+    reminder_count: Mapped[int] = mapped_column(default=3, server_default="3")
+    season_start_month: Mapped[int] = mapped_column(default=9, server_default="9")  # no longer read (decision 054)
+    late_pay_as_guests: Mapped[bool] = mapped_column(default=True, server_default=false())
     # The names of optional features.
     enabled_features: Mapped[list[str]] = mapped_column(
-        Json, default=list, info=build_permission_info(Permission.ADMINISTRATION)
+        Json, default=list, server_default="[]", info=build_permission_info(Permission.ADMINISTRATION)
     )
-    member_kind: Mapped[MemberKind] = mapped_column(EnumType(MemberKind), default=MemberKind.BOTH)
+    member_kind: Mapped[MemberKind] = mapped_column(
+        EnumType(MemberKind), default=MemberKind.BOTH, server_default="both"
+    )
     # Members owe their rate without a call in the years from this date on. Set only in an association of persons.
     automatic_dues_from: Mapped[date | None] = mapped_column(default=None)
     # An ``AccountingBasis`` of the ledger feature; by default it follows the kind of members.
@@ -126,7 +132,7 @@ class StatuteParameter(Record):
     value: Mapped[Any] = mapped_column(JsonOrNone)
     article: Mapped[str] = mapped_column(default="")
     effective_on: Mapped[date]
-    is_silent: Mapped[bool] = mapped_column(default=False)
+    is_silent: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class StatuteText(Record):
@@ -150,7 +156,7 @@ class CustomisedTemplate(Record):
 
     name: Mapped[str]
     body: Mapped[str] = mapped_column(Text)
-    subject: Mapped[str] = mapped_column(Text, default="")
+    subject: Mapped[str] = mapped_column(Text, default="", server_default="")
 
 
 class PeriodLock(Record):
@@ -165,7 +171,7 @@ class PeriodLock(Record):
     until: Mapped[date]
     locked_on: Mapped[date]
     locked_by: Mapped[str]
-    basis: Mapped[str] = mapped_column(String(32), default="accrual")
+    basis: Mapped[str] = mapped_column(String(32), default="accrual", server_default="accrual")
     unlocked_on: Mapped[date | None] = mapped_column(default=None)
     reason: Mapped[str] = mapped_column(default="")
 

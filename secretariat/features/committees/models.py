@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from sqlalchemy import ForeignKey, UniqueConstraint
+from sqlalchemy import ForeignKey, UniqueConstraint, false, true
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -28,9 +28,10 @@ class Committee(Record):
     min_seats: Mapped[int | None] = mapped_column(default=None)
     term_months: Mapped[int | None] = mapped_column(default=None)
     lots: Mapped[int | None] = mapped_column(default=None)  # 3 if renewed by thirds (CA-3)
-    is_by_admission: Mapped[bool] = mapped_column(default=False)  # false: open to every member
-    includes_officers: Mapped[bool] = mapped_column(default=True)  # read only for a board
-    has_formal_minutes: Mapped[bool] = mapped_column(default=False)  # false: a one-page « compte rendu »
+    is_by_admission: Mapped[bool] = mapped_column(default=False, server_default=false())  # false: open to every member
+    includes_officers: Mapped[bool] = mapped_column(default=True, server_default=true())  # read only for a board
+    # False: a one-page « compte rendu ».
+    has_formal_minutes: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class Mandate(Record):
@@ -53,7 +54,7 @@ class Mandate(Record):
     lot: Mapped[int | None] = mapped_column(default=None)
     replaces_id: Mapped[int | None] = mapped_column(ForeignKey("mandate.id"), default=None, index=True)
     ratified_on: Mapped[date | None] = mapped_column(default=None)
-    end_reason: Mapped[str] = mapped_column(default="")
+    end_reason: Mapped[str] = mapped_column(default="", server_default="")
     signature: Mapped[SignaturePower | None] = mapped_column(EnumType(SignaturePower), default=None)
     # The last date on which an election confirmed that the holder stayed in office, although the term was due.
     confirmed_on: Mapped[date | None] = mapped_column(default=None)

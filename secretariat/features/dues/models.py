@@ -4,7 +4,7 @@ from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
-from sqlalchemy import ForeignKey, UniqueConstraint
+from sqlalchemy import ForeignKey, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -63,7 +63,7 @@ class ScaleLine(Record):
     from_headcount: Mapped[int] = mapped_column(default=0)
     to_headcount: Mapped[int | None] = mapped_column(default=None)
     amount: Mapped[Decimal] = mapped_column(Cents)
-    is_never_reduced: Mapped[bool] = mapped_column(default=False)
+    is_never_reduced: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class ScaleReduction(Record):
@@ -87,7 +87,7 @@ class ActivityPrice(Record):
     activity_id: Mapped[int] = mapped_column(ForeignKey("activity.id"))
     year: Mapped[int]
     amount: Mapped[Decimal | None] = mapped_column(Cents)
-    is_never_reduced: Mapped[bool] = mapped_column(default=False)
+    is_never_reduced: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class Campaign(Record):
@@ -108,7 +108,7 @@ class Campaign(Record):
     prorata: Mapped[Prorata] = mapped_column(EnumType(Prorata), default=Prorata.NONE)
     closed_on: Mapped[date | None] = mapped_column(default=None)
     sent_on: Mapped[date | None] = mapped_column(default=None)
-    origin: Mapped[DuesOrigin] = mapped_column(EnumType(DuesOrigin), default=DuesOrigin.CALL)
+    origin: Mapped[DuesOrigin] = mapped_column(EnumType(DuesOrigin), default=DuesOrigin.CALL, server_default="call")
 
     @property
     def year_label(self) -> str:
@@ -134,7 +134,7 @@ class Due(Receivable):
     full_amount: Mapped[Decimal] = mapped_column(Cents, nullable=True)
     headcount: Mapped[int | None] = mapped_column(default=None)
     reduction_percent: Mapped[int | None] = mapped_column(default=None)
-    origin: Mapped[DuesOrigin] = mapped_column(EnumType(DuesOrigin), default=DuesOrigin.CALL)
+    origin: Mapped[DuesOrigin] = mapped_column(EnumType(DuesOrigin), default=DuesOrigin.CALL, server_default="call")
 
     if TYPE_CHECKING:
         party_id: Mapped[int]
@@ -232,14 +232,16 @@ class OrderItem(Record):
     is_refunded: Mapped[bool] = mapped_column(default=False)
 
     # For a membership or a class. Earlier versions kept neither its rate nor its price.
-    rate: Mapped[str] = mapped_column(default="")  # as the list writes it
+    rate: Mapped[str] = mapped_column(default="", server_default="")  # as the list writes it
     price: Mapped[Decimal | None] = mapped_column(Cents, default=None)  # without options or promotion code
-    is_activity: Mapped[bool] = mapped_column(default=False)
-    is_full_price: Mapped[bool] = mapped_column(default=False)  # the user said that this rate is no deposit
-    has_enrolled: Mapped[bool] = mapped_column(default=False)  # the member is in this season only through orders
+    is_activity: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # The user said that this rate is no deposit.
+    is_full_price: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # The member is in this season only through orders.
+    has_enrolled: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     receivable_id: Mapped[int | None] = mapped_column(ForeignKey("due.id"), index=True, default=None)
-    ticket: Mapped[str] = mapped_column(default="")
+    ticket: Mapped[str] = mapped_column(default="", server_default="")
 
     @property
     def is_gift(self) -> bool:

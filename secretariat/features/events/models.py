@@ -126,10 +126,10 @@ class Registration(Record):
     price_source: Mapped[PriceSource | None] = mapped_column(EnumType(PriceSource), default=PriceSource.RATE)
     note: Mapped[str] = mapped_column(default="")
     channel: Mapped[RegistrationChannel] = mapped_column(
-        EnumType(RegistrationChannel), default=RegistrationChannel.TYPED
+        EnumType(RegistrationChannel), default=RegistrationChannel.TYPED, server_default="typed"
     )
-    ticket: Mapped[str] = mapped_column(default="")
-    tariff: Mapped[str] = mapped_column(default="")
+    ticket: Mapped[str] = mapped_column(default="", server_default="")
+    tariff: Mapped[str] = mapped_column(default="", server_default="")
     options: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None, info=FREE_FIELDS)
     listed_state: Mapped[RegistrationState | None] = mapped_column(EnumType(RegistrationState), default=None)
     listed_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)

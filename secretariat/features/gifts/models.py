@@ -4,7 +4,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import ForeignKey, UniqueConstraint
+from sqlalchemy import ForeignKey, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -86,9 +86,9 @@ class TaxReceiptLine(Record):
     given_on: Mapped[date]
     amount: Mapped[Decimal] = mapped_column(Cents)
     method: Mapped[PaymentMethod] = mapped_column(EnumType(PaymentMethod))
-    means_name: Mapped[str] = mapped_column(default="")
-    is_waived: Mapped[bool] = mapped_column(default=False)
-    is_for_child: Mapped[bool] = mapped_column(default=False)
+    means_name: Mapped[str] = mapped_column(default="", server_default="")
+    is_waived: Mapped[bool] = mapped_column(default=False, server_default=false())
+    is_for_child: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 PERSONAL_DATA_SPECS = (

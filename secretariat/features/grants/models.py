@@ -65,7 +65,7 @@ class GrantStep(Record):
     due_on: Mapped[date | None] = mapped_column(default=None)
     done_on: Mapped[date | None] = mapped_column(default=None)
     amount: Mapped[Decimal | None] = mapped_column(Cents, default=None)
-    last_transaction_id: Mapped[int] = mapped_column(Identifier, default=0)
+    last_transaction_id: Mapped[int] = mapped_column(Identifier, default=0, server_default="0")
 
 
 class ActionBudget(Record):
@@ -92,7 +92,7 @@ class ExpenseShare(Record):
 
     expense_id: Mapped[int] = mapped_column(Identifier)
     action_id: Mapped[int] = mapped_column(ForeignKey("task.id"), index=True)
-    year: Mapped[int]
+    year: Mapped[int] = mapped_column(server_default="0")
     percent: Mapped[int]
 
 

@@ -70,16 +70,18 @@ class BankLine(Record):
     iban: Mapped[str] = mapped_column(default="")
     email: Mapped[str] = mapped_column(default="")
     reference: Mapped[str] = mapped_column(default="")
-    payment_reference: Mapped[str] = mapped_column(default="")  # of an instalment; ``reference`` is then the order's
+    # Of an instalment; ``reference`` is then the order's.
+    payment_reference: Mapped[str] = mapped_column(default="", server_default="")
     fingerprint: Mapped[int] = mapped_column(BigInteger)
 
     # Only HelloAsso's list of payments gives the following. The address is the payer's.
-    receipt_number: Mapped[str] = mapped_column(default="")  # of the tax receipt that HelloAsso issued
-    street: Mapped[str] = mapped_column(default="")
-    postal_code: Mapped[str] = mapped_column(default="")
-    city: Mapped[str] = mapped_column(default="")
-    country: Mapped[str] = mapped_column(default="")  # as in the file: « FRA »
-    promo_code: Mapped[str] = mapped_column(default="")
+    # Of the tax receipt that HelloAsso issued.
+    receipt_number: Mapped[str] = mapped_column(default="", server_default="")
+    street: Mapped[str] = mapped_column(default="", server_default="")
+    postal_code: Mapped[str] = mapped_column(default="", server_default="")
+    city: Mapped[str] = mapped_column(default="", server_default="")
+    country: Mapped[str] = mapped_column(default="", server_default="")  # as in the file: « FRA »
+    promo_code: Mapped[str] = mapped_column(default="", server_default="")
     promo_amount: Mapped[Decimal | None] = mapped_column(Cents, default=None)
     paid_out_on: Mapped[date | None] = mapped_column(default=None)
 

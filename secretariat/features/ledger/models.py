@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import ForeignKey, Text, UniqueConstraint
+from sqlalchemy import ForeignKey, Text, UniqueConstraint, false, true
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_, _
@@ -23,6 +23,7 @@ from secretariat.db.personal_data import (
     pseudonym_column,
 )
 from secretariat.features.ledger import FEATURE
+from secretariat.features.ledger.rules.first_chart import FIRST_ACCOUNTS, FIRST_CATEGORIES
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import (
     ZERO,
@@ -50,20 +51,26 @@ class Account(Record):
     __tablename__ = "bank_account"
 
     name: Mapped[str] = mapped_column(default="")
-    kind: Mapped[AccountKind] = mapped_column(EnumType(AccountKind), default=AccountKind.BANK, info=DEFAULT_NAME)
-    ledger_number: Mapped[str]
-    opening_balance: Mapped[Decimal] = mapped_column(Cents, default=ZERO)
+    kind: Mapped[AccountKind] = mapped_column(
+        EnumType(AccountKind), default=AccountKind.BANK, server_default="bank", info=DEFAULT_NAME
+    )
+    ledger_number: Mapped[str] = mapped_column(server_default="512000")
+    opening_balance: Mapped[Decimal] = mapped_column(Cents, default=ZERO, server_default="0")
     opened_on: Mapped[date | None] = mapped_column(default=None)
     opening_counts_from: Mapped[date | None] = mapped_column(default=None)
     # An upgrade sets this so that locked totals stay: the opening balance shows even before the account is in use.
-    shows_opening_early: Mapped[bool] = mapped_column(default=False)
+    shows_opening_early: Mapped[bool] = mapped_column(default=False, server_default=false())
     number: Mapped[str] = mapped_column(default="")
     currency: Mapped[str] = mapped_column(default="")  # empty stands for the association's
-    is_closed: Mapped[bool] = mapped_column(default=False)
+    is_closed: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     @property
     def display_name(self) -> str:
         return self.name or _(self.kind.label)
+
+    @classmethod
+    def list_first_rows(cls) -> list[dict[str, Any]]:
+        return [{"kind": kind, "ledger_number": number} for kind, number in FIRST_ACCOUNTS]
 
 
 class FinanceCategory(Record):
@@ -81,6 +88,10 @@ class FinanceCategory(Record):
     @property
     def display_name(self) -> str:
         return self.name or (_(self.key.label) if self.key else "")
+
+    @classmethod
+    def list_first_rows(cls) -> list[dict[str, Any]]:
+        return [{"key": key, "kind": kind, "ledger_number": number} for key, kind, number in FIRST_CATEGORIES]
 
 
 class Budget(Record):
@@ -121,11 +132,11 @@ class Receivable(Record):
     __extra__ = (UniqueConstraint("reference"), UniqueConstraint("payment_id"))
     __identity__ = ReceivableKind.OTHER
 
-    kind: Mapped[ReceivableKind] = mapped_column(EnumType(ReceivableKind))
+    kind: Mapped[ReceivableKind] = mapped_column(EnumType(ReceivableKind), server_default="due")
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
-    counterparty: Mapped[str] = mapped_column(default="")
+    counterparty: Mapped[str] = mapped_column(default="", server_default="")
     reference: Mapped[str] = mapped_column(info=DERIVED)
-    description: Mapped[str] = mapped_column(default="")
+    description: Mapped[str] = mapped_column(default="", server_default="")
     finance_category_id: Mapped[int | None] = mapped_column(ForeignKey("finance_category.id"), index=True)
     event_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), index=True, default=None)
     grant_id: Mapped[int | None] = mapped_column(Identifier, default=None)
@@ -141,18 +152,20 @@ class Receivable(Record):
     promised_on: Mapped[date | None] = mapped_column(default=None)
     debited_on: Mapped[date | None] = mapped_column(default=None)
     booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
-    is_accrued: Mapped[bool] = mapped_column(default=True)
-    is_withdrawn: Mapped[bool] = mapped_column(default=False)  # it was cancelled by the program, not given up by a user
-    is_corrected: Mapped[bool] = mapped_column(default=False)  # it was cancelled as a mistake, or by a credit note
+    is_accrued: Mapped[bool] = mapped_column(default=True, server_default=true())
+    # It was cancelled by the program, not given up by a user.
+    is_withdrawn: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # It was cancelled as a mistake, or by a credit note.
+    is_corrected: Mapped[bool] = mapped_column(default=False, server_default=false())
     # An upgrade sets these two so that locked totals stay: the date that replaces ``starts_on`` in the entries, and the
     # last locked date, up to which a debt given up reduces its own category.
     earned_on: Mapped[date | None] = mapped_column(default=None)
     former_rules_until: Mapped[date | None] = mapped_column(default=None)
     # An upgrade clears this on a due paid before its season in a locked period, so that its entries stay as they were.
-    allows_advance: Mapped[bool] = mapped_column(default=True)
+    allows_advance: Mapped[bool] = mapped_column(default=True, server_default=true())
     renewed_on: Mapped[date | None] = mapped_column(default=None)  # of a due made before its season
     bracket: Mapped[str] = mapped_column(default="")  # the headcount bracket of a due
-    receipt_name: Mapped[str] = mapped_column(default="")
+    receipt_name: Mapped[str] = mapped_column(default="", server_default="")
     receipt_digest: Mapped[str | None] = mapped_column(default=None)
 
 
@@ -195,14 +208,16 @@ class ReceivableAdjustment(Record):
     __tablename__ = "due_line"
     __caused_by__ = (Membership, MembershipState)
 
-    receivable_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
+    receivable_id: Mapped[int] = mapped_column(ForeignKey("due.id", name="fk_due_line_due_id"), index=True)
     kind: Mapped[AdjustmentKind] = mapped_column(EnumType(AdjustmentKind))
     amount: Mapped[Decimal] = mapped_column(Cents)
     reason: Mapped[str] = mapped_column(default="")
     noted_on: Mapped[date]
     former_headcount: Mapped[int | None] = mapped_column(default=None)
-    is_automatic: Mapped[bool] = mapped_column(default=False)  # it follows from a scale or a price; no user entered it
-    is_waiver: Mapped[bool] = mapped_column(default=False)  # the amount was really owed, and is given up
+    # It follows from a scale or a price; no user entered it.
+    is_automatic: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # The amount was really owed, and is given up.
+    is_waiver: Mapped[bool] = mapped_column(default=False, server_default=false())
     # For a promotion code: the online payment that brought it, and without which it ends.
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
 
@@ -266,16 +281,16 @@ class Transaction(Record):
     __extra__ = (UniqueConstraint("number"), UniqueConstraint("operation"))
     __identity__ = TransactionKind.OTHER
 
-    kind: Mapped[TransactionKind] = mapped_column(EnumType(TransactionKind))
+    kind: Mapped[TransactionKind] = mapped_column(EnumType(TransactionKind), server_default="payment")
     account_id: Mapped[int | None] = mapped_column(ForeignKey("bank_account.id"), index=True)
     paid_on: Mapped[date]
     booked_on: Mapped[date | None] = mapped_column(default=None)
     amount: Mapped[Decimal] = mapped_column(Cents, info=TYPED_UNSIGNED)
-    description: Mapped[str] = mapped_column(default="")
+    description: Mapped[str] = mapped_column(default="", server_default="")
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
-    payer: Mapped[str] = mapped_column(default="")
+    payer: Mapped[str] = mapped_column(default="", server_default="")
     # Who paid for the party, if somebody else did; for its guardian of the time, also the id of that record.
-    payer_name: Mapped[str] = mapped_column(default="")
+    payer_name: Mapped[str] = mapped_column(default="", server_default="")
     guardian_id: Mapped[int | None] = mapped_column(Identifier, default=None)
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
     number: Mapped[str | None] = mapped_column(default=None)
@@ -286,23 +301,25 @@ class Transaction(Record):
     deposit_from: Mapped[date | None] = mapped_column(default=None)
     slip_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
     reference: Mapped[str] = mapped_column(default="")
-    ticket: Mapped[str] = mapped_column(default="")  # its number at a ticket site; ``reference`` is then the order's
+    # Its number at a ticket site; ``reference`` is then the order's.
+    ticket: Mapped[str] = mapped_column(default="", server_default="")
     note: Mapped[str] = mapped_column(default="")
-    is_cleared: Mapped[bool] = mapped_column(default=False)
-    receipt_name: Mapped[str] = mapped_column(default="")
+    is_cleared: Mapped[bool] = mapped_column(default=False, server_default=false())
+    receipt_name: Mapped[str] = mapped_column(default="", server_default="")
     receipt_digest: Mapped[str | None] = mapped_column(default=None)
     cancelled_on: Mapped[date | None] = mapped_column(default=None)
     cancel_reason: Mapped[str] = mapped_column(default="")
     ending: Mapped[PaymentReversal | None] = mapped_column(EnumType(PaymentReversal), default=None)
     booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
     refunded_expense_id: Mapped[int | None] = mapped_column(Identifier, default=None)  # which may be deleted since
-    is_automatic: Mapped[bool] = mapped_column(default=False)  # a reallocation that no user chose, which may be redone
+    # A reallocation that no user chose, which may be redone.
+    is_automatic: Mapped[bool] = mapped_column(default=False, server_default=false())
     # From this date, a payment's credit is kept for the season ``reserved_year`` or, without one, is to be refunded.
     reserved_on: Mapped[date | None] = mapped_column(default=None)
     reserved_year: Mapped[int | None] = mapped_column(default=None)
     # The season that a payment was typed for, and whether the program chose its debts. Either lets it be split again.
     season_year: Mapped[int | None] = mapped_column(default=None)
-    is_split_automatic: Mapped[bool] = mapped_column(default=False)
+    is_split_automatic: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class Payment(Transaction):

@@ -5,7 +5,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, TypedDict
 
-from sqlalchemy import ForeignKey, Index, Text, UniqueConstraint, text
+from sqlalchemy import ForeignKey, Index, Text, UniqueConstraint, false, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -57,7 +57,8 @@ class Category(Record):
     is_voting: Mapped[bool] = mapped_column(default=True)
     is_honorary: Mapped[bool] = mapped_column(default=False)
     votes: Mapped[int] = mapped_column(default=1)
-    is_per_household: Mapped[bool] = mapped_column(default=False)  # its dues are owed once by a household
+    # Its dues are owed once by a household.
+    is_per_household: Mapped[bool] = mapped_column(default=False, server_default=false())
     former_votes: Mapped[list[FormerVotingRight] | None] = mapped_column(Json, default=None)  # oldest first
 
     def get_voting_right(self, day: date) -> tuple[bool, int]:
@@ -77,7 +78,7 @@ class College(Record):
 
     name: Mapped[str]
     position: Mapped[int] = mapped_column(default=0)
-    weight: Mapped[str] = mapped_column(default="")
+    weight: Mapped[str] = mapped_column(default="", server_default="")
 
 
 class CustomField(Record):
@@ -99,8 +100,8 @@ class Party(Record):
     """Store an organisation or a person, with its main address."""
 
     __tablename__ = "party"
-    # Partial indexes: only persons are looked up by e-mail, and only group members by parent. The migration does the
-    # same on a server; declaring that here would import the server dialect at every start.
+    # Partial indexes: only persons are looked up by e-mail, and only group members by parent. ``create_schema`` does
+    # the same on a server; declaring that here would import the server dialect at every start.
     __extra__ = (
         Index("ix_party_email", "email", sqlite_where=_IS_PERSON),
         Index("ix_party_parent_id", "parent_id", sqlite_where=_HAS_PARENT),
@@ -122,8 +123,8 @@ class Party(Record):
     ape_version: Mapped[str] = mapped_column(default="")
     founded_on: Mapped[date | None] = mapped_column(default=None)
     born_on: Mapped[date | None] = mapped_column(default=None)
-    profession: Mapped[str] = mapped_column(default="")
-    nationality: Mapped[str] = mapped_column(default="")
+    profession: Mapped[str] = mapped_column(default="", server_default="")
+    nationality: Mapped[str] = mapped_column(default="", server_default="")
     turnover_bracket: Mapped[str] = mapped_column(default="")
     email: Mapped[str] = mapped_column(default="")
     phone: Mapped[str] = mapped_column(default="")
@@ -383,7 +384,8 @@ class Consent(Record):
     wording: Mapped[str] = mapped_column(Text, default="")
     given_on: Mapped[date]
     withdrawn_on: Mapped[date | None] = mapped_column(default=None)
-    is_undated: Mapped[bool] = mapped_column(default=False)  # ``given_on`` is only the day on which it was recorded
+    # ``given_on`` is only the day on which it was recorded.
+    is_undated: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class PartyName(Record):

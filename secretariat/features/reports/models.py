@@ -59,7 +59,7 @@ class ReportText(Record):
     __extra__ = (UniqueConstraint("report_id", "card"),)
 
     report_id: Mapped[int] = mapped_column(ForeignKey("report.id"))
-    card: Mapped[ReportCard] = mapped_column(EnumType(ReportCard))
+    card: Mapped[ReportCard] = mapped_column(EnumType(ReportCard, length=None))
     text: Mapped[str] = mapped_column(Text)
     is_typed: Mapped[bool] = mapped_column(default=True)
 

@@ -2,7 +2,7 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import ForeignKey, Text
+from sqlalchemy import ForeignKey, Text, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -69,10 +69,10 @@ class Task(Record):
     done_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
     objective_id: Mapped[int | None] = mapped_column(ForeignKey("objective.id"), index=True, default=None)
     term: Mapped[TaskTerm | None] = mapped_column(EnumType(TaskTerm), default=None)
-    progress: Mapped[str] = mapped_column(Text, default="")
+    progress: Mapped[str] = mapped_column(Text, default="", server_default="")
     progress_on: Mapped[date | None] = mapped_column(default=None)
-    is_started: Mapped[bool] = mapped_column(default=False)
-    is_dropped: Mapped[bool] = mapped_column(default=False)
+    is_started: Mapped[bool] = mapped_column(default=False, server_default=false())
+    is_dropped: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     @property
     def state(self) -> TaskState:

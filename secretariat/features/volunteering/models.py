@@ -3,7 +3,7 @@
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import ForeignKey, UniqueConstraint
+from sqlalchemy import ForeignKey, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.db.column_types import Cents
@@ -25,7 +25,7 @@ class VolunteerHours(Record):
     given_on: Mapped[date] = mapped_column(index=True)
     minutes: Mapped[int]
     task: Mapped[str] = mapped_column(default="")
-    is_from_presence: Mapped[bool] = mapped_column(default=False)
+    is_from_presence: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class HourRate(Record):

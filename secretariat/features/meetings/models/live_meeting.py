@@ -25,9 +25,10 @@ class LiveMeeting(Record):
     chaired_by: Mapped[str] = mapped_column(default="")
     secretary: Mapped[str] = mapped_column(default="")
     tellers: Mapped[str] = mapped_column(default="")
-    opening_reason: Mapped[str] = mapped_column(Text, default="")  # why it was opened despite a caution
+    # Why it was opened despite a caution.
+    opening_reason: Mapped[str] = mapped_column(Text, default="", server_default="")
     # Why votes go on without a quorum. Each such vote stores a copy; a vote with a quorum clears it.
-    no_quorum_reason: Mapped[str] = mapped_column(Text, default="")
+    no_quorum_reason: Mapped[str] = mapped_column(Text, default="", server_default="")
 
 
 class OfficerHandover(Record):

@@ -4,7 +4,7 @@ from dataclasses import asdict
 from datetime import date, datetime, time
 from typing import Any
 
-from sqlalchemy import ForeignKey, Text, UniqueConstraint
+from sqlalchemy import ForeignKey, Text, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -57,21 +57,24 @@ class Meeting(Record):
     minutes_state: Mapped[MinutesState] = mapped_column(EnumType(MinutesState), default=MinutesState.NONE)
     statutes: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     convened_on: Mapped[date | None] = mapped_column(default=None)
-    convened_way: Mapped[str] = mapped_column(default="")  # outside the program: a ``Channel`` value, or "mouth"
+    # Outside the program: a ``Channel`` value, or "mouth".
+    convened_way: Mapped[str] = mapped_column(default="", server_default="")
     first_meeting_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
     candidacies_due_on: Mapped[date | None] = mapped_column(default=None)
     # Set only by migration 0027: meetings opened before it keep the figures that they announced.
-    quorum_counts_voters_only: Mapped[bool] = mapped_column(default=False)
+    quorum_counts_voters_only: Mapped[bool] = mapped_column(default=False, server_default=false())
     # Likewise for migration 0032: before it, a proxy counted even if its holder, attending by video, did not.
-    quorum_counts_proxies_apart: Mapped[bool] = mapped_column(default=False)
+    quorum_counts_proxies_apart: Mapped[bool] = mapped_column(default=False, server_default=false())
     # Likewise for migration 0044: minutes typed up and finished before it count whoever is listed as represented.
-    quorum_counts_list_only: Mapped[bool] = mapped_column(default=False)
+    quorum_counts_list_only: Mapped[bool] = mapped_column(default=False, server_default=false())
     counts_video: Mapped[bool | None] = mapped_column(default=None)  # the chair's decision, under silent statutes
-    went_ahead: Mapped[bool] = mapped_column(default=False)  # stated afterwards, about a missed quorum
+    # Stated afterwards, about a missed quorum.
+    went_ahead: Mapped[bool] = mapped_column(default=False, server_default=false())
     # The association's practice, asked at the first blank proxy. It applies only under silent statutes.
     blank_proxies: Mapped[BlankProxyPolicy | None] = mapped_column(EnumType(BlankProxyPolicy), default=None)
     attendance_totals: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)  # see ``totals``
-    lists_attendees: Mapped[bool] = mapped_column(default=False)  # an assembly's minutes end with the names
+    # An assembly's minutes end with the names.
+    lists_attendees: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     @property
     def totals(self) -> AttendanceTotals | None:
@@ -111,13 +114,18 @@ class MeetingAgendaItem(Record):
     ballot: Mapped[Ballot] = mapped_column(EnumType(Ballot), default=Ballot.NONE)
     majority: Mapped[str] = mapped_column(default="")
     is_late: Mapped[bool] = mapped_column(default=False)  # added after the convocations were sent (AG-10)
-    part: Mapped[AssemblyPart] = mapped_column(EnumType(AssemblyPart), default=AssemblyPart.ORDINARY)
+    part: Mapped[AssemblyPart] = mapped_column(
+        EnumType(AssemblyPart), default=AssemblyPart.ORDINARY, server_default="ordinary"
+    )
     carried_from_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"), default=None)
-    subject: Mapped[AgendaSubject] = mapped_column(EnumType(AgendaSubject), default=AgendaSubject.OTHER)
+    subject: Mapped[AgendaSubject] = mapped_column(
+        EnumType(AgendaSubject), default=AgendaSubject.OTHER, server_default="other"
+    )
     # The subject that the title or the text suggested, if the user chose to keep ``subject``.
     declined_subject: Mapped[AgendaSubject | None] = mapped_column(EnumType(AgendaSubject), default=None)
-    about: Mapped[str] = mapped_column(default="")  # key of the accepted agenda suggestion, if any
-    is_dropped: Mapped[bool] = mapped_column(default=False)  # its text was announced, but not voted or dealt with
+    about: Mapped[str] = mapped_column(default="", server_default="")  # key of the accepted agenda suggestion, if any
+    # Its text was announced, but not voted or dealt with.
+    is_dropped: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class MeetingDocument(Record):
@@ -144,7 +152,8 @@ class Roll(Record):
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))
     reference_on: Mapped[date]
     frozen_at: Mapped[datetime] = mapped_column(UtcDateTime)
-    college_weights: Mapped[dict[str, Any]] = mapped_column(Json, default=dict)  # exact fractions, « 3/5 »
+    # Exact fractions, « 3/5 ».
+    college_weights: Mapped[dict[str, Any]] = mapped_column(Json, default=dict, server_default="{}")
 
 
 class RollLine(Record):
@@ -164,10 +173,13 @@ class RollLine(Record):
     college: Mapped[str] = mapped_column(default="")
     votes: Mapped[int] = mapped_column(default=1)
     may_vote: Mapped[bool] = mapped_column(default=True)
-    weight: Mapped[int] = mapped_column(default=1)  # the votes of the member's rate, even without the right to vote
-    is_admitted: Mapped[bool] = mapped_column(default=False)  # the right to vote was given by hand
+    # The votes of the member's rate, even without the right to vote.
+    weight: Mapped[int] = mapped_column(default=1, server_default="1")
+    # The right to vote was given by hand.
+    is_admitted: Mapped[bool] = mapped_column(default=False, server_default=false())
     reasons: Mapped[list[Any]] = mapped_column(Json, default=list)
-    correction: Mapped[str] = mapped_column(Text, default="")  # why the line was changed after freezing
+    # Why the line was changed after freezing.
+    correction: Mapped[str] = mapped_column(Text, default="", server_default="")
     history: Mapped[list[Any] | None] = mapped_column(Json, default=None)  # ``RollChange.to_json``, oldest first
 
 
@@ -191,7 +203,7 @@ class Annex(Record):
 
     __tablename__ = "annex"
 
-    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id", name="fk_annex_meeting_id_meeting"), index=True)
     title: Mapped[str]
     file_name: Mapped[str]
     digest: Mapped[str]
@@ -206,7 +218,8 @@ class MeetingMinutes(Record):
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))
     body: Mapped[str] = mapped_column(Text, default="")
-    rewordings: Mapped[str] = mapped_column(Text, default="")  # written by versions 1.0 and 1.1, whose seals cover it
+    # Written by versions 1.0 and 1.1, whose seals cover it.
+    rewordings: Mapped[str] = mapped_column(Text, default="", server_default="")
     chaired_by: Mapped[str] = mapped_column(default="")
     secretary: Mapped[str] = mapped_column(default="")
     saved_at: Mapped[datetime] = mapped_column(UtcDateTime)
@@ -214,7 +227,8 @@ class MeetingMinutes(Record):
     approved_on: Mapped[date | None] = mapped_column(default=None)
     approved_in_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
     signed_on: Mapped[date | None] = mapped_column(default=None)
-    is_short: Mapped[bool] = mapped_column(default=False)  # a « compte rendu », whose text has no placeholders
+    # A « compte rendu », whose text has no placeholders.
+    is_short: Mapped[bool] = mapped_column(default=False, server_default=false())
     # Of short minutes: the ids of the "decisions" and "tasks" of their lines, in order, and the "followed" tasks.
     links: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     # Only during a correction: the ``AssociationIdentity`` to print, and a hash of the records as they were before.

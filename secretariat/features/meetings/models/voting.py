@@ -55,12 +55,12 @@ class Resolution(Record):
     explanation: Mapped[str] = mapped_column(Text, default="")
     # Version 1.0 could vote between several texts. The account of such a vote replaces its counts, and the columns
     # that held it are kept only because seals cover them.
-    result_text: Mapped[str] = mapped_column(Text, default="")
+    result_text: Mapped[str] = mapped_column(Text, default="", server_default="")
     former_columns: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     election_id: Mapped[int | None] = mapped_column(ForeignKey("election.id"), default=None, index=True)
     # The text before amendment at the meeting.
-    presented_text: Mapped[str] = mapped_column(Text, default="")
-    amended_by: Mapped[str] = mapped_column(default="")
+    presented_text: Mapped[str] = mapped_column(Text, default="", server_default="")
+    amended_by: Mapped[str] = mapped_column(default="", server_default="")
     # A serialised ``StatedResult`` if the result was typed up after the meeting.
     stated: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     # The answer given when the text suggested another subject: ``OTHER`` keeps the item's. None if nobody was asked.
@@ -157,9 +157,10 @@ class Election(Record):
     for_count: Mapped[int | None] = mapped_column(default=None)
     against_count: Mapped[int | None] = mapped_column(default=None)
     abstention_count: Mapped[int | None] = mapped_column(default=None)
-    is_by_board: Mapped[bool] = mapped_column(default=False)  # the board voted during an assembly
-    is_accepted: Mapped[bool] = mapped_column(default=False)
-    ends_at_next_assembly: Mapped[bool] = mapped_column(default=False)
+    # The board voted during an assembly.
+    is_by_board: Mapped[bool] = mapped_column(default=False, server_default=false())
+    is_accepted: Mapped[bool] = mapped_column(default=False, server_default=false())
+    ends_at_next_assembly: Mapped[bool] = mapped_column(default=False, server_default=false())
     # The people who leave the committee (None if nobody was asked), and those who stay without their office.
     leaving_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
     staying_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
@@ -190,10 +191,11 @@ class Candidate(Record):
     elected_in: Mapped[int | None] = mapped_column(default=None)  # number of the round
     mandate_id: Mapped[int | None] = mapped_column(ForeignKey("mandate.id"), default=None)
     functions: Mapped[list[str] | None] = mapped_column(Json, default=None)
-    title: Mapped[str] = mapped_column(default="")  # of an office outside the usual ones
-    replaces_offices: Mapped[bool] = mapped_column(default=False)
-    is_reelected: Mapped[bool] = mapped_column(default=False)
-    is_newcomer: Mapped[bool] = mapped_column(default=False)  # overrules a mandate entered as held since always
+    title: Mapped[str] = mapped_column(default="", server_default="")  # of an office outside the usual ones
+    replaces_offices: Mapped[bool] = mapped_column(default=False, server_default=false())
+    is_reelected: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # Overrules a mandate entered as held since always.
+    is_newcomer: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     @property
     def offices(self) -> tuple[MandateFunction, ...]:
@@ -226,7 +228,7 @@ class CandidateVotes(Record):
     round_id: Mapped[int] = mapped_column(ForeignKey("election_round.id"), index=True)
     candidate_id: Mapped[int] = mapped_column(ForeignKey("candidate.id"), index=True)
     votes: Mapped[int] = mapped_column(default=0)
-    against: Mapped[int] = mapped_column(default=0)
+    against: Mapped[int] = mapped_column(default=0, server_default="0")
 
 
 class BallotMark(Record):
