@@ -31,7 +31,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import Territory
 from secretariat.startup.demo.build import build_demo
 from secretariat.startup.ui.app import make_application
-from tests.helpers.setup_cache import cache_migrated_schema
+from tests.helpers.setup_cache import cache_new_schema
 from tests.helpers.sql_cache import share_compiled_statements
 from tests.helpers.ui.windows import make_test_window, open_on_blank_page, settle
 
@@ -57,7 +57,7 @@ def make_pictures(
     output = output or resource_path("guide", "pictures")
     output.mkdir(parents=True, exist_ok=True)
     gc.set_threshold(300_000)  # as secretariat.__main__ does for every command
-    cache_migrated_schema()
+    cache_new_schema()
     share_compiled_statements()  # otherwise each picture compiles its queries again
     failed = []
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as temporary:

@@ -259,26 +259,20 @@ def _check_libraries(_state: SelfTestState) -> str:
 
 def _check_migration(state: SelfTestState) -> str:
     """Check that a file with the first schema is upgraded on opening."""
-    import shutil
-
     from secretariat.db import migrate
+    from secretariat.db.engines import create_database_file, create_sqlite_engine
     from secretariat.db.store import Store
 
-    folder = state["folder"] / "migrations"
     file = state["folder"] / "ancien.secretariat"
-    get_real_folder = migrate.get_migrations_folder
     revisions = migrate.list_revisions()
 
-    (folder / "versions").mkdir(parents=True)
-    for source in get_real_folder().rglob("*.py"):
-        if source.parent.name != "versions" or source.name.startswith(revisions[0]):
-            shutil.copyfile(source, folder / source.relative_to(get_real_folder()))
-
-    migrate.get_migrations_folder = lambda: folder
+    create_database_file(file)
+    engine = create_sqlite_engine(file)
     try:
-        Store.create(file).close()
+        with engine.begin() as connection:
+            migrate.run_migrations(connection, revisions[0])
     finally:
-        migrate.get_migrations_folder = get_real_folder
+        engine.dispose()
 
     store = Store.open(file)
     try:

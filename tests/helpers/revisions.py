@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from secretariat.application.facade import Application
-from secretariat.db.migrate import get_migrations_folder
+from secretariat.db.migrate import get_migrations_folder, migrate
 from secretariat.db.store import Store
 
 # The rows of tables before revision 0017, read from a current file that is attached as « full ».
@@ -37,6 +37,7 @@ def create_at_revision(revision: str, file: Path | str, tmp_path: Path, monkeypa
             script.unlink()
     monkeypatch.setattr("secretariat.db.migrate.get_migrations_folder", lambda: folder)
     monkeypatch.setattr("secretariat.db.migrate._check_expected_columns", lambda *_of: None)  # its tables are older
+    monkeypatch.setattr("secretariat.db.new_schema.create_schema", migrate)  # the models have only the newest schema
     Store.create(file).close()
 
 

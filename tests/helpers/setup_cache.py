@@ -14,10 +14,10 @@ from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
 
 import pytest
-from sqlalchemy import Engine, inspect
+from sqlalchemy import Engine
 
 from secretariat.core.clock import FixedClock
-from secretariat.db import migrate
+from secretariat.db import migrate, new_schema
 from tests.helpers.reusable_database import NAME, get_reusable_database
 
 P = ParamSpec("P")
@@ -92,24 +92,22 @@ def build_file_once(folders: pytest.TempPathFactory, name: str, make: Callable[[
     return file
 
 
-def cache_migrated_schema() -> None:
-    """Patch migration so that only the first new file is migrated and later ones are copied from it."""
-    real_migrate = migrate.migrate
-    real_scripts = migrate.get_migrations_folder
+def cache_new_schema() -> None:
+    """Patch ``create_schema`` so that it builds only the first new file, and later ones are copied from it."""
+    create_schema = new_schema.create_schema
     snapshots: list[RestoreSnapshot] = []
 
-    def migrate_or_restore(engine: Engine, before: Callable[[], None] | None = None, *, name: str = "") -> None:
-        is_new = engine.dialect.name == "sqlite" and not inspect(engine).get_table_names()
-        has_own_scripts = migrate.get_migrations_folder is not real_scripts  # as in the tests of migrations
-        if not is_new or has_own_scripts:
-            real_migrate(engine, before, name=name)
+    @wraps(create_schema)
+    def create_or_restore(engine: Engine) -> None:
+        if engine.dialect.name != "sqlite":
+            create_schema(engine)
         elif snapshots:
             snapshots[0](engine)
         else:
-            real_migrate(engine, before, name=name)
+            create_schema(engine)
             snapshots.append(snapshot_database(engine))
 
-    migrate.migrate = migrate_or_restore
+    new_schema.create_schema = create_or_restore
 
 
 @contextmanager

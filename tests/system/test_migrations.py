@@ -1,4 +1,4 @@
-"""Test that the migrations produce exactly the tables of the models, and keep the data."""
+"""Test that the migrations stay frozen and keep the data; ``test_new_schema`` compares them with the models."""
 
 from __future__ import annotations
 
@@ -9,8 +9,6 @@ from pathlib import Path
 
 import pytest
 import sqlalchemy as sa
-from alembic.autogenerate import compare_metadata
-from alembic.migration import MigrationContext
 from alembic.script import ScriptDirectory
 
 from secretariat.application import Application
@@ -142,14 +140,6 @@ def test_a_file_whose_tables_are_not_those_of_its_revision_is_refused_and_left_a
     assert [path.name for path in tmp_path.glob("*.secretariat")] == [file.name]
 
 
-def test_the_newest_migration_equals_the_models(tmp_path: Path) -> None:
-    store = Store.create(tmp_path / "new.secretariat")
-    with store.engine.connect() as connection:
-        context = MigrationContext.configure(connection, opts={"compare_type": True, "render_as_batch": True})
-        assert compare_metadata(context, Base.metadata) == []
-    store.close()
-
-
 def test_no_table_reuses_an_id(tmp_path: Path) -> None:
     file = tmp_path / "new.secretariat"
     Store.create(file).close()
@@ -170,20 +160,6 @@ def test_head_and_revisions_listed_without_alembic_match_those_of_alembic() -> N
 def test_new_file_needs_no_migration(tmp_path: Path) -> None:
     store = Store.create(tmp_path / "new.secretariat")
     assert not needs_migration(store.engine, store.target)
-    store.close()
-
-
-@pytest.mark.postgresql
-def test_the_tables_are_the_same_on_a_server(server: str) -> None:
-    import psycopg
-
-    name = "migrated"
-    with psycopg.connect(server.format(name="postgres"), autocommit=True) as connection:
-        connection.execute(f"CREATE DATABASE {name} TEMPLATE template0")
-    store = Store.create(server.format(name=name))
-    with store.engine.connect() as connection:
-        context = MigrationContext.configure(connection, opts={"compare_type": True})
-        assert compare_metadata(context, Base.metadata) == []
     store.close()
 
 

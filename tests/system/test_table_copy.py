@@ -50,10 +50,17 @@ def small_file(run: Any, tmp_path: Path) -> Path:
 
 
 def dump_file(file: Path) -> dict[str, list[Any]]:
-    """Return the rows of each table exactly as SQLite stores them, and the last ids."""
+    """Return the rows of each table exactly as SQLite stores them, columns sorted by name, and the last ids."""
     with raw_connection(file) as connection:
         names = [name for (name,) in connection.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
-        tables = {name: connection.execute(f'SELECT * FROM "{name}" ORDER BY 1').fetchall() for name in names}
+        tables = {}
+        for name in names:
+            # A created file and its copy, which the migrations build, have their columns in different orders.
+            columns = sorted(
+                f'"{column}"' for _index, column, *_rest in connection.execute(f'PRAGMA table_info("{name}")')
+            )
+            selected = ", ".join(columns)
+            tables[name] = connection.execute(f'SELECT {selected} FROM "{name}" ORDER BY {selected}').fetchall()
     return tables | {"sqlite_sequence": [row for row in tables["sqlite_sequence"] if row[1]]}
 
 
@@ -314,7 +321,7 @@ def test_an_older_server_is_upgraded_only_after_a_backup(server: str, url: str) 
     (file,) = backups_root().glob("*/*.secretariat")
     assert read_backup(file).is_before_upgrade
     tables = dump_file(file)
-    assert (tables["alembic_version"], tables["counter"]) == ([("0030",)], [("PAI-2027", 12)])
+    assert (tables["alembic_version"], tables["counter"]) == ([("0030",)], [(12, "PAI-2027")])
 
 
 def test_check_of_a_server_states_its_limits_and_finds_a_missing_column(run: Any, small_file: Path, url: str) -> None:

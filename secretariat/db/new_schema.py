@@ -1,0 +1,64 @@
+"""Create the current schema from the models, without replaying the migrations. See decision 082."""
+
+from __future__ import annotations
+
+from importlib import import_module
+
+from sqlalchemy import Column, Connection, Engine, MetaData, PrimaryKeyConstraint, String, Table, insert
+from sqlalchemy.schema import CreateIndex, CreateTable
+
+from secretariat.core.registry import import_models
+from secretariat.db.migrate import get_head_revision, lock_server_schema, migrate, read_revision
+from secretariat.db.model_base import Base, Record
+
+_MODULES_WITH_TABLES = ("secretariat.db.attachments", "secretariat.db.change_journal")
+
+# As Alembic defines it. It is outside the models' metadata, which lists the association's data.
+_alembic_version = Table(
+    "alembic_version",
+    MetaData(),
+    Column("version_num", String(32), nullable=False),
+    PrimaryKeyConstraint("version_num", name="alembic_version_pkc"),
+)
+
+
+def create_schema(engine: Engine) -> None:
+    """Give an empty database the current tables, their first rows and the newest revision, in one transaction.
+
+    A server's database that already has a schema keeps it, and is migrated if it is older.
+    """
+    import_models()
+    for module in _MODULES_WITH_TABLES:
+        import_module(module)
+
+    with engine.execution_options(secretariat_write=True).begin() as connection:
+        if connection.dialect.name == "postgresql":
+            lock_server_schema(connection)
+        if read_revision(connection) is None:
+            _create_tables(connection)
+            _insert_first_rows(connection)
+            connection.execute(CreateTable(_alembic_version))
+            connection.execute(insert(_alembic_version).values(version_num=get_head_revision()))
+            return
+
+    migrate(engine)
+
+
+def _create_tables(connection: Connection) -> None:
+    """Create the tables and their indexes, whose order ``create_all`` leaves to chance though SQLite's plans use it."""
+    for table in Base.metadata.sorted_tables:
+        connection.execute(CreateTable(table))
+
+        for index in sorted(table.indexes, key=lambda index: str(index.name)):
+            if connection.dialect.name == "postgresql":
+                # Models give a partial index's condition once: ``postgresql_where`` would import the dialect at start.
+                index.dialect_options["postgresql"]["where"] = index.dialect_options["sqlite"]["where"]
+            connection.execute(CreateIndex(index))
+
+
+def _insert_first_rows(connection: Connection) -> None:
+    for mapper in Base.registry.mappers:
+        model = mapper.class_
+        has_own_table = mapper.inherits is None
+        if has_own_table and issubclass(model, Record) and (rows := model.list_first_rows()):
+            connection.execute(insert(model), rows)
