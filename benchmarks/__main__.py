@@ -54,7 +54,7 @@ def main(argv: Sequence[str] | None = None) -> int:
 def _format_line(name: str, figure: Figure) -> str:
     spread = f"({min(figure.ratios):.2f} to {max(figure.ratios):.2f})"
     return (
-        f"{name:<15}{figure.case:<13}{figure.ratio:>7.2f} {spread:<17}{_format_target(figure):<19}"
+        f"{name:<16}{figure.case:<17}{figure.ratio:>7.2f} {spread:<17}{_format_target(figure):<19}"
         f"{figure.seconds * 1000:>10.2f} ms against {figure.baseline_seconds * 1000:.2f} ms"
     )
 

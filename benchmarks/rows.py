@@ -37,14 +37,18 @@ def _compare_startup(runner: Runner, scenario: str, file: Path) -> list[tuple[fl
 
 
 def measure_first_start(runner: Runner) -> Iterator[Figure]:
-    yield Figure(_compare_new_demo(runner, "start_demo"), target=1.2)
+    yield Figure(_compare_new_file(runner, "start_demo"), target=1.2)
 
 
 def measure_demonstration(runner: Runner) -> Iterator[Figure]:
-    yield Figure(_compare_new_demo(runner, "start_club_demo_to_home"), target=None)
+    yield Figure(_compare_new_file(runner, "start_club_demo_to_home"), target=14)
 
 
-def _compare_new_demo(runner: Runner, scenario: str) -> list[tuple[float, float]]:
+def measure_new_association(runner: Runner) -> Iterator[Figure]:
+    yield Figure(_compare_new_file(runner, "start_new_association_to_home"), target=4.5)
+
+
+def _compare_new_file(runner: Runner, scenario: str) -> list[tuple[float, float]]:
     baseline_file = make_demo(runner)
     return runner.compare(
         lambda: runner.time_startup(f"scenarios.startup:{scenario}", runner.new_path()),
@@ -91,8 +95,19 @@ def measure_closing(runner: Runner) -> Iterator[Figure]:
 
 def measure_convocations(runner: Runner) -> Iterator[Figure]:
     yield Figure(_compare_printing(runner, "convocations", DEFAULT_MEMBERS), target=1.15, case="184 members")
+    yield Figure(_compare_convocations_in_window(runner), target=0.7, case="184, open window")
     if not runner.is_short:
         yield Figure(_compare_printing(runner, "convocations", 1_000), target=0.5, case="1000 members")
+
+
+def _compare_convocations_in_window(runner: Runner) -> list[tuple[float, float]]:
+    file = make_demo(runner)
+    content = runner.new_path("convocations.json")
+    runner.call("scenarios.documents:export_convocations", file, content)
+    return runner.compare(
+        lambda: runner.call("scenarios.window:time_convocations", make_demo(runner), runner.new_path("ours.pdf")),
+        lambda: runner.time_module("benchmarks.baselines.documents", content),
+    )
 
 
 def measure_cards(runner: Runner) -> Iterator[Figure]:
@@ -145,6 +160,7 @@ ROWS: dict[str, Callable[[Runner], Iterator[Figure]]] = {
     "start_home": measure_start_home,
     "first_start": measure_first_start,
     "demonstration": measure_demonstration,
+    "new_association": measure_new_association,
     "home_old_file": measure_home_old_file,
     "longest_freeze": measure_longest_freeze,
     "keystroke": measure_keystroke,

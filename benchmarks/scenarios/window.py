@@ -17,7 +17,7 @@ from benchmarks.baselines.table import PlainDues
 from benchmarks.scenarios.driver import flush_painting, run_program, type_letter, wait_until, wait_until_idle
 from secretariat.core.routes import DuesRoute
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
-from secretariat.features.meetings.routes import LiveMeetingRoute
+from secretariat.features.meetings.routes import LiveMeetingRoute, SendConvocationRoute
 from secretariat.hookspecs.window import PAGES
 from secretariat.startup.ui.main_window import MainWindow
 
@@ -133,6 +133,38 @@ def _record_payment(window: MainWindow) -> float:
     seconds = time.perf_counter() - start
     wait_until_idle(window)
     return seconds
+
+
+def time_convocations(file: str, target: str) -> float:
+    """Print the next assembly's convocations for everybody; return the time from the click until the PDF is saved."""
+
+    def scenario(window: MainWindow) -> float:
+        # Imported here, so that the other rows start with only what the program itself loads.
+        from secretariat.ui.pdf_output import PrintPreview
+
+        wait_until_idle(window)
+        window.go_to(SendConvocationRoute(_find_sitting(window).meeting_id))
+        wait_until_idle(window)
+        composer = window.current_page()
+        composer.options.all_on_paper.click()
+        wait_until_idle(window)
+        emails, _letters = composer.count_messages()
+        assert not emails, "the baseline prints every convocation"
+        window.context.ask_save = lambda *_arguments: Path(target)
+
+        start = time.perf_counter()
+        composer.foot.send.click()
+        wait_until(lambda: window.findChild(PrintPreview))
+        preview = window.findChild(PrintPreview)
+        preview.save_button.click()
+        wait_until(Path(target).exists)
+        seconds = time.perf_counter() - start
+
+        wait_until_idle(window)
+        preview.reject()
+        return seconds
+
+    return run_program(["open", file], scenario)
 
 
 def time_return_home(file: str, rounds: int) -> float:
