@@ -13,8 +13,6 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, document_language, for_document, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
-from secretariat.pdf.printed_list import Align, PrintedList, write_listing
-from secretariat.pdf.printed_list import PdfColumn as PrintedColumn
 from secretariat.ui.context import UiContext
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
 from secretariat.ui.widgets.table_column import TableColumn
@@ -24,7 +22,6 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 _MIN_LANDSCAPE_COLUMNS = 6
-_ALIGNMENTS = {"left": Align.LEFT, "right": Align.RIGHT, "center": Align.CENTER}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -135,13 +132,16 @@ def _list_spreadsheet_columns(shown_columns: Sequence[TableColumn]) -> list[Tabl
 @document_language()
 def write_list_pdf(app: Application, target: Path, table: ExportableList, progress: Progress | None = None) -> int:
     """Write a list as a PDF with the screen's columns, and return the page count. Runs in a worker thread."""
+    from secretariat.pdf.printed_list import Align, PdfColumn, PrintedList, write_listing
+
+    alignments = {"left": Align.LEFT, "right": Align.RIGHT, "center": Align.CENTER}
     table = for_document(table)
     listing = PrintedList(
         letterhead=app.association.letterhead(),
         title=table.title,
         notes=(format_date(app.clock.today(str(app.zone))), *filter(None, table.notes)),
         columns=tuple(
-            PrintedColumn(title=column.title(), width=column.width, align=_ALIGNMENTS[column.alignment])
+            PdfColumn(title=column.title(), width=column.width, align=alignments[column.alignment])
             for column in table.columns
         ),
         rows=[[format_printed_cell(column, row) for column in table.columns] for row in table.rows],

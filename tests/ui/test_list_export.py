@@ -13,6 +13,7 @@ import pytest
 from PySide6.QtWidgets import QWidget
 
 from secretariat.formats.table_reader import read_table
+from secretariat.pdf import printed_list
 from secretariat.pdf.printed_list import PrintedList
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui import list_export
@@ -115,13 +116,13 @@ def test_every_list_is_offered_and_written_as_it_is_shown(
     demo_window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
     printed: list[PrintedList] = []
-    write = list_export.write_listing
+    write = printed_list.write_listing
 
     def record_and_write(target: Any, listing: PrintedList, **options: Any) -> Any:
         printed.append(listing)
         return write(target, listing, **options)
 
-    monkeypatch.setattr(list_export, "write_listing", record_and_write)
+    monkeypatch.setattr(printed_list, "write_listing", record_and_write)
     screen = show(demo_window, name)
     _assert_shown_list_is_exportable(screen, name)
 

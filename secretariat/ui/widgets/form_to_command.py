@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+if TYPE_CHECKING:
+    from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 def build_command_from_form(

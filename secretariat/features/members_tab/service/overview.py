@@ -1,4 +1,7 @@
-"""Give read-only access to members joined with the data of other features."""
+"""Give read-only access to members joined with the data of other features.
+
+The queries of a single record are imported on first use, so that the list does not wait for them.
+"""
 
 from __future__ import annotations
 
@@ -14,10 +17,8 @@ from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.season_list import load_totals_calculator
 from secretariat.features.dues.rows.season_list import SeasonTotalsCalculator
 from secretariat.features.members_tab.queries.listed_season import load_listed_day, load_season_labels
-from secretariat.features.members_tab.queries.member_change_history import describe_party_changes
 from secretariat.features.members_tab.queries.member_counts import load_member_counts
 from secretariat.features.members_tab.queries.member_list import load_member_rows
-from secretariat.features.members_tab.queries.member_record import load_member_overview, load_member_record
 from secretariat.features.members_tab.rows import FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
 
 if TYPE_CHECKING:
@@ -48,6 +49,8 @@ class MemberOverviewService(BaseService):
 
     def detail(self, party_id: int, on: date | None = None) -> MemberOverview:
         """Return a member with its dues, attendance, mail and history. Raises ``NotFoundError`` if unknown."""
+        from secretariat.features.members_tab.queries.member_record import load_member_overview
+
         with self._store.read() as unit:
             return load_member_overview(unit.session, party_id, on or self._today(unit))
 
@@ -56,11 +59,15 @@ class MemberOverviewService(BaseService):
 
         Raises ``NotFoundError`` for an unknown party.
         """
+        from secretariat.features.members_tab.queries.member_record import load_member_record
+
         with self._store.read() as unit:
             return load_member_record(unit.session, party_id, self._today(unit), year)
 
     def describe_changes(self, entry_ids: Sequence[int]) -> dict[int, list[str]]:
         """Return the member fields changed by each journal entry, as texts like « Ville : Niort → Poitiers »."""
+        from secretariat.features.members_tab.queries.member_change_history import describe_party_changes
+
         with self._store.read() as unit:
             return describe_party_changes(unit.session, list(entry_ids))
 

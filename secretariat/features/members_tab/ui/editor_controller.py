@@ -1,9 +1,12 @@
-"""Open, save and close the member editor in the side panel of the members page."""
+"""Open, save and close the member editor in the side panel of the members page.
+
+The editor is imported when it is first opened, so that the list does not wait for its forms.
+"""
 
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
@@ -15,22 +18,16 @@ from secretariat.core.routes import NewMemberRoute
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.rules.errors import NotAdmittedError
 from secretariat.features.members.rules.members import PartyKind, State
-from secretariat.features.members_tab.ui.editor import MemberEditor
-from secretariat.features.members_tab.ui.editor_contacts_states_consents import (
-    ConsentsBox,
-    ContactsBox,
-    MemberStatesBox,
-)
-from secretariat.features.members_tab.ui.editor_data import MemberEditorData, load_member_editor_data
-from secretariat.features.members_tab.ui.form_value_conversion import build_headcount_command, build_member_form_values
-from secretariat.features.members_tab.ui.name_choices import describe_member
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, wrap_layout
 from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.table_column import TICK_COLUMN_KEY
-from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY
+
+if TYPE_CHECKING:
+    from secretariat.features.members_tab.ui.editor import MemberEditor
+    from secretariat.features.members_tab.ui.editor_data import MemberEditorData
 
 EDITOR_WIDTH = 744
 
@@ -100,6 +97,8 @@ class MemberEditorController(QObject):
 
     def _load_and_open(self, party_id: int | None, kind: PartyKind = PartyKind.ORGANISATION) -> None:
         """Load and edit a member, or a new one of ``kind`` if ``party_id`` is None."""
+        from secretariat.features.members_tab.ui.editor_data import load_member_editor_data
+
         app = self.page.app
         year = self.page.year
         act(
@@ -110,6 +109,9 @@ class MemberEditorController(QObject):
         )
 
     def _open(self, data: MemberEditorData) -> None:
+        from secretariat.features.members_tab.ui.editor import MemberEditor
+        from secretariat.features.members_tab.ui.name_choices import describe_member
+
         page = self.page
         if self.editor is not None:
             self._remove_editor()
@@ -140,6 +142,12 @@ class MemberEditorController(QObject):
         page.refresh_counts()
 
     def _build_extra_widgets(self, data: MemberEditorData) -> dict[str, QWidget]:
+        from secretariat.features.members_tab.ui.editor_contacts_states_consents import (
+            ConsentsBox,
+            ContactsBox,
+            MemberStatesBox,
+        )
+
         if data.detail is not None:
             enrolment = button(_("Change the enrolment…"), on=self._change_enrolment)
             boxes: dict[str, QWidget] = {
@@ -169,6 +177,8 @@ class MemberEditorController(QObject):
             open_enrolment_dialog(self.page, [detail.id], self.page.setting.season.year, self.refresh)
 
     def _change_kind(self, kind: str) -> None:
+        from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY
+
         if self.editor is not None:
             self._initial_values = {
                 key: typed for key, typed in self.editor.form.build_draft().items() if key != ORIGINAL_VALUES_KEY
@@ -224,6 +234,8 @@ class MemberEditorController(QObject):
     # Saving
 
     def _save(self, command: AddMember | EditMember) -> None:
+        from secretariat.features.members_tab.ui.form_value_conversion import build_headcount_command
+
         editor = self.editor
         app = self.page.app
         if editor is None:
@@ -257,6 +269,8 @@ class MemberEditorController(QObject):
             self.page.reload_and_show_record(party_id)
 
     def _on_save_error(self, error: UserError) -> None:
+        from secretariat.features.members_tab.ui.editor_data import load_member_editor_data
+
         editor = self.editor
         if editor is None:
             return
@@ -293,6 +307,8 @@ class MemberEditorController(QObject):
 
     def _resolve_conflict(self, fresh: MemberEditorData, values: dict[str, Any]) -> None:
         """Reset the editor to the current record, apply the chosen values over it, and save."""
+        from secretariat.features.members_tab.ui.form_value_conversion import build_member_form_values
+
         editor = self.editor
         if editor is not None and fresh.detail is not None:
             editor.data = fresh

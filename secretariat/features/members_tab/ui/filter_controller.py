@@ -35,7 +35,6 @@ from secretariat.features.members_tab.ui.filter_definitions import (
     format_state_chip,
 )
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
-from secretariat.features.members_tab.ui.saved_list_dialog import open_saved_list_dialog
 
 _CRITERIA_FILTER_KEY = "list"
 
@@ -257,7 +256,12 @@ class MemberFilterController(QObject):
             action.triggered.connect(lambda on, id_=saved_list.id: self.show_list(id_) if on else self.clear_criteria())
 
         if self.saved is not None:
-            menu.addAction(_("Change this list…"), lambda: open_saved_list_dialog(self, self.saved))
+            menu.addAction(_("Change this list…"), lambda: self._edit_list(self.saved))
         action_text = _("Save as a list, or add criteria…") if self.collect_active_criteria() else _("New custom list…")
-        menu.addAction(action_text, lambda: open_saved_list_dialog(self, None))
+        menu.addAction(action_text, lambda: self._edit_list(None))
         menu.addSeparator()
+
+    def _edit_list(self, saved: SavedListRow | None) -> None:
+        from secretariat.features.members_tab.ui.saved_list_dialog import open_saved_list_dialog
+
+        open_saved_list_dialog(self, saved)

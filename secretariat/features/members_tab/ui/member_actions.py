@@ -26,7 +26,6 @@ from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.filter_controller import MemberFilterController
 from secretariat.features.members_tab.ui.notes_controller import MemberNotesController
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
-from secretariat.features.members_tab.ui.saved_list_dialog import open_saved_list_dialog
 from secretariat.features.members_tab.ui.table_columns import build_exported_season_columns
 from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.ui.actions import act
@@ -428,6 +427,7 @@ class MemberActions(QObject):
     def go_to(self, route: Route) -> None:
         """Handle the routes for duplicates, unmerging and saved lists."""
         from secretariat.features.members_tab.ui.merge_dialogs import review_duplicates
+        from secretariat.features.members_tab.ui.saved_list_dialog import open_saved_list_dialog
         from secretariat.features.members_tab.ui.unmerge_dialog import open_unmerge_dialog
 
         match route:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QPoint, Qt
 from PySide6.QtWidgets import QApplication
@@ -21,11 +22,9 @@ from secretariat.features.members_tab.rows import RECORD_NOTES_KEY, FullMemberRe
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.features.members_tab.ui.side_panel import MembersPageLayout
 from secretariat.features.members_tab.ui.timeline import MemberTimelinePane
-from secretariat.features.members_tab.ui.timeline_entry_dialog import JournalLineAction, TimelineEntryDialog
 from secretariat.features.members_tab.ui.timeline_view import MemberTimelineView
 from secretariat.features.tasks.rows import PartyFileRow
 from secretariat.features.tasks.rules.tasks import EDITABLE_NOTE_KINDS
-from secretariat.features.tasks.ui.shared.note_dialog import open_member_note_dialog
 from secretariat.features.tasks.ui.shared.task_list import edit_focused_task
 from secretariat.ui.actions import act
 from secretariat.ui.icons import icon
@@ -36,6 +35,9 @@ from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.file_drop import FileDropOverlay
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.keystroke_buffer import KeystrokeBuffer
+
+if TYPE_CHECKING:
+    from secretariat.features.members_tab.ui.timeline_entry_dialog import JournalLineAction
 
 
 class MemberNotesController(QObject):
@@ -190,6 +192,8 @@ class MemberNotesController(QObject):
         elif line.files and line.note is None:
             self._open_file(line.files[0])
         else:
+            from secretariat.features.members_tab.ui.timeline_entry_dialog import TimelineEntryDialog
+
             TimelineEntryDialog(self._page, line, self.build_line_actions(line)).open()
 
     def build_line_actions(self, line: MemberTimelineEntry) -> list[JournalLineAction]:
@@ -261,6 +265,8 @@ class MemberNotesController(QObject):
 
     @needs(Permission.COMMON)
     def _edit(self, line: MemberTimelineEntry) -> None:
+        from secretariat.features.tasks.ui.shared.note_dialog import open_member_note_dialog
+
         if self._page.member is not None:
             open_member_note_dialog(self._page, self._page.member.detail, line.note)
 

@@ -14,7 +14,6 @@ from secretariat.features.members.photos_service import PICTURE_EXTENSIONS
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
-from secretariat.features.members_tab.ui.photo_folder_dialog import PhotoFolderDialog
 from secretariat.ui.actions import act
 from secretariat.ui.icons import icon
 from secretariat.ui.permissions import needs
@@ -80,6 +79,8 @@ class MemberPhotoController(QObject):
 
     @needs(Permission.COMMON)
     def import_folder(self) -> None:
+        from secretariat.features.members_tab.ui.photo_folder_dialog import PhotoFolderDialog
+
         PhotoFolderDialog(self._page, self._page.context).open()
 
     @needs(Permission.COMMON)
