@@ -37,6 +37,11 @@ def test_the_club_has_believable_members_dues_and_assemblies_and_prints_its_pape
         with app.store.read() as unit:
             assert load_photos(unit.session, app.members.active_ids()).keys() == set(app.members.active_ids())
 
+        members = app.overview.rows()
+        assert sum(bool(member.missing_papers) for member in members) == 2
+        assert [member.name for member in members if member.accepts_image is False] == ["Samuel Vasseur"]
+        assert app.association.detail().enrolment_url
+
         # One assembly is past and one is to come, with its election.
         assemblies = [meeting for meeting in app.meetings.meetings() if meeting.kind in ASSEMBLIES]
         assert sorted(meeting.held_on > app.today for meeting in assemblies) == [False, True]

@@ -42,6 +42,7 @@ from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.members.commands import (
+    AddConsent,
     BulkChange,
     ChangeState,
     NewGuardian,
@@ -50,8 +51,8 @@ from secretariat.features.members.commands import (
     SaveCustomField,
 )
 from secretariat.features.members.rules.discounts import Discount
-from secretariat.features.members.rules.extra_fields import ExtraKind
-from secretariat.features.members.rules.members import PartyKind, State
+from secretariat.features.members.rules.extra_fields import ExtraKind, PaperAudience, PaperValidity
+from secretariat.features.members.rules.members import PartyKind, Purpose, State
 from secretariat.features.reports.demo import DemoChapter, write_demo_report
 from secretariat.features.reports.rules import PRESIDENT_CHAPTER
 from secretariat.features.tasks.commands import SaveTask
@@ -111,6 +112,8 @@ _ORDER_HEADER = (
 )
 _FIRST_ORDER_NUMBER = 70_412_301
 _LEVELS = ("Balade", "Randonnée", "Marche sportive")
+_PARENTAL_PERMISSION = "Autorisation parentale"
+_MISSING_PERMISSION_COUNT = 2
 _TOWNS = (("79510", "Coulon"), ("79510", "Coulon"), ("79460", "Magné"), ("79000", "Niort"))
 _HALL_STREET = "2, place de la Coutume"
 _HALL_POSTCODE = "79510"
@@ -217,6 +220,7 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
             rna="W791000001",
             email="contact@marcheurs-du-marais.example",
             phone="+33536490001",
+            enrolment_url="https://marcheurs-du-marais.example/adhesion",
             iban="FR7699999000010001234567809",
             bic="AAAAFRPPXXX",
             is_demonstration=True,
@@ -231,6 +235,8 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
     steps: tuple[Callable[[], None], ...] = (
         club.add_members,
         club.add_photos,
+        club.add_parental_permissions,
+        club.add_image_rights,
         club.add_last_season,
         club.start_season,
         club.add_activities,
@@ -260,6 +266,7 @@ class _ClubBuilder:
     last_season: MembershipPeriod
     categories: dict[str, int] = field(default_factory=dict)
     members: dict[int, NewMemberData] = field(default_factory=dict)  # by party id, the officers first
+    child_ids: list[int] = field(default_factory=list)  # the lone child last
     leaver_ids: list[int] = field(default_factory=list)
     unrenewed_ids: list[int] = field(default_factory=list)
     online_payer_ids: list[int] = field(default_factory=list)
@@ -328,12 +335,14 @@ class _ClubBuilder:
             for party_id, relative in zip(party_ids, family.relatives, strict=True):
                 if relative.age < _ADULT_AGE:
                     self.app.members.set_guardian(party_id, party_ids[0])
+                    self.child_ids.append(party_id)
 
     def _add_lone_child(self) -> None:
         child = replace(self._build_member(_YOUTH, _LONE_CHILD, _LONE_CHILD_AGE), email="")
         (child_id,) = self._save_members([child])
         guardian = NewGuardian(first_name="Céline", last_name=_LONE_CHILD.last_name, email="celine.vasseur@example.org")
         self.app.members.set_guardian(child_id, guardian)
+        self.child_ids.append(child_id)
 
     def _list_officer_ids(self) -> list[int]:
         return list(self.members)[: len(_OFFICERS)]
@@ -379,6 +388,37 @@ class _ClubBuilder:
                 portrait = draw_portrait(name, age, has_long_hair=member.civility == "Mme")
                 portrait.save(Path(folder, f"{normalize(name)}.jpg"), quality=95)
             self.app.photos.import_folder(Path(folder))
+
+    def add_parental_permissions(self) -> None:
+        """Require a paper from the children each season, which a few have not handed in."""
+        service = self.app.members
+        service.save_custom_field(
+            SaveCustomField(
+                name=_PARENTAL_PERMISSION,
+                kind=ExtraKind.DATE,
+                position=1,  # the list of members shows only the first field
+                validity=PaperValidity.SEASON,
+                audience=PaperAudience.MINORS,
+            )
+        )
+        service.bulk_change(
+            BulkChange(
+                party_ids=tuple(self.child_ids[:-_MISSING_PERMISSION_COUNT]),
+                custom_field=_PARENTAL_PERMISSION,
+                custom_value=self.season.starts_on.isoformat(),
+            )
+        )
+
+    def add_image_rights(self) -> None:
+        """Record the parents' answers about photographs. Only the lone child's mother refuses."""
+        for party_id in self.child_ids:
+            consent = AddConsent(
+                party_id=party_id,
+                purpose=Purpose.IMAGE,
+                given_on=self.season.starts_on,
+                is_refused=party_id == self.child_ids[-1],
+            )
+            self.app.members.add_consent(consent)
 
     def add_last_season(self) -> None:
         """Record last season as fully paid; two members left at its end."""
