@@ -54,6 +54,9 @@ def test_a_passage_of_whole_lines_leaves_no_blank_line_in_a_list(text: str) -> N
         ("gmail", "messagerie-gmail"),
         ("champs personnalises", "champs-personnalises"),
         ("pass sport", "autres-moyens"),
+        ("je me suis trompé", "je-me-suis-trompe"),
+        ("je me suis trompée", "je-me-suis-trompe"),
+        ("réparer une erreur", "je-me-suis-trompe"),
     ],
 )
 def test_a_search_gives_the_page_of_the_task_first(text: str, name: str) -> None:
