@@ -13,9 +13,9 @@ from secretariat.core.clock import FixedClock
 from secretariat.db.model_base import Base
 from secretariat.features.evoting.rules.ballot_lines import BallotStatus
 from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportOptions
-from secretariat.features.evoting.rules.voter_list_export import VotingTool
+from secretariat.features.evoting.rules.voter_list_export import VoterStatus, VotingTool, build_invited_voters
 from secretariat.features.evoting.service import EvotingService, VoteFileRejectedError
-from secretariat.features.meetings.live_meeting.commands import MeetingCheckOut
+from secretariat.features.meetings.live_meeting.commands import CorrectRoll, MeetingCheckOut
 from secretariat.features.meetings.models.meetings import RollLine
 from secretariat.features.meetings.models.voting import BallotMark, NamedVote, OnlineVote
 from secretariat.features.meetings.rules.states import MeetingState
@@ -190,6 +190,71 @@ def test_a_holder_votes_with_her_proxies_and_nobody_counts_twice(
     sample.open_meeting(3)
     app.voting.open_vote(sample.first)
     assert app.voting.proclaim(sample.first).votes_present == 3
+
+
+def give_proxy_to_a_member_without_a_vote(sample: EvotingSample) -> None:
+    """Take the vote of member 8 away, and give that member the proxy of member 1."""
+    correction = CorrectRoll(meeting_id=sample.meeting, party_id=sample.members[8], may_vote=False, reason="Honoraire")
+    sample.app.live_meeting.correct_roll(correction)
+    sample.give_proxy(1, 8)
+
+
+def test_the_voter_list_has_the_giver_of_a_proxy_whose_holder_has_no_vote(app: Application, clock: FixedClock) -> None:
+    sample = prepare_evoting(app, clock)
+    give_proxy_to_a_member_without_a_vote(sample)
+
+    voters = build_invited_voters(app.service(EvotingService).load_import_context(sample.meeting))
+
+    weights = {voter.id: voter.weight for voter in voters if voter.status is VoterStatus.LISTED}
+    assert weights == {sample.members[number]: 1 for number in range(1, 8)}
+
+
+@pytest.mark.parametrize("prevails", [True, False])
+def test_a_giver_who_voted_online_is_counted_once_when_her_holder_without_a_vote_attends(
+    app: Application, clock: FixedClock, prevails: bool
+) -> None:
+    sample = prepare_evoting(app, clock, advance_vote_prevails=prevails)
+    give_proxy_to_a_member_without_a_vote(sample)
+    sample.import_votes(build_vote_file(FIRST_RESOLUTION_HEADER, "1;Contre", "2;Contre"))
+
+    sample.open_meeting(3, 8)
+    app.voting.open_vote(sample.first)
+    vote_all_for(app, sample.first)
+
+    assert app.voting.proclaim(sample.first).tally == VoteTally(for_count=1, against_count=2)
+
+
+def test_a_holder_without_a_vote_votes_in_the_room_for_a_giver_who_did_not_vote_online(
+    app: Application, clock: FixedClock
+) -> None:
+    sample = prepare_evoting(app, clock)
+    give_proxy_to_a_member_without_a_vote(sample)
+    sample.import_votes(build_vote_file(FIRST_RESOLUTION_HEADER, "2;Contre"))
+
+    sample.open_meeting(3, 8)
+    app.voting.open_vote(sample.first)
+    vote_all_for(app, sample.first)
+
+    assert app.voting.proclaim(sample.first).tally == VoteTally(for_count=2, against_count=1)
+
+
+def test_a_giver_who_voted_online_stays_in_the_quorum_when_her_holder_without_a_vote_attends(
+    app: Application, clock: FixedClock
+) -> None:
+    sample = prepare_evoting(
+        app,
+        clock,
+        quorum="1/4",
+        quorum_counts_advance=True,
+        quorum_counts_represented=False,
+        advance_vote_prevails=False,
+    )
+    give_proxy_to_a_member_without_a_vote(sample)
+    sample.import_votes(build_vote_file(FIRST_RESOLUTION_HEADER, "1;Contre", "2;Contre"))
+
+    sample.open_meeting(3, 8)
+
+    assert app.live_meeting.snapshot(sample.meeting).quorum.advance == 2
 
 
 def test_only_the_voting_channels_that_the_statutes_allow_are_imported(app: Application, clock: FixedClock) -> None:

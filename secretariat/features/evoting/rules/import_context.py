@@ -10,7 +10,7 @@ from secretariat.features.evoting.rules.polls import Poll
 from secretariat.features.evoting.rules.voter_lookup import VoterLookup
 from secretariat.features.meetings.rows import LiveMeetingDetail
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
-from secretariat.features.meetings.rules.presence import Elector, PresenceSnapshot
+from secretariat.features.meetings.rules.presence import Elector, PresenceSnapshot, select_advance_proxies
 from secretariat.features.meetings.rules.proxies import VALID_PROXY_STATUSES
 from secretariat.features.meetings.rules.states import Ballot, MeetingState
 from secretariat.features.meetings.voting.rules.imported_ballots import (
@@ -64,6 +64,11 @@ class VoteImportContext:
             for proxy in valid
             if proxy.holder_id is not None and proxy.giver_id in self.presence.electors
         }
+
+    @cached_property
+    def advance_holders(self) -> dict[int, int]:
+        """Map each voter whose proxy applies to a vote cast in advance to its holder."""
+        return select_advance_proxies(self.holders, self.presence.electors)
 
     @cached_property
     def polls_by_key(self) -> dict[str, Poll]:

@@ -61,7 +61,7 @@ def _select_latest_lines(lines: Sequence[BallotLine], context: VoteImportContext
             continue
 
         overrides_proxy = line.is_by_proxy or context.live_meeting.statutes.advance_vote_prevails
-        if line.party_id in context.holders and not overrides_proxy:
+        if line.party_id in context.advance_holders and not overrides_proxy:
             line.exclude(N_("gave a proxy, which takes priority under the statutes"))
             continue
 

@@ -50,9 +50,10 @@ class InvitedVoter:
 def build_invited_voters(context: VoteImportContext) -> tuple[InvitedVoter, ...]:
     """List all entitled voters for an e-voting tool, proxy holders first.
 
-    A proxy is ignored if its holder is represented in turn.
+    A proxy is ignored if its holder has no vote, or is represented in turn.
     """
-    holders = {giver: holder for giver, holder in context.holders.items() if holder not in context.holders}
+    proxies = context.advance_holders
+    holders = {giver: holder for giver, holder in proxies.items() if holder not in proxies}
     givers_by_holder: dict[int, list[int]] = {}
     for giver, holder in holders.items():
         givers_by_holder.setdefault(holder, []).append(giver)

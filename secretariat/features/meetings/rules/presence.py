@@ -308,15 +308,27 @@ def compute_presence_snapshot(
     )
 
 
+def select_advance_proxies(holders: Mapping[int, int], voter_ids: Collection[int]) -> dict[int, int]:
+    """Return the holders, by giver, of the proxies that apply to a vote cast in advance (AG-31).
+
+    A holder without a vote gets no online ballot. The giver then votes in advance as if there were no proxy, and the
+    holder casts in the room only the votes that the giver has not cast.
+    """
+    return {giver: holder for giver, holder in holders.items() if holder in voter_ids}
+
+
 def _filter_advance_voters(
     advance: Collection[int],
     voting: Collection[int],
     present: Collection[int],
-    represented: Collection[int],
+    represented: Mapping[int, int],
     statutes: Statutes,
 ) -> frozenset[int]:
     """Return the members counted for the quorum by their advance vote, not by presence or proxy."""
     if not statutes.quorum_counts_advance:
         return frozenset()
-    barred = present if statutes.advance_vote_prevails else (*present, *represented)
+
+    barred = set(present)
+    if not statutes.advance_vote_prevails:
+        barred.update(select_advance_proxies(represented, voting))
     return frozenset(party_id for party_id in advance if party_id in voting and party_id not in barred)

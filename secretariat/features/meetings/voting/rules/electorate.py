@@ -7,7 +7,12 @@ from dataclasses import dataclass
 
 from secretariat.features.association.rules import Statutes
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
-from secretariat.features.meetings.rules.presence import Elector, ParticipationMode, PresenceSnapshot
+from secretariat.features.meetings.rules.presence import (
+    Elector,
+    ParticipationMode,
+    PresenceSnapshot,
+    select_advance_proxies,
+)
 from secretariat.features.meetings.rules.vote_enums import ADVANCE_CHANNELS, VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityBaseTotals
 
@@ -90,11 +95,13 @@ def build_electorate(
 
     Parties in ``cast`` already voted and remain voters if they leave. Recused parties count in no base, and the proxies
     they hold or gave are not cast (CA-8). An advance vote excludes other channels and cancels the voter's proxy, unless
-    ``advance_prevails`` is false.
+    ``advance_prevails`` is false and the holder has a vote.
     """
     voted = {party_id: channel for party_id, channel in (cast or {}).items() if party_id in attendance.electors}
     if not advance_prevails:
-        voted = _drop_superseded_advance_votes(voted, attendance.represented)
+        voted = _drop_superseded_advance_votes(
+            voted, select_advance_proxies(attendance.represented, attendance.electors)
+        )
 
     voted_directly = {party_id for party_id, channel in voted.items() if channel is not VoteChannel.PROXY}
     holders = {
