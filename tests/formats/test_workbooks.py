@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from secretariat.formats import workbook_reader
+from secretariat.formats.html_table_reader import read_html_table
 from secretariat.formats.table_reader import UnreadableFileError, read_table
 from secretariat.formats.workbook_values import format_workbook_value
 from tests.helpers.formats.workbook_samples import HTML, SPREADSHEETML, XLS, archive, xlsx
@@ -121,6 +122,28 @@ def test_an_html_page_named_xls_gives_its_largest_table() -> None:
         ("Inventex & fils", "01000", "Bourg\nen Bresse"),
         ("Machin", "", "Saintes"),
     ]
+
+
+def test_a_line_break_in_the_source_of_an_html_cell_is_a_space() -> None:
+    (row,) = read_html_table("<table><tr><td>12 rue\r\n  des Lilas<br>\nNiort</td></tr></table>")
+    assert row.cells == ("12 rue des Lilas\nNiort",)
+
+
+def test_each_paragraph_of_an_html_cell_is_a_line() -> None:
+    (row,) = read_html_table("<table><tr><td><p>Bâtiment A</p>\n<div>12 rue des Lilas</div>Niort</td></tr></table>")
+    assert row.cells == ("Bâtiment A\n12 rue des Lilas\nNiort",)
+
+
+def test_an_html_table_goes_on_after_a_nested_table() -> None:
+    nested = "<table><tr><td>menu</td></tr></table>"
+    rows = read_html_table(f"<table><tr><td>Roy{nested}</td><td>Niort</td></tr><tr><td>Odin<td>Saintes</table>")
+    assert [(row.line, row.cells) for row in rows] == [(1, ("Roy", "Niort")), (2, ("Odin", "Saintes"))]
+
+
+@pytest.mark.parametrize("span", ["²", "", "-2", pytest.param("9" * 5_000, id="5000 digits")])
+def test_an_html_cell_with_an_invalid_span_takes_one_column(span: str) -> None:
+    (row,) = read_html_table(f'<table><tr><td colspan="{span}">Roy</td><td>Niort</td></tr></table>')
+    assert row.cells == ("Roy", "Niort")
 
 
 def test_a_cut_off_workbook_is_refused() -> None:
