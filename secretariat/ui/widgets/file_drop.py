@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from PySide6.QtCore import QEvent, QObject, QRect, Qt
-from PySide6.QtGui import QDropEvent, QPainter, QPaintEvent, QPen
+from PySide6.QtGui import QColor, QDropEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import N_, _
@@ -104,7 +104,7 @@ class FileDropOverlay(QWidget):
         """Paint a tinted frame that names the record the files will be attached to."""
         look = theme.current()
         painter = QPainter(self)
-        soft = look.color("accent_soft")
+        soft = QColor(look.color("accent_soft"))  # a copy, since the theme shares its colours
         soft.setAlphaF(0.93)
         painter.fillRect(self.rect(), soft)
         painter.setPen(QPen(look.color("accent"), 4))  # half of the pen width is clipped
