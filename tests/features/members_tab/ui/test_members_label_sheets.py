@@ -16,9 +16,11 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QCheckBox
 
+from secretariat.core.errors import UserError
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
 from secretariat.features.members.commands import SaveCustomField
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
+from secretariat.features.members.ui.shared.millimetre_edit import MillimetreEdit
 from secretariat.features.members_tab.member_display_status import MemberStatus
 from secretariat.features.members_tab.ui.address_labels_dialog import AddressLabelsDialog
 from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
@@ -125,6 +127,15 @@ def test_the_cards_dialog_keeps_the_chosen_field_and_shows_the_offsets_on_reques
     dialog.align_button.click()
     assert dialog.form.fields["right"].isVisible()
     dialog.reject()
+
+
+@pytest.mark.parametrize("text", ["nan", "inf", "5,1", "-6", "deux"])
+def test_an_offset_that_is_not_a_number_within_five_millimetres_is_refused(qtbot: Any, text: str) -> None:
+    edit = MillimetreEdit(text)
+    qtbot.addWidget(edit)
+
+    with pytest.raises(UserError, match="5"):
+        edit.checked_value()
 
 
 def test_members_late_with_their_dues_can_be_left_out_of_the_cards(page: MembersPage, qtbot: Any) -> None:

@@ -28,8 +28,8 @@ class MillimetreEdit(QLineEdit):
         try:
             length = float(text or 0)
         except ValueError:
-            length = math.inf  # refused below
-        if abs(length) > _MAX_OFFSET_MM:
+            length = math.nan  # refused below
+        if math.isnan(length) or abs(length) > _MAX_OFFSET_MM:
             raise UserError(N_("Enter an offset between −5 and 5 mm, for example 1.5."))
         return length
 
