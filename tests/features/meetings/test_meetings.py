@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date, time
+from datetime import date, time, timedelta
 from pathlib import Path
 
 import pytest
@@ -32,6 +32,16 @@ def save_assembly(app: Application, **changes: object) -> int:
 
 def titles(app: Application, meeting_id: int) -> list[str]:
     return [item.title for item in app.meetings.detail(meeting_id).agenda]
+
+
+def test_a_board_meeting_changed_into_an_assembly_is_the_next_assembly(app: Application) -> None:
+    prepare(app)
+    day = {"held_on": app.today + timedelta(days=1), "proxies_due_on": None}
+    meeting_id = save_assembly(app, kind=MeetingKind.BOARD, **day)
+
+    save_assembly(app, meeting_id=meeting_id, version=app.meetings.detail(meeting_id).version, **day)
+
+    assert app.meetings.find(app.meetings.next_assembly_reference()) == meeting_id
 
 
 def test_references_are_counted_by_kind_and_year(app: Application) -> None:

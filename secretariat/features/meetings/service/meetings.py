@@ -247,8 +247,7 @@ class MeetingsService(
     def next_assembly_reference(self) -> str:
         """Return the reference of the next general assembly that is not convened yet. Raises ``NoAssemblyError``."""
         for row in self.meetings():
-            # The references of the three kinds of assembly are in the series AGO, AGE and AGM.
-            if row.state is MeetingState.DRAFT and not row.is_past and "-AG" in row.reference:
+            if row.state is MeetingState.DRAFT and not row.is_past and row.kind in ASSEMBLIES:
                 return row.reference
         raise NoAssemblyError(N_("There is no assembly to convene. Create one first."))
 
