@@ -330,7 +330,7 @@ class HeadcountsView(QWidget):
         command = RecordHeadcounts(counts=answers.counts)
         act(self._context, lambda _progress: app.dues.record_headcounts(command), on_done=show, owner=self)
 
-    @needs(Permission.MONEY)
+    @needs(Permission.COMMON)
     def _remove_unmatched(self, *lines: DueHeadcountRow | None) -> None:
         """Remove imported lines that have been matched or dismissed."""
         if any(entry in self._unmatched for entry in lines):

@@ -164,6 +164,28 @@ def test_unrecognised_imported_names_are_listed_first_until_matched_or_removed(
     ]
 
 
+def test_the_secretariat_role_can_ignore_an_unrecognised_line_of_its_import(
+    view: HeadcountsView,
+    screen: Screen,
+    user: SimulatedUser,
+    app: Application,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(app.store, "role", Role.SECRETARIAT)
+    file = tmp_path / "a.csv"
+    file.write_text("Nom;Effectif\nNacelle;60\nAutre;2\n", encoding="utf-8")
+    screen.context.ask_open = lambda *_given: file
+    user.click(view.import_button)
+    user.press("Return")
+    user.wait()
+    (unmatched,) = view.list.model.shown_rows()
+
+    view.list.table.remove_requested.emit((unmatched,))
+
+    assert get_declared_by_name(view) == {"Caillou & Fils": None, "Atelier Brume": None, "Nacelle": 60}
+
+
 def test_the_home_page_lists_missing_headcounts_then_the_dues_to_correct(
     app: Application, members: dict[str, int]
 ) -> None:
