@@ -317,6 +317,21 @@ def test_a_person_signs_a_manifesto_with_express_consent_and_can_be_erased(app: 
     assert not find_values_in_tables(app, ("Quervel", "yq@ailleurs"))
 
 
+def test_the_erasure_preview_lists_the_proof_of_another_signatory_by_its_file_name(
+    app: Application, tmp_path: Path
+) -> None:
+    add_newsletter_readers(app)
+    manifesto = write(app, kind=CharterKind.MANIFESTO)
+    sign(app, manifesto, name="Ysaline Quervel", is_person=True, has_consented=True)
+    proof = tmp_path / "feuille.txt"
+    proof.write_text("Témoin : Ysaline Quervel", encoding="utf-8")
+    app.service(ChartersService).attach_proof(sign(app, manifesto, name="SARL Brume"), proof)
+
+    (title,) = app.privacy.plan_erasure([find_person(app, "Ysaline Quervel").id]).documents
+
+    assert title.startswith("feuille.txt · ")
+
+
 def test_poster_and_website_list_only_the_names_allowed_for_publication(app: Application, tmp_path: Path) -> None:
     """Test rule NET-43, and that names are sorted without their legal form."""
     ids = add_newsletter_readers(app)
