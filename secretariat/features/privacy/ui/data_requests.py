@@ -125,7 +125,6 @@ class GdprRequestsSection(PrivacySection):
             self.view.select_id(rows[0].id)
         if is_first_load and self.add.hasFocus():
             self.take_focus()
-            self.take_focus()
 
     def _show_rows(self, rows: tuple[DataRequestRow, ...]) -> None:
         self.model.replace(rows)
