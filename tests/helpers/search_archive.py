@@ -61,7 +61,7 @@ _ONSETS = (
     "V",
 )
 _MIDDLES = ("b", "ch", "d", "l", "m", "n", "nn", "r", "rr", "ss", "t", "v")
-_ENDS = ("aud", "eau", "el", "er", "et", "ier", "in", "ois", "ot", "oux", "ard", "and")
+_NAME_ENDS = ("aud", "eau", "el", "er", "et", "ier", "in", "ois", "ot", "oux", "ard", "and")
 
 
 class _Contact(NamedTuple):
@@ -133,7 +133,7 @@ _MATTERS = (
     "les comptes du trimestre",
     "le droit de vote",
 )
-_ENDS = (
+_PARAGRAPH_ENDS = (
     "Après échange, le point est reporté à la prochaine réunion.",
     "Les membres présents en prennent acte.",
     "Un groupe de travail fera des propositions avant la fin du mois.",
@@ -154,7 +154,7 @@ def people(count: int) -> list[str]:
     rng = random.Random(SEED)
     names = [
         f"{rng.choice(FIRST_NAMES)[1]} {rng.choice(_ONSETS)}{rng.choice('aeiou')}{rng.choice(_MIDDLES)}"
-        f"{rng.choice(_ENDS)}"
+        f"{rng.choice(_NAME_ENDS)}"
         for _number in range(count)
     ]
     for index in range(0, count - 1, 100):
@@ -256,7 +256,7 @@ class _Archive:
 
     def _sentences(self) -> str:
         rng = self._rng
-        end = rng.choice(_ENDS).format(amount=rng.randrange(50, 999), firm=rng.choice(self._firms))
+        end = rng.choice(_PARAGRAPH_ENDS).format(amount=rng.randrange(50, 999), firm=rng.choice(self._firms))
         return f"{rng.choice(self._persons[:40])} {rng.choice(_VERBS)} {rng.choice(_MATTERS)}. {end}"
 
     def add_meetings(self, years: int) -> None:
