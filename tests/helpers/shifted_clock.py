@@ -18,6 +18,10 @@ TESTS_START = datetime(2026, 12, 31, 8, tzinfo=UTC)
 
 def shift_system_clock() -> None:
     """Shift the program's clock, here and in child processes, as if the run had begun at ``TESTS_START``."""
-    offset = TESTS_START - datetime.now(UTC)
     # Workers share files, so they keep the offset of the process that started them.
-    os.environ.setdefault(OFFSET_VARIABLE, str(math.ceil(offset.total_seconds())))
+    os.environ.setdefault(OFFSET_VARIABLE, compute_offset(TESTS_START))
+
+
+def compute_offset(now: datetime) -> str:
+    """Return the value of the offset variable that makes the program's clock read ``now``."""
+    return str(math.ceil((now - datetime.now(UTC)).total_seconds()))

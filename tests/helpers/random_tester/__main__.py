@@ -5,11 +5,12 @@ from __future__ import annotations
 import argparse
 import sys
 import tempfile
-from collections import defaultdict
+from collections import Counter, defaultdict
 from pathlib import Path
 
 from secretariat.core.catalogues import compile_beside
 from secretariat.core.resources import resource_path
+from tests.helpers.random_tester.everyday_work import SAVED_KINDS
 from tests.helpers.random_tester.session import Session, run_python
 
 _START_COMMANDS = {
@@ -71,7 +72,12 @@ def print_figures(title: str, sessions: list[Session]) -> None:
     actions = sum(len(session.list_actions()) for session in sessions)
     share = sum(session.count_saving_actions() for session in sessions) / max(1, actions)
     findings = {finding.name for session in sessions for finding in session.list_findings()}
-    print(f"{title}: {actions} actions, {share:.1%} saved something, {len(findings)} distinct findings", flush=True)
+    print(f"{title}: {actions} actions, {share:.1%} saved something, {len(findings)} distinct findings")
+
+    kinds = sum((session.count_saved_kinds() for session in sessions), Counter())
+    counts = ", ".join(f"{kind} {kinds[kind]}" for kind in (*SAVED_KINDS, "other"))
+    comparisons = sum(len(session.read("totals")) for session in sessions)
+    print(f"    saved: {counts}; totals compared {comparisons} times", flush=True)
 
 
 def main() -> int:

@@ -10,12 +10,15 @@ import sys
 import threading
 import time
 import traceback
+from collections.abc import Iterator
+from datetime import datetime
 from pathlib import Path
 
 from PySide6.QtCore import QThread, QTimer
 from PySide6.QtWidgets import QApplication, QDialog, QWidget
 
 import secretariat.__main__
+from secretariat.core.clock import OFFSET_VARIABLE
 from secretariat.core.sandbox import reuse_sandbox_processes
 from secretariat.db.change_feed import Changes
 from secretariat.startup.ui.app import make_application
@@ -25,7 +28,10 @@ from tests.helpers.random_tester.confinement import confine
 from tests.helpers.random_tester.controls import Controls, list_controls, list_menu_entries, perform, press
 from tests.helpers.random_tester.session import ASSOCIATION_FILE, Action, Finding, Session
 from tests.helpers.random_tester.strategy import SETTINGS_SECTIONS, Strategy
+from tests.helpers.random_tester.totals import ScreenTotals
+from tests.helpers.shifted_clock import compute_offset
 
+_VERBS_WITHOUT_CONTROL = ("visit", "theme", "press", "clock", "compare totals")
 _TICK_MS = 5
 _HANG_S = 120  # generous, because the computer may be busy
 _JOB_WAIT_S = 10
@@ -50,6 +56,7 @@ class Player(logging.Handler):
         self._acted_at = time.monotonic()
         self._was_idle = False
         self._busy_loop_levels = [0]
+        self._remaining_steps: Iterator[None] = iter(())  # of an action that waits for the window several times
 
     def emit(self, record: logging.LogRecord) -> None:
         if record.exc_info and record.exc_info[1]:
@@ -66,7 +73,7 @@ class Player(logging.Handler):
     def _record_save(self, changes: Changes) -> None:
         if self._number and changes.kind == "do":
             self._session.append("saved", {"action_number": self._number, "message": changes.message})
-            self._strategy.extend_visit()
+            self._strategy.note_save(changes.message)
 
     def tick(self) -> None:
         # An action that opens a modal dialog has not returned when the next one runs, one event loop deeper.
@@ -74,14 +81,21 @@ class Player(logging.Handler):
         level = QThread.currentThread().loopLevel()
         if level <= self._busy_loop_levels[-1] or not self._is_ready():
             return
-        if self._number == self._count:
-            os._exit(0)  # like a power cut, which the file must survive too
 
         self._busy_loop_levels.append(level)
         try:
-            self._play_next()
+            self._advance()
         finally:
             self._busy_loop_levels.pop()
+
+    def _advance(self) -> None:
+        for _step in self._remaining_steps:
+            self._acted_at = time.monotonic()
+            return
+
+        if self._number == self._count:
+            os._exit(0)  # like a power cut, which the file must survive too
+        self._play_next()
 
     def _is_ready(self) -> bool:
         """Return whether the window was idle for two ticks: the end of a job often schedules another."""
@@ -119,7 +133,7 @@ class Player(logging.Handler):
         if action.verb == "menu bar":
             controls = list_menu_entries(self._main.menuBar())
 
-        is_possible = action.verb in ("visit", "theme", "press") or action.target in controls
+        is_possible = action.verb in _VERBS_WITHOUT_CONTROL or action.target in controls
         if not is_possible and time.monotonic() - self._acted_at < _CONTROL_WAIT_S:
             return
 
@@ -135,6 +149,12 @@ class Player(logging.Handler):
         if action.verb == "visit":
             _close_secondary_windows()
             QTimer.singleShot(0, lambda: self._visit(action.target))  # once the dialogs' event loops have ended
+        elif action.verb == "clock":
+            _close_secondary_windows()
+            self._remaining_steps = self._move_clock(datetime.fromisoformat(action.value))
+        elif action.verb == "compare totals":
+            _close_secondary_windows()
+            self._remaining_steps = self._compare_totals()
         elif action.verb == "theme":
             self._main.choose_theme(action.target)
         elif action.verb == "press":
@@ -142,6 +162,24 @@ class Player(logging.Handler):
             press(focused if focused and front.isAncestorOf(focused) else front, action.key)
         else:
             perform(action, controls)
+
+    def _move_clock(self, now: datetime) -> Iterator[None]:
+        """Close the association and open it again at a later time, as nobody leaves it open for months."""
+        self._main.close_association()
+        yield
+        os.environ[OFFSET_VARIABLE] = compute_offset(now)
+        self._main.open_target(str(Path(ASSOCIATION_FILE).absolute()))
+        yield
+
+    def _compare_totals(self) -> Iterator[None]:
+        if self._main.context.app is None:
+            return
+
+        totals = ScreenTotals(self._main)
+        yield from totals.read()
+        self._session.append("totals", {"action_number": self._number, "figures": totals.format_figures()})
+        for name, values in totals.list_disagreements():
+            self._session.append("findings", Finding(f"screens disagree on {name}", self._number, values))
 
     def _visit(self, page: str) -> None:
         if self._main.context.app is None:
@@ -173,6 +211,8 @@ def main() -> None:
     faulthandler.dump_traceback_later(_HANG_S, exit=True)
     (home / "screen.json").write_text(json.dumps({"screens": [_SCREEN]}))
     make_application(["secretariat", "-platform", "offscreen:configfile=screen.json"])
+    # Forms ignore a confirmation that comes within this interval, as the player's always would.
+    QApplication.setDoubleClickInterval(1)
 
     player = Player(session)
     confine(home, session.folder, lambda: player.action.file_choice)

@@ -8,12 +8,16 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from dataclasses import asdict, dataclass, field
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from secretariat.core.clock import OFFSET_VARIABLE
+from secretariat.core.clock import OFFSET_VARIABLE, read_system_time
 from tests.helpers.ram_disk import find_ram_disk
+from tests.helpers.random_tester.everyday_work import list_saved_kinds
+from tests.helpers.shifted_clock import compute_offset
 
 ASSOCIATION_FILE = "association.secretariat"
 PLAYER = ("-m", "tests.helpers.random_tester.player")
@@ -64,14 +68,27 @@ class Session:
     def count_saving_actions(self) -> int:
         return len({line["action_number"] for line in self.read("saved")})
 
+    def count_saved_kinds(self) -> Counter[str]:
+        """Count the saved changes by kind of everyday work, with "other" for the rest."""
+        kinds: Counter[str] = Counter()
+        for line in self.read("saved"):
+            kinds.update(list_saved_kinds(line["message"]) or ["other"])
+        return kinds
+
+    def _find_clock_time(self) -> datetime:
+        """Return the time that the clock was last set to: by an action, or else at the start."""
+        (plan,) = self.read("plan")
+        moves = [action.value for action in self.list_actions() if action.verb == "clock"]
+        return datetime.fromisoformat(moves[-1] if moves else plan["time"])
+
     def play(self, start: Path, seed: int, count: int, player: tuple[str, ...] = PLAYER) -> None:
         """Play ``count`` random actions on a copy of the association ``start``."""
         self.folder.mkdir(parents=True)
-        self.append("plan", {"start": str(start), "seed": seed, "count": count})
+        self.append("plan", {"start": str(start), "seed": seed, "count": count, "time": read_system_time().isoformat()})
         self._run(start, player)
 
     def replay(self, original: Session, player: tuple[str, ...] = PLAYER) -> None:
-        """Play the recorded actions of another session, from the same association."""
+        """Play the recorded actions of another session, from the same association and the same time."""
         (plan,) = original.read("plan")
         self.folder.mkdir(parents=True)
         self.append("plan", plan | {"count": len(original.list_actions())})
@@ -87,13 +104,13 @@ class Session:
                 self._run_step("damaged file", home, "-m", "secretariat", "--db", ASSOCIATION_FILE, "check")
 
     def _run_step(self, failure: str, home: Path, *arguments: str) -> None:
-        process = run_python(home, *arguments)
+        process = run_python(home, *arguments, now=self._find_clock_time())
         if process.returncode:
             trace = f"{process.stdout}{process.stderr}exit code {process.returncode}"
             self.append("findings", Finding(failure, len(self.list_actions()), trace))
 
 
-def run_python(home: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
+def run_python(home: Path, *arguments: str, now: datetime | None = None) -> subprocess.CompletedProcess[str]:
     """Run Python in ``home``, away from the developer's settings, documents, keyring and screen."""
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("XDG_", "SECRETARIAT_"))}
     folders = {"SECRETARIAT_HOME": home / "workstation", "TMPDIR": home / "tmp", "HOME": home, "USERPROFILE": home}
@@ -102,7 +119,7 @@ def run_python(home: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
         environment[name] = str(folder)
 
     environment |= {
-        OFFSET_VARIABLE: os.environ.get(OFFSET_VARIABLE, "0"),
+        OFFSET_VARIABLE: compute_offset(now or read_system_time()),
         "PYTHONPATH": str(_PROJECT),
         "PYTHONHASHSEED": "0",
         "PYTHONUTF8": "1",

@@ -1,20 +1,30 @@
-"""Choose the next action, with a preference for what is new and for what saves."""
+"""Choose the next action: an everyday task, or exploring with a preference for what is new and for what saves."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
+from collections.abc import Iterator
 from dataclasses import replace
+from datetime import UTC, datetime
 from random import Random
 
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QAbstractButton, QAbstractItemView, QDialog, QHeaderView, QWidget
+from PySide6.QtWidgets import QAbstractButton, QAbstractItemView, QDialog, QHeaderView, QTableView, QWidget
 
+from secretariat.core.clock import read_system_time
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.random_tester.controls import TEXT_FIELDS, Controls, list_menu_entries
+from tests.helpers.random_tester.everyday_work import NEW_SEASON, TASKS, Step, Task, list_saved_kinds
 from tests.helpers.random_tester.session import Action
-from tests.helpers.random_tester.values import ODD_TEXTS, invent_form_values, invent_valid_value, is_input
+from tests.helpers.random_tester.values import (
+    ODD_TEXTS,
+    invent_form_values,
+    invent_missing_values,
+    invent_valid_value,
+    is_input,
+)
 
 SETTINGS_SECTIONS = ("association", "features")
 _PATIENCE = 14  # actions on a page before the next visit
@@ -32,6 +42,14 @@ _FILL_SHARE = 0.8
 _KEY_SHARE = 0.08
 _MENU_BAR_SHARE = 0.03
 _ODD_TEXT_SHARE = 0.3
+_EXPLORING_SHARE = 0.35  # of the actions; the rest goes to everyday tasks
+_CARELESS_SHARE = 0.3  # of the first tries at a task's form, which then get other dates, options and odd texts
+_MAX_TASK_FORMS = 6  # forms and confirmations after a task's steps, retries included
+_GOES_ON = re.compile(r".*Button:(Valider le texte|Envoyer|Imprimer|Préparer|Enregistrer|Créer)")
+_DRAFTS_MODE = "QPushButton:Préparer des brouillons"
+# The clock moves to the end of a season, to the start of the next one, then to the next calendar year.
+_CLOCK_MONTHS = (6, 9, 1)
+_MIN_ACTIONS_PER_DAY = 10
 
 
 class Strategy:
@@ -45,22 +63,122 @@ class Strategy:
         self._visited_at = 0
         self._next_visit = 0
 
-    def extend_visit(self) -> None:
-        """Stay longer where something was saved, to reach the later steps of a task."""
-        self._next_visit = min(self._next_visit + _PATIENCE_PER_SAVE, self._visited_at + _MAX_VISIT_LENGTH)
+        self._explored_count = 0
+
+        self._tasks: list[Task] = []  # those not yet played in this round
+        self._task_actions: Iterator[Action] = iter(())
+        self._saved_kinds: set[str] = set()  # since the task began
+        self._front: QWidget | None = None
+        self._controls: Controls = {}
+
+        self._actions_per_day = count // (len(_CLOCK_MONTHS) + 1)
+        self._months = list(_CLOCK_MONTHS) if self._actions_per_day >= _MIN_ACTIONS_PER_DAY else []
+        self._next_day = self._actions_per_day
+
+    def note_save(self, message: str) -> None:
+        """End a task that has saved. When exploring, stay longer, to reach the steps that follow."""
+        self._saved_kinds.update(list_saved_kinds(message))
+        if self._next_visit:
+            self._next_visit = min(self._next_visit + _PATIENCE_PER_SAVE, self._visited_at + _MAX_VISIT_LENGTH)
 
     def choose(self, number: int, main: MainWindow, front: QWidget, controls: Controls) -> Action:
+        self._front = front
+        self._controls = controls
+
         if number > 0 and number == self._count - 1:
             action = Action("theme", "dark")
-        elif number >= self._next_visit:
+        elif number == self._count - 2:
+            action = Action("compare totals")
+        elif task_action := next(self._task_actions, None):
+            action = task_action
+        elif self._months and number >= self._next_day:
+            self._next_day += self._actions_per_day
+            action = self._start(self._change_day(self._months.pop(0)))
+        elif number < self._next_visit:
+            self._explored_count += 1
+            action = self._choose_form(front, controls) or self._choose_in_window(front, controls)
+        elif self._explored_count > number * _EXPLORING_SHARE:
+            action = self._start(self._play_task(self._choose_task()))
+        else:
             self._visited_at = number
             self._next_visit = number + _PATIENCE
             action = self._choose_visit(main)
-        else:
-            action = self._choose_form(front, controls) or self._choose_in_window(front, controls)
 
         self._uses[action.target] += 1
         return replace(action, file_choice=self._random.randrange(1000), window=front.windowTitle()[:40])
+
+    def _start(self, actions: Iterator[Action]) -> Action:
+        self._next_visit = 0
+        self._task_actions = actions
+        return next(actions)
+
+    def _change_day(self, month: int) -> Iterator[Action]:
+        """Compare the totals, move the clock to the next such month, and open a season if one is offered."""
+        yield Action("compare totals")
+
+        now = read_system_time()
+        year = now.year if month > now.month else now.year + 1
+        yield Action("clock", value=datetime(year, month, self._random.randint(1, 28), 8, tzinfo=UTC).isoformat())
+        yield from self._play_task(NEW_SEASON)
+
+    def _choose_task(self) -> Task:
+        if not self._tasks:
+            self._tasks = self._random.sample(TASKS, len(TASKS))
+        return self._tasks.pop()
+
+    def _play_task(self, task: Task) -> Iterator[Action]:
+        """Yield the actions of a task, each chosen from the controls that the previous one left on screen."""
+        self._saved_kinds.clear()
+        yield Action("visit", task.page)
+
+        for step in task.steps:
+            name = next((name for name in self._controls if re.match(step.pattern, name)), None)
+            if name is None and step.is_required:
+                return
+            if name is not None and (action := self._take_step(step, name)):
+                yield action
+
+        for attempt in range(_MAX_TASK_FORMS):
+            if task.kind in self._saved_kinds:
+                return
+            is_careless = attempt == 0 and self._random.random() < _CARELESS_SHARE
+            action = self._choose_way_on(is_careless=is_careless)
+            if action is None:
+                return
+            yield action
+
+    def _take_step(self, step: Step, name: str) -> Action | None:
+        """Return the action of a step, or None if it would change nothing."""
+        control = self._controls[name]
+        if step.verb == "clear":
+            return Action("enter", name, "") if control.text() else None
+        if step.verb == "enter":
+            return Action("enter", name, invent_valid_value(control, self._random))
+
+        if isinstance(control, QTableView):
+            rows_height = min(control.verticalHeader().length(), control.viewport().height())
+            down = self._random.random() * rows_height / control.viewport().height()
+            return Action(step.verb, name, [0.3, round(down, 2)])
+        if isinstance(control, QAbstractButton) and control.isChecked():
+            return None
+        return Action("click", name, [0, 0.5])
+
+    def _choose_way_on(self, *, is_careless: bool) -> Action | None:
+        """Fill the form in front, or else click the button that leads on."""
+        controls = self._controls
+        if _DRAFTS_MODE in controls and not controls[_DRAFTS_MODE].isChecked():
+            return Action("click", _DRAFTS_MODE, [0, 0.5])  # no mail server can be tested without a network
+
+        forms = _list_forms(self._front, controls)
+        if forms and any(map(is_input, controls.values())):
+            name = self._random.choice(list(forms))
+            invent = invent_form_values if is_careless else invent_missing_values
+            return Action("fill", name, invent(forms[name], controls, self._random))
+
+        for name, control in reversed(controls.items()):
+            if control.property("kind") == "primary" and (isinstance(self._front, QDialog) or _GOES_ON.match(name)):
+                return Action("click", name, [0, 0.5])
+        return None
 
     def _choose_visit(self, main: MainWindow) -> Action:
         pages = [key for key, spec in main._specs.items() if spec.tab] + list(SETTINGS_SECTIONS)
@@ -69,9 +187,7 @@ class Strategy:
 
     def _choose_form(self, front: QWidget, controls: Controls) -> Action | None:
         """Fill a form, less and less often while it stays open: it may be impossible to satisfy."""
-        forms = {name: control for name, control in controls.items() if isinstance(control, FormWidget)}
-        if not forms and isinstance(front, QDialog) and any(map(is_input, controls.values())):
-            forms = {name: front for name, control in controls.items() if control.property("kind") == "primary"}
+        forms = _list_forms(front, controls)
         if not forms:
             self._fills = 0
             return None
@@ -117,3 +233,11 @@ class Strategy:
         if isinstance(control, QAbstractItemView):
             return novelty * 4
         return novelty
+
+
+def _list_forms(front: QWidget, controls: Controls) -> dict[str, QWidget]:
+    """Return the forms by name. A dialog with fields but no form is listed under the name of its main button."""
+    forms = {name: control for name, control in controls.items() if isinstance(control, FormWidget)}
+    if not forms and isinstance(front, QDialog) and any(map(is_input, controls.values())):
+        return {name: front for name, control in controls.items() if control.property("kind") == "primary"}
+    return forms

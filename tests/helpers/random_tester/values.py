@@ -9,6 +9,7 @@ from random import Random
 from PySide6.QtWidgets import QComboBox, QLineEdit, QWidget
 
 from secretariat.core.clock import read_system_date
+from secretariat.features.dues.ui.payer_field import PayerNameEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.search_field import SearchField
@@ -69,6 +70,24 @@ def invent_form_values(form: QWidget, controls: Controls, random: Random) -> dic
     return values
 
 
+def invent_missing_values(form: QWidget, controls: Controls, random: Random) -> dict[str, str | int]:
+    """Return valid values for the missing and refused fields only, as somebody who wants the form saved."""
+    required = [form.fields[key].control for key in form._required] if isinstance(form, FormWidget) else []
+
+    values: dict[str, str | int] = {}
+    for name, control in controls.items():
+        if not is_input(control) or not form.isAncestorOf(control):
+            continue
+
+        is_refused = control.property("state") == "error"
+        is_needed = control in required or isinstance(control, MoneyEdit | PayerNameEdit)
+        if is_refused and isinstance(control, DateEdit):
+            values[name] = f"{read_system_date():%d/%m/%Y}"
+        elif is_refused or (is_needed and _is_empty(control)):
+            values[name] = invent_valid_value(control, random)
+    return values
+
+
 def _is_empty(control: QWidget) -> bool:
     if isinstance(control, QComboBox):
         return control.currentData() is None
@@ -101,6 +120,8 @@ def _list_expected_texts(control: QWidget) -> tuple[str, ...]:
             return ("", "a", "e", "ma")
         case NamePicker():
             return tuple(control.choices)
+        case PayerNameEdit():
+            return tuple(payer.name for payer in control._cache.list_payers())
         case QLineEdit() if control.text().isdecimal():
             return (control.text()[:-1] + "1",)
 

@@ -1,0 +1,160 @@
+"""Read the totals that several screens show, in order to compare them.
+
+The pages are those that the session used, so a total that was not reloaded after a change disagrees too.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Generator, Iterable, Iterator
+from decimal import Decimal
+
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.routes import DuesRoute
+from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rules.kinds import AccountingBasis, ReceivableKind
+from secretariat.features.members.rules.members import State
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+
+_AMOUNT = re.compile(r"\d[\d\u202f\xa0]*(?:,\d+)?")
+
+
+class ScreenTotals:
+    """Collect each figure from every screen that shows it. The readers yield while a page is loading."""
+
+    def __init__(self, main: MainWindow) -> None:
+        self._main = main
+        self.figures: defaultdict[str, dict[str, Decimal | int]] = defaultdict(dict)  # by name, then by screen
+
+    def list_disagreements(self) -> list[tuple[str, str]]:
+        """Return the name of each figure that has several values, and what each screen shows."""
+        return [
+            (name, text) for name, text in self.format_figures().items() if len(set(self.figures[name].values())) > 1
+        ]
+
+    def format_figures(self) -> dict[str, str]:
+        texts = {}
+        for name, values in self.figures.items():
+            texts[name] = "; ".join(f"{screen}: {value}" for screen, value in values.items())
+        return texts
+
+    def read(self) -> Iterator[None]:
+        yield from self._read_dues()
+        yield from self._read_debts()
+        yield from self._read_members()
+        yield from self._read_home()
+        yield from self._read_accounts()
+
+    def _open(self, key: str) -> Generator[None, None, Page]:
+        self._main.show_page(key)
+        page = self._main.page(key)
+        yield from _wait_for(page)
+        return page
+
+    def _read_dues(self) -> Iterator[None]:
+        page = yield from self._open("dues")
+        page.go_to(DuesRoute())  # back to the usual season
+        yield from _wait_for(page)
+        season = page.season.season
+        card = page.season.card
+
+        self.figures["dues requested"]["Cotisations"] = _parse_amount(card.asked._amount.text())
+        self.figures["dues received"]["Cotisations"] = _parse_amount(card.received._amount.text())
+        self.figures["dues left to pay"]["Cotisations"] = _parse_amount(card.owed._amount.text())
+        self.figures["earlier debts"]["Cotisations"] = season.totals.earlier
+        self.figures["renewals expected"]["Cotisations"] = season.totals.expected.amount
+
+        screen = "Cotisations, rows"
+        self.figures["dues requested"][screen] = _add(row.asked for row in season.rows)
+        self.figures["dues received"][screen] = _add(row.paid for row in season.rows)
+        self.figures["dues left to pay"][screen] = _add(row.balance for row in season.rows)
+        self.figures["earlier debts"][screen] = _add(row.earlier for row in season.rows)
+        self.figures["renewals expected"][screen] = _add(row.expected for row in season.rows)
+
+    def _read_debts(self) -> Iterator[None]:
+        if self._main.context.member_kind.has_organisations:  # a club has no such list
+            page = yield from self._open("debts")
+            rows = page.debts.list.model.rows
+            self.figures["dues of all years left to pay"]["À encaisser"] = _add(
+                row.owed for row in rows if row.is_for_dues
+            )
+
+    def _read_members(self) -> Iterator[None]:
+        page = yield from self._open("members")
+        if page.year is not None:
+            page.show_season(None)
+            yield from _wait_for(page)
+
+        # The footer's own text depends on the filters and on the width of the panel.
+        totals = page.footer_controller._calculate(None)
+        self.figures["dues requested"]["Adhérents"] = totals.asked
+        self.figures["dues left to pay"]["Adhérents"] = totals.owed
+        self.figures["earlier debts"]["Adhérents"] = totals.earlier
+        self.figures["renewals expected"]["Adhérents"] = totals.expected.amount
+        if not page.filtering.is_archived:
+            self.figures["active members"]["Adhérents"] = sum(row.state is State.ACTIVE for row in page.model.rows)
+
+    def _read_home(self) -> Iterator[None]:
+        page = yield from self._open("home")
+        self.figures["active members"]["Accueil"] = _parse_amount(page.figures["members"].shown.figure)
+
+        # Until dues are requested, the sentence has no amount.
+        amounts = _AMOUNT.findall(page.figures["dues"].shown.sentence)
+        received, requested, *_apart = amounts if len(amounts) > 1 else ("0", "0")
+        self.figures["dues received"]["Accueil"] = _parse_amount(received)
+        self.figures["dues requested"]["Accueil"] = _parse_amount(requested)
+
+    def _read_accounts(self) -> Iterator[None]:
+        if "accounts_tab" not in self._main.context.features:
+            return
+
+        page = yield from self._open("transactions")
+        book = page.book
+        label = self._main.page("dues").season.season.label
+        dues = [row for row in book.owed if row.kind is ReceivableKind.DUE]
+        self.figures["dues left to pay"]["Comptes"] = _add(row.balance - row.held for row in dues if row.year == label)
+        self.figures["dues of all years left to pay"]["Comptes"] = _add(row.balance - row.held for row in dues)
+
+        report_page = yield from self._open("financial_report")
+        report_page.show_year(book.financial_years.find(self._main.context.today()).key)
+        yield from _wait_for(report_page)
+        report = report_page.detail.report
+        self.figures["money in the accounts"]["Comptes"] = _add(account.balance for account in book.accounts)
+        self.figures["money in the accounts"]["Rapport financier"] = _add(row.closing for row in report.accounts)
+
+        # The list of transactions is on the cash basis, whatever the report's.
+        if report.basis is AccountingBasis.CASH:
+            self.figures["income"]["Rapport financier"] = report.income
+            self.figures["expenses"]["Rapport financier"] = report.expenses
+            yield from self._read_transactions(
+                TransactionFilter(first_on=report.period.first_on, last_on=report.period.last_on)
+            )
+
+    def _read_transactions(self, period: TransactionFilter) -> Iterator[None]:
+        page = yield from self._open("transactions")
+        page.choice.choose("transactions")
+        page.transactions.set_filter(period)
+        yield from _wait_for(page)
+
+        listing = page.transactions._listing
+        received = _add(line.income for line in listing.lines)
+        self.figures["income"]["Comptes"] = received + listing.held_at_start - listing.held_at_end
+        self.figures["expenses"]["Comptes"] = _add(line.expense for line in listing.lines)
+
+
+def _wait_for(page: QWidget) -> Iterator[None]:
+    yield
+    while any(query.is_loading for query in page.findChildren(LiveQuery)):
+        yield
+
+
+def _add(amounts: Iterable[Decimal]) -> Decimal:
+    return sum(amounts, Decimal())
+
+
+def _parse_amount(text: str) -> Decimal:
+    return Decimal("".join(_AMOUNT.search(text)[0].split()).replace(",", "."))
