@@ -25,6 +25,7 @@ from PySide6.QtWidgets import (
 )
 from shiboken6 import isValid
 
+from secretariat.features.dues.ui.payer_field import PayerNameEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.random_tester.session import Action
 
@@ -133,6 +134,8 @@ def _fill(controls: Controls, values: dict[str, str | int]) -> None:
         # A choice may hide the fields after it.
         if name in controls and is_usable(controls[name]):
             _enter(controls[name], value)
+            if isinstance(controls[name], PayerNameEdit):
+                press(controls[name], "Return")  # chooses the first suggestion
             _close_popups()
 
 

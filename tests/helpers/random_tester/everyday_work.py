@@ -46,7 +46,8 @@ def _filter_list(chip: str) -> tuple[Step, ...]:
 _MEMBER_ROW = "RowTableView:Adhérents"
 _DUE_ROW = "RowTableView:Cotisations"
 
-NEW_SEASON = Task("rates or call", "dues", (Step(".*Button:(Nouvelle saison|Demander les cotisations)"),))
+NEW_SEASON = Task("rates or call", "dues", (Step(".*Button:Nouvelle saison"),))
+NEW_CALL = Task("rates or call", "dues", (Step(".*Button:Autres actions"), Step(r"QAction:Demander les cotisations")))
 TASKS = (
     Task("payment", "dues", (*_filter_list("Pas payé"), Step(_DUE_ROW), Step(".*Button:A payé"))),
     Task(

@@ -10,13 +10,21 @@ from datetime import UTC, datetime
 from random import Random
 
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QAbstractButton, QAbstractItemView, QDialog, QHeaderView, QTableView, QWidget
+from PySide6.QtWidgets import (
+    QAbstractButton,
+    QAbstractItemView,
+    QDialog,
+    QHeaderView,
+    QRadioButton,
+    QTableView,
+    QWidget,
+)
 
 from secretariat.core.clock import read_system_time
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.random_tester.controls import TEXT_FIELDS, Controls, list_menu_entries
-from tests.helpers.random_tester.everyday_work import NEW_SEASON, TASKS, Step, Task, list_saved_kinds
+from tests.helpers.random_tester.everyday_work import NEW_CALL, NEW_SEASON, TASKS, Step, Task, list_saved_kinds
 from tests.helpers.random_tester.session import Action
 from tests.helpers.random_tester.values import (
     ODD_TEXTS,
@@ -46,6 +54,7 @@ _EXPLORING_SHARE = 0.35  # of the actions; the rest goes to everyday tasks
 _CARELESS_SHARE = 0.3  # of the first tries at a task's form, which then get other dates, options and odd texts
 _MAX_TASK_FORMS = 6  # forms and confirmations after a task's steps, retries included
 _GOES_ON = re.compile(r".*Button:(Valider le texte|Envoyer|Imprimer|Préparer|Enregistrer|Créer)")
+_DISCARD = "PlainButton:Effacer la saisie"
 _DRAFTS_MODE = "QPushButton:Préparer des brouillons"
 # The clock moves to the end of a season, to the start of the next one, then to the next calendar year.
 _CLOCK_MONTHS = (6, 9, 1)
@@ -93,7 +102,7 @@ class Strategy:
             action = task_action
         elif self._months and number >= self._next_day:
             self._next_day += self._actions_per_day
-            action = self._start(self._change_day(self._months.pop(0)))
+            action = self._start(self._change_day(main, self._months.pop(0)))
         elif number < self._next_visit:
             self._explored_count += 1
             action = self._choose_form(front, controls) or self._choose_in_window(front, controls)
@@ -112,14 +121,15 @@ class Strategy:
         self._task_actions = actions
         return next(actions)
 
-    def _change_day(self, month: int) -> Iterator[Action]:
+    def _change_day(self, main: MainWindow, month: int) -> Iterator[Action]:
         """Compare the totals, move the clock to the next such month, and open a season if one is offered."""
         yield Action("compare totals")
 
         now = read_system_time()
         year = now.year if month > now.month else now.year + 1
         yield Action("clock", value=datetime(year, month, self._random.randint(1, 28), 8, tzinfo=UTC).isoformat())
-        yield from self._play_task(NEW_SEASON)
+        is_club = not main.context.member_kind.has_organisations
+        yield from self._play_task(NEW_SEASON if is_club else NEW_CALL)
 
     def _choose_task(self) -> Task:
         if not self._tasks:
@@ -147,6 +157,10 @@ class Strategy:
                 return
             yield action
 
+        # A form keeps its input, which would be refused again in each later task.
+        if _DISCARD in self._controls:
+            yield Action("click", _DISCARD, [0, 0.5])
+
     def _take_step(self, step: Step, name: str) -> Action | None:
         """Return the action of a step, or None if it would change nothing."""
         control = self._controls[name]
@@ -168,6 +182,9 @@ class Strategy:
         controls = self._controls
         if _DRAFTS_MODE in controls and not controls[_DRAFTS_MODE].isChecked():
             return Action("click", _DRAFTS_MODE, [0, 0.5])  # no mail server can be tested without a network
+
+        if choices := _list_missing_choices(controls):
+            return Action("click", self._random.choice(choices), [0, 0.5])
 
         forms = _list_forms(self._front, controls)
         if forms and any(map(is_input, controls.values())):
@@ -233,6 +250,15 @@ class Strategy:
         if isinstance(control, QAbstractItemView):
             return novelty * 4
         return novelty
+
+
+def _list_missing_choices(controls: Controls) -> list[str]:
+    """Return the radio buttons of a refused field in which none is checked, such as the season of a new member."""
+    radios = [name for name, control in controls.items() if isinstance(control, QRadioButton)]
+    refused = [name for name in radios if controls[name].parent().property("state") == "error"]
+    if any(controls[name].isChecked() for name in refused):
+        return []
+    return refused
 
 
 def _list_forms(front: QWidget, controls: Controls) -> dict[str, QWidget]:

@@ -13,6 +13,7 @@ from decimal import Decimal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.routes import DuesRoute
+from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.kinds import AccountingBasis, ReceivableKind
 from secretariat.features.members.rules.members import State
@@ -28,6 +29,7 @@ class ScreenTotals:
 
     def __init__(self, main: MainWindow) -> None:
         self._main = main
+        self._usual_season = ""  # the label of the one that Cotisations and Accueil show first
         self.figures: defaultdict[str, dict[str, Decimal | int]] = defaultdict(dict)  # by name, then by screen
 
     def list_disagreements(self) -> list[tuple[str, str]]:
@@ -60,20 +62,40 @@ class ScreenTotals:
         page.go_to(DuesRoute())  # back to the usual season
         yield from _wait_for(page)
         season = page.season.season
-        card = page.season.card
+        self._usual_season = season.label
+        self._read_season(page.season)
 
-        self.figures["dues requested"]["Cotisations"] = _parse_amount(card.asked._amount.text())
-        self.figures["dues received"]["Cotisations"] = _parse_amount(card.received._amount.text())
-        self.figures["dues left to pay"]["Cotisations"] = _parse_amount(card.owed._amount.text())
-        self.figures["earlier debts"]["Cotisations"] = season.totals.earlier
-        self.figures["renewals expected"]["Cotisations"] = season.totals.expected.amount
+        # Until a network requests the dues of a new year, Cotisations shows the last call and Adhérents the new year.
+        if season.year != season.running_year:
+            page.season.show_year(season.running_year)
+            yield from _wait_for(page)
+            self._read_season(page.season)
+            page.season.show_year(None)
 
-        screen = "Cotisations, rows"
-        self.figures["dues requested"][screen] = _add(row.asked for row in season.rows)
-        self.figures["dues received"][screen] = _add(row.paid for row in season.rows)
-        self.figures["dues left to pay"][screen] = _add(row.balance for row in season.rows)
-        self.figures["earlier debts"][screen] = _add(row.earlier for row in season.rows)
-        self.figures["renewals expected"][screen] = _add(row.expected for row in season.rows)
+    def _read_season(self, view: SeasonView) -> None:
+        season = view.season
+        self._note_dues(
+            "Cotisations",
+            season.label,
+            requested=_parse_amount(view.card.asked._amount.text()),
+            received=_parse_amount(view.card.received._amount.text()),
+            left=_parse_amount(view.card.owed._amount.text()),
+            earlier=season.totals.earlier,
+            expected=season.totals.expected.amount,
+        )
+        self._note_dues(
+            "Cotisations, rows",
+            season.label,
+            requested=_add(row.asked for row in season.rows),
+            received=_add(row.paid for row in season.rows),
+            left=_add(row.balance for row in season.rows),
+            earlier=_add(row.earlier for row in season.rows),
+            expected=_add(row.expected for row in season.rows),
+        )
+
+    def _note_dues(self, screen: str, season: str, **amounts: Decimal) -> None:
+        for name, amount in amounts.items():
+            self.figures[f"dues {season}, {name}"][screen] = amount
 
     def _read_debts(self) -> Iterator[None]:
         if self._main.context.member_kind.has_organisations:  # a club has no such list
@@ -91,10 +113,14 @@ class ScreenTotals:
 
         # The footer's own text depends on the filters and on the width of the panel.
         totals = page.footer_controller._calculate(None)
-        self.figures["dues requested"]["Adhérents"] = totals.asked
-        self.figures["dues left to pay"]["Adhérents"] = totals.owed
-        self.figures["earlier debts"]["Adhérents"] = totals.earlier
-        self.figures["renewals expected"]["Adhérents"] = totals.expected.amount
+        self._note_dues(
+            "Adhérents",
+            totals.label,
+            requested=totals.asked,
+            left=totals.owed,
+            earlier=totals.earlier,
+            expected=totals.expected.amount,
+        )
         if not page.filtering.is_archived:
             self.figures["active members"]["Adhérents"] = sum(row.state is State.ACTIVE for row in page.model.rows)
 
@@ -105,8 +131,9 @@ class ScreenTotals:
         # Until dues are requested, the sentence has no amount.
         amounts = _AMOUNT.findall(page.figures["dues"].shown.sentence)
         received, requested, *_apart = amounts if len(amounts) > 1 else ("0", "0")
-        self.figures["dues received"]["Accueil"] = _parse_amount(received)
-        self.figures["dues requested"]["Accueil"] = _parse_amount(requested)
+        self._note_dues(
+            "Accueil", self._usual_season, received=_parse_amount(received), requested=_parse_amount(requested)
+        )
 
     def _read_accounts(self) -> Iterator[None]:
         if "accounts_tab" not in self._main.context.features:
@@ -114,9 +141,9 @@ class ScreenTotals:
 
         page = yield from self._open("transactions")
         book = page.book
-        label = self._main.page("dues").season.season.label
         dues = [row for row in book.owed if row.kind is ReceivableKind.DUE]
-        self.figures["dues left to pay"]["Comptes"] = _add(row.balance - row.held for row in dues if row.year == label)
+        left = _add(row.balance - row.held for row in dues if row.year == self._usual_season)
+        self._note_dues("Comptes", self._usual_season, left=left)
         self.figures["dues of all years left to pay"]["Comptes"] = _add(row.balance - row.held for row in dues)
 
         report_page = yield from self._open("financial_report")

@@ -79,10 +79,12 @@ def invent_missing_values(form: QWidget, controls: Controls, random: Random) -> 
         if not is_input(control) or not form.isAncestorOf(control):
             continue
 
-        is_refused = control.property("state") == "error"
+        is_refused = "error" in (control.property("state"), control.parent().property("state"))  # of several controls
         is_needed = control in required or isinstance(control, MoneyEdit | PayerNameEdit)
         if is_refused and isinstance(control, DateEdit):
             values[name] = f"{read_system_date():%d/%m/%Y}"
+        elif is_refused and not is_needed and isinstance(control, TEXT_FIELDS) and not _is_empty(control):
+            values[name] = ""
         elif is_refused or (is_needed and _is_empty(control)):
             values[name] = invent_valid_value(control, random)
     return values
