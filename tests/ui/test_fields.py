@@ -396,6 +396,19 @@ def test_leaving_a_form_keeps_a_draft_that_is_offered_again_until_it_is_saved(ed
     assert editor.form.value("name") == ""
 
 
+def test_a_field_that_changes_as_a_saved_form_closes_leaves_no_draft(editor: FormPanel, qtbot: QtBot) -> None:
+    name = editor.form.fields["name"].control
+    qtbot.keyClicks(name, "Tramont")
+    # A name picker completes its text like this when closing takes the focus from it.
+    editor.closed.connect(lambda: qtbot.keyClicks(name, "ane"))
+
+    editor.close_after_save()
+    editor.flush_draft()
+    editor.begin({"name": ""})
+
+    assert editor.form.value("name") == ""
+
+
 def test_drafts_are_persisted_only_when_they_change(app_theme: Theme) -> None:
     saved: list[dict[str, dict[str, Any]]] = []
     drafts = FormDrafts(persist=saved.append)

@@ -68,6 +68,11 @@ class FormDraft(QObject):
         self._drafts.discard(self._name)
         self.kept_changed.emit(False)
 
+    def end(self) -> None:
+        """Delete the draft of a form that is closing, and keep no other until ``begin``."""
+        self.discard()
+        self._name = ""  # a field may still change as it loses the focus, which would bring the draft back
+
     def _is_saved(self, draft: Mapping[str, Any]) -> bool:
         """Return whether every change that a draft holds is already among the saved values."""
         changed_keys = draft.get(ORIGINAL_VALUES_KEY, {})

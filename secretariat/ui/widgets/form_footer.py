@@ -65,7 +65,7 @@ class FormFooter(QWidget):
         """Offer to discard a draft and ``close`` the form. Call it before the draft begins."""
 
         def discard() -> None:
-            draft.discard()
+            draft.end()
             close()
 
         self.offer_discard(discard)

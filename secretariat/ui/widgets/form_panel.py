@@ -132,7 +132,7 @@ class FormPanel(QFrame, FormFrame):
 
     def discard_and_close(self) -> None:
         """Close the panel and delete its draft."""
-        self._draft.discard()
+        self._draft.end()
         self.closed.emit()
 
     def keep_draft(self) -> None:
