@@ -13,8 +13,10 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.queries import load_currency
 from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.queries.matching_context import load_recorded_refunds
 from secretariat.features.bank.queries.reconciliation_lines import load_unmatched_lines
-from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN
+from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, ParsedBankLine
+from secretariat.features.bank.rules.matchers.recorded_refunds import RecordedRefundMatcher
 from secretariat.features.bank.rules.matchers.scores import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.bank.rules.proposals import MatchKind
@@ -32,6 +34,11 @@ def confirm_new_entry(session: Session, line: BankMovement, command: MatchLine, 
         text = _(
             "The same sum was entered with a later date, and is proposed for this line. If it is the same money, "
             "choose that proposal, or it will be counted twice."
+        )
+    elif _may_hold_refund(session, line):
+        text = _(
+            "A refund already entered may be part of this line. If so, match the line with that refund, or it will be "
+            "counted twice."
         )
     elif total := _sum_expected_cheques(session, line):
         text = _(
@@ -65,6 +72,13 @@ def _has_postdated_proposal(session: Session, line: BankMovement, today: date) -
         if row.id == line.id:
             return any(proposal.is_postdated for proposal in row.proposals)
     return False
+
+
+def _may_hold_refund(session: Session, line: BankMovement) -> bool:
+    if line.amount >= 0:
+        return False
+    refunds = load_recorded_refunds(session, line.booked_on - timedelta(days=MAX_GAP_DAYS))
+    return RecordedRefundMatcher(refunds).may_be_in(ParsedBankLine(line))
 
 
 def _sum_expected_cheques(session: Session, line: BankMovement) -> Decimal:

@@ -53,10 +53,12 @@ from secretariat.features.ledger.models import (
     Budget,
     ClaimWaiver,
     ConversionNote,
+    Credit,
     FinanceCategory,
     Payment,
     Receivable,
     ReceivableAdjustment,
+    Refund,
     Split,
     Transaction,
     TreasurerComment,
@@ -212,6 +214,7 @@ class LedgerService(BaseService):
                 _label_cancelled_payment(unit, unit.get(Transaction, next(iter(transaction_ids))))
             release_lines(unit, transaction_ids)
             for transaction_id in transaction_ids:
+                _report_restored_credit(unit, unit.get(Transaction, transaction_id))
                 withdraw_transaction(unit, {"id": transaction_id})
 
     def set_cleared(self, transaction_ids: Collection[int], is_cleared: bool, account_id: int | None = None) -> None:
@@ -407,6 +410,18 @@ def _label_cancelled_payment(unit: WriteUnit, transaction: Transaction) -> None:
     if isinstance(transaction, Payment) and (name := get_payer_name(unit, transaction)):
         amount = format_money(transaction.amount, load_currency(unit.session))
         unit.label(N_("Payment of {amount} cancelled for {name}"), amount=amount, name=name)
+
+
+def _report_restored_credit(unit: WriteUnit, transaction: Transaction) -> None:
+    """Tell the user, before a refund of credit is deleted, that its payer gets the credit back."""
+    if not isinstance(transaction, Refund):
+        return
+
+    query = select(Split.amount).join(Credit, Credit.id == Split.receivable_id)
+    if refunded := unit.session.scalar(query.where(Split.transaction_id == transaction.id)):
+        name = get_payer_name(unit, unit.get(Transaction, transaction.payment_id))
+        amount = format_money(-refunded, load_currency(unit.session))
+        unit.notices.append(_("{name} has a credit of {amount} again.", name=name, amount=amount))
 
 
 def _load_own_receivable(unit: WriteUnit, receivable_id: int, version: int | None = None) -> Receivable:

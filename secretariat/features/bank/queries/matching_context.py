@@ -29,6 +29,7 @@ from secretariat.features.bank.rules.matching_types import (
     MatchingContext,
     MemberHeldCheque,
     PastMatch,
+    RecordedRefund,
     StatedPayout,
     TypedTransaction,
     UnmatchedDeposit,
@@ -121,7 +122,8 @@ def load_matching_context(
         today=today or date.min,
         online_balances=_load_online_balances(session, accounts),
         uncalled=list(iter_uncalled_dues(session, since, today, lines)) if today else (),
-        credits=list(_iter_credits(session, first_on)),
+        credits=list(_iter_credits(session)),
+        refunds=load_recorded_refunds(session, first_on),
         held_cheques=[
             MemberHeldCheque(party_id, cheque.amount, cheque.until)
             for cheque in load_held_cheques(session)
@@ -396,7 +398,7 @@ def _iter_typed_transactions(
     session: Session, since: date, categories: Mapping[int, Counterpart], accounts: Mapping[int, Counterpart]
 ) -> Iterator[TypedTransaction]:
     """Yield the unnumbered transactions that no bank line confirms; a transfer once for each side."""
-    # The refunds of numbered payments are offered with the credits.
+    # The refunds of numbered payments come from ``load_recorded_refunds``.
     unnumbered = alias(Transaction, "unnumbered")
     is_refund = (Transaction.kind == TransactionKind.REFUND) & Transaction.payment_id.in_(
         select(unnumbered.id).where(unnumbered.number.is_(None))
@@ -438,8 +440,8 @@ def _iter_typed_transactions(
                 yield side
 
 
-def _iter_credits(session: Session, since: date) -> Iterator[MatchableCredit]:
-    """Yield the unallocated credit of payments, oldest first, then the refunds without a bank line."""
+def _iter_credits(session: Session) -> Iterator[MatchableCredit]:
+    """Yield the unallocated credit of payments, oldest first."""
     payment = alias(Payment, "original")
     columns = (payment.id, payment.number, payment.party_id, func.coalesce(Party.name, payment.payer))
     named = select(*columns).select_from(payment).outerjoin(Party, Party.id == payment.party_id)
@@ -452,9 +454,16 @@ def _iter_credits(session: Session, since: date) -> Iterator[MatchableCredit]:
         for payment_id, number, party_id, name in session.execute(named.where(condition).order_by(payment.id)):
             yield MatchableCredit(payment_id, number, party_id, name, amounts_by_payment[payment_id])
 
-    refunds = named.add_columns(-Refund.amount, Refund.id, Refund.paid_on).join(Refund, Refund.payment_id == payment.id)
-    refunds = refunds.where(Refund.paid_on >= since, Refund.method != PaymentMethod.CASH, is_unmatched())
-    yield from map(MatchableCredit._make, session.execute(refunds.order_by(Refund.id)))
+
+def load_recorded_refunds(session: Session, since: date) -> list[RecordedRefund]:
+    """Load the refunds of payments that no bank line confirms, apart from those in cash."""
+    payment = alias(Payment, "original")
+    name = func.coalesce(Party.name, payment.payer)
+    query = select(Refund.id, payment.number, payment.party_id, name, Refund.amount, Refund.paid_on)
+    query = query.select_from(payment).outerjoin(Party, Party.id == payment.party_id)
+    query = query.join(Refund, Refund.payment_id == payment.id)
+    query = query.where(Refund.paid_on >= since, Refund.method != PaymentMethod.CASH, is_unmatched())
+    return list(map(RecordedRefund._make, session.execute(query.order_by(Refund.id))))
 
 
 def _iter_past_matches(

@@ -177,15 +177,24 @@ class TypedTransaction(NamedTuple):
 
 
 class MatchableCredit(NamedTuple):
-    """Describe a payment's unallocated credit or, with ``refund_id``, a refund without a bank line yet."""
+    """Describe a payment's unallocated credit."""
 
     payment_id: int
     number: str
     party_id: int | None
     name: str
     amount: Decimal
-    refund_id: int | None = None
-    refunded_on: date | None = None
+
+
+class RecordedRefund(NamedTuple):
+    """Describe a refund of the payment ``number`` that has no bank line yet; its amount is negative."""
+
+    id: int
+    number: str
+    party_id: int | None
+    name: str
+    amount: Decimal
+    paid_on: date
 
 
 class MemberHeldCheque(NamedTuple):
@@ -228,6 +237,7 @@ class MatchingContext:
     payments: Sequence[MatchablePayment] = ()
     deposit_slips: Sequence[UnmatchedDeposit] = ()
     credits: Sequence[MatchableCredit] = ()
+    refunds: Sequence[RecordedRefund] = ()
     held_cheques: Sequence[MemberHeldCheque] = ()
     receivables: Sequence[MatchableDue] = ()
     typed: Sequence[TypedTransaction] = ()

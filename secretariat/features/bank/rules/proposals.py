@@ -12,6 +12,7 @@ from secretariat.features.bank.rules.matching_types import (
     Counterpart,
     MatchableDue,
     MatchablePayment,
+    RecordedRefund,
     TypedTransaction,
     UnmatchedDeposit,
 )
@@ -207,6 +208,13 @@ def build_payment_share(payment: MatchablePayment) -> BankLineShare:
     """Build the share that confirms a recorded payment."""
     return BankLineShare(
         MatchKind.PAYMENT, payment.amount, transaction_id=payment.id, name=payment.name, number=payment.number
+    )
+
+
+def build_refund_share(refund: RecordedRefund) -> BankLineShare:
+    """Build the share that confirms a recorded refund."""
+    return BankLineShare(
+        MatchKind.CREDIT, refund.amount, transaction_id=refund.id, name=refund.name, number=refund.number
     )
 
 

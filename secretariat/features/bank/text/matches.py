@@ -120,8 +120,9 @@ def format_match_confirmation(line: BankMovement, shares: Sequence[BankLineShare
     if first.kind is MatchKind.BOUNCE:
         amount = format_bank_amount(-first.amount, currency)
         return _("The payment from {name} bounced. {amount} is owed again.", name=first.name, amount=amount)
-    if first.kind in (MatchKind.REFUND, MatchKind.CREDIT):
-        return _("{amount} refunded to {name}", amount=amount, name=first.name) + "."
+    if first.kind is MatchKind.REFUND or all(share.kind is MatchKind.CREDIT for share in shares):
+        names = format_list(list(dict.fromkeys(share.name for share in shares if share.name)))
+        return _("{amount} refunded to {name}", amount=amount, name=names) + "."
     if first.kind is MatchKind.IGNORED:
         return _("Line of {amount} ignored: it stays in the list.", amount=amount)
 

@@ -408,8 +408,7 @@ class LineMatchPane(Panel):
 
         def on_loaded(proposals: Sequence[BankMatchProposal]) -> None:
             if self.row is not None and self.row.id == line.id:
-                empty_message = _("This member has no payment of this amount. Choose a category for the line.")
-                self.problem.set_result("warn", "" if proposals else empty_message)
+                self.problem.set_result("warn", "" if proposals else _explain_no_member_proposal(line))
                 self._show_proposals(proposals or line.proposals, 0 if proposals else None)
                 self.editing_finished.emit()
 
@@ -477,3 +476,13 @@ class LineMatchPane(Panel):
             self.on_escape()
         elif is_in_field or not self.handle_key(event):
             super().keyPressEvent(event)
+
+
+def _explain_no_member_proposal(line: ReconciliationLineRow) -> str:
+    if line.line.amount > 0:
+        return _("This member has no payment of this amount. Choose a category for the line.")
+    # With a category, the refund would count twice once the dues are corrected.
+    return _(
+        "This member has no refund of this amount. If the line refunds dues, record the refund in Dues instead of "
+        "choosing a category."
+    )

@@ -10,10 +10,6 @@ from secretariat.core.i18n import N_
 from secretariat.features.bank.rules.line_text_parsing import (
     ParsedBankLine,
 )
-from secretariat.features.bank.rules.matchers.scores import (
-    CASHING_DAYS,
-    UNNAMED_SCORE,
-)
 from secretariat.features.bank.rules.matching_types import BankMovement, MatchableCredit, MatchingContext
 from secretariat.features.bank.rules.payer_identification import MemberCandidate
 from secretariat.features.bank.rules.proposals import (
@@ -31,55 +27,49 @@ _MAX_CREDITS = 5
 
 
 # These change the payer's score.
-_RECORDED_BONUS = 2
 _EXACT_BONUS = 1
 _PARTIAL_REFUND_PENALTY = 14
 
 
 class CreditRefundMatcher:
-    """Match bank lines with unallocated credit and with refunds entered by hand."""
+    """Match bank lines with unallocated credit, which they refund."""
 
     def __init__(self, context: MatchingContext) -> None:
         self._by_party: defaultdict[int | None, list[MatchableCredit]] = defaultdict(list)
         self._by_amount: defaultdict[Decimal, list[MatchableCredit]] = defaultdict(list)
         for credit in context.credits:
             self._by_party[credit.party_id].append(credit)
-            if credit.refund_id is not None or credit.party_id is None:
+            if credit.party_id is None:
                 self._by_amount[credit.amount].append(credit)
 
     def propose(self, line: BankMovement, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
-        """Propose a member's recorded refund of the line's amount, or a new one from the oldest credit on."""
+        """Propose a new refund to a member, from her oldest credit on."""
         return _propose_refunds(line, self._by_party.get(candidate.party_id, ()), candidate.score, candidate.clues)
 
     def propose_for_non_members(self, parsed: ParsedBankLine) -> Iterator[BankMatchProposal]:
-        """Propose refunds for a line that names no member, by payer name or by a nearby refund date."""
+        """Propose refunds for a line that names no member, by payer name."""
         line = parsed.line
         for credit in self._by_amount.get(-line.amount, [])[-_MAX_CREDITS:]:
             if parsed.mentions(credit.name):
                 yield from _propose_refunds(line, [credit], PROBABLE_SCORE, (build_name_clue(credit.name),))
-            elif credit.refunded_on and abs((line.booked_on - credit.refunded_on).days) <= CASHING_DAYS:
-                yield from _propose_refunds(line, [credit], UNNAMED_SCORE, ())
 
 
 def _propose_refunds(
     line: BankMovement, payer_credits: Iterable[MatchableCredit], score: int, clues: Sequence[Clue]
 ) -> Iterator[BankMatchProposal]:
-    """Propose each recorded refund of the line's amount, then a new refund if the credits cover it."""
+    """Propose a new refund if the credits cover the line."""
     shares = []
     rest = -line.amount
     total_credit = ZERO
     for credit in payer_credits:
-        share = BankLineShare(MatchKind.CREDIT, line.amount, name=credit.name, number=credit.number)
-        if credit.refund_id is None:
-            total_credit += credit.amount
-            if part := min(rest, credit.amount):
-                shares.append(share._replace(amount=-part, payment_id=credit.payment_id))
-                rest -= part
-        elif credit.amount == -line.amount:
-            clue = Clue(ClueTopic.AMOUNT, "for", N_("refund entered for {day}"), {"day": credit.refunded_on})
-            yield BankMatchProposal(
-                (share._replace(transaction_id=credit.refund_id),), score + _RECORDED_BONUS, (*clues, clue)
+        total_credit += credit.amount
+        if part := min(rest, credit.amount):
+            shares.append(
+                BankLineShare(
+                    MatchKind.CREDIT, -part, payment_id=credit.payment_id, name=credit.name, number=credit.number
+                )
             )
+            rest -= part
     if rest:
         return
 

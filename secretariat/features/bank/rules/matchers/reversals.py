@@ -18,6 +18,7 @@ from secretariat.features.bank.rules.matchers.evidence import (
     build_number_clue,
     strip_leading_zeros,
 )
+from secretariat.features.bank.rules.matchers.recorded_refunds import RecordedRefundMatcher
 from secretariat.features.bank.rules.matchers.scores import (
     ABOVE_PROBABLE_SCORE,
     MAX_CANDIDATES,
@@ -59,6 +60,7 @@ class ReversalMatcher:
         self._open_on = context.open_on
         self._categories = context.categories
         self._credits = CreditRefundMatcher(context)
+        self._refunds = RecordedRefundMatcher(context.refunds)
 
         # The payments that a line may reverse; each list is in order of date.
         self._paid_by_party: defaultdict[tuple[int | None, Decimal], list[MatchablePayment]] = defaultdict(list)
@@ -89,6 +91,7 @@ class ReversalMatcher:
         else:
             kind = MatchKind.REFUND
             scored_payments = self._score_payments_by_payer(parsed, candidates, is_bounce=False)
+            yield from self._refunds.propose(parsed, candidates)
             yield from self._propose_credit_refunds(parsed, candidates)
 
         line = parsed.line
