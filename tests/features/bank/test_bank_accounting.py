@@ -617,6 +617,21 @@ def test_a_deposit_line_matches_a_slip_plus_a_typed_cheque(app: Application, bru
     assert get_balances_by_account(app) == before
 
 
+def test_a_deposit_line_matches_its_cheques_after_one_of_them_bounced(app: Application, brume_due_id: int) -> None:
+    cheque_ids = [
+        pay(app, brume_due_id, 600, MAY_3, method=PaymentMethod.CHEQUE),
+        pay(app, None, 35, MAY_3, method=PaymentMethod.CHEQUE, payer="Inconnu"),
+    ]
+    _deposit, bounce = import_bank_lines(app, "05/05/2027;REMISE CHEQUES;;635,00", "09/05/2027;CHEQUE IMPAYE;600,00;")
+    accept_first_proposals(app, bounce)
+
+    (deposit,) = app.service(BankService).unmatched_lines()
+    assert [[share.transaction_id for share in proposal.shares] for proposal in deposit.proposals] == [cheque_ids]
+
+    accept_first_proposals(app, deposit)
+    assert get_balances_by_account(app) == {"Banque": 35}
+
+
 @pytest.mark.parametrize(
     ("is_locked", "account_on_may_10"), [(False, "Livret"), (True, "Banque")], ids=["open period", "locked period"]
 )

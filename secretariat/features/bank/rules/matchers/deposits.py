@@ -71,12 +71,12 @@ class DepositMatcher:
 
         # The payments that a line may confirm; each list is in order of date.
         self._awaited: defaultdict[Decimal, list[MatchablePayment]] = defaultdict(list)
-        self._in_hand: list[MatchablePayment] = []
+        self._loose_cheques: list[MatchablePayment] = []
         for payment in sort_by_date(context.payments):
             if payment.is_awaited:
                 self._awaited[payment.amount].append(payment)
-                if payment.is_cheque and payment.account_id is None and payment.ended_on is None:
-                    self._in_hand.append(payment)
+                if payment.is_cheque and payment.account_id is None:
+                    self._loose_cheques.append(payment)
 
     def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
         """Propose deposit slips with the line's total and, if it names no member, payments of a nearby date."""
@@ -150,10 +150,14 @@ class DepositMatcher:
         """Propose slips and cheques on no slip that add up to a line; failing that, a slip and something else."""
         near = (slip for slip in self._slips if abs(line.booked_on - slip.deposited_on).days <= USUAL_GAP_DAYS)
         slips = [build_slip_share(slip) for slip in near if slip.total < line.amount][-MAX_CANDIDATES:]
-        cheques = [build_payment_share(cheque) for cheque in self._in_hand if cheque.paid_on <= line.booked_on]
 
-        combined = [shares for shares in _iter_mixed_deposits(line.amount, slips, cheques) if len(shares) > 1]
-        for shares in combined:
+        combined = []
+        for cheques in self._list_possible_cheques(line):
+            cheque_shares = [build_payment_share(cheque) for cheque in cheques]
+            combined += [
+                shares for shares in _iter_mixed_deposits(line.amount, slips, cheque_shares) if len(shares) > 1
+            ]
+        for shares in dict.fromkeys(combined):
             yield BankMatchProposal(shares, ABOVE_PROBABLE_SCORE, (build_sum_clue(shares),))
         if combined:
             return
@@ -163,6 +167,20 @@ class DepositMatcher:
             clue = Clue(ClueTopic.AMOUNT, "open", N_("{rest} more than the deposit (press R to split)"), {"rest": rest})
             other = build_category_share(rest, self._categories[CategoryKey.OTHER_INCOME])
             yield BankMatchProposal((slip, other), WEAK_SCORE, (clue,))
+
+    def _list_possible_cheques(self, line: BankMovement) -> tuple[list[MatchablePayment], list[MatchablePayment]]:
+        """List the cheques on no slip that a deposit may hold: without those that were reversed since, then with them.
+
+        A cheque that bounced was deposited first, but one that was handed back to its payer was not.
+        """
+        received = [cheque for cheque in self._loose_cheques if cheque.paid_on <= line.booked_on]
+        valid = [cheque for cheque in received if cheque.ended_on is None]
+        with_reversed = [
+            cheque
+            for cheque in received
+            if cheque.ended_on is None or (line.booked_on - cheque.ended_on).days <= USUAL_GAP_DAYS
+        ]
+        return valid, with_reversed
 
 
 def _names_slip(parsed: ParsedBankLine, slip: UnmatchedDeposit) -> bool:
