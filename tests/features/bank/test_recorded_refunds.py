@@ -125,3 +125,14 @@ def test_deleting_a_refund_says_that_the_member_has_the_credit_again(app: Applic
 
     (notice,) = published[-1].notices
     assert notice.startswith("Paul Martin a de nouveau une avance de 10,00")
+
+
+def test_recorded_refunds_can_be_chosen_when_a_line_is_split(app: Application) -> None:
+    add_refunded_member(app, "Claire Martin")
+    add_refunded_member(app, "Denis Roux")
+    import_bank_lines(app, "15/11/2027;VIR EMIS;55,00;")
+
+    records = app.service(BankService).detail().choices.records
+
+    refunds = [(share.name, share.amount, day) for share, day in records if share.amount < 0]
+    assert refunds == [("Claire Martin", -10, NOVEMBER_15), ("Denis Roux", -10, NOVEMBER_15)]

@@ -27,6 +27,7 @@ from secretariat.features.bank.rules.matching_types import MatchingContext
 from secretariat.features.bank.rules.proposals import (
     build_payment_share,
     build_receivable_share,
+    build_refund_share,
     build_slip_share,
     build_typed_share,
 )
@@ -56,6 +57,8 @@ def _load_choices(session: Session, context: MatchingContext) -> MatchChoices:
     for payment in context.payments:
         if payment.is_awaited and not payment.is_cash:
             records.append((build_payment_share(payment), payment.paid_on))
+    for refund in context.refunds:
+        records.append((build_refund_share(refund), refund.paid_on))
 
     events = session.execute(select(Event.id, Event.title).order_by(Event.starts_at.desc()).limit(_MAX_EVENTS))
     return MatchChoices(

@@ -71,7 +71,7 @@ class LineSplitCard(CardPanel):
         )
 
         editable_shares = [
-            share for share in shares if share.kind in (MatchKind.PAYMENT, MatchKind.CLASSED, MatchKind.SLIP)
+            share for share in shares if share.transaction_id or share.kind in (MatchKind.PAYMENT, MatchKind.CLASSED)
         ]
         for share in editable_shares or [BankLineShare(MatchKind.PAYMENT, self._total)]:
             self._add_part(share)
