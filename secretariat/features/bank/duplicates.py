@@ -77,8 +77,7 @@ def _has_postdated_proposal(session: Session, line: BankMovement, today: date) -
 def _may_hold_refund(session: Session, line: BankMovement) -> bool:
     if line.amount >= 0:
         return False
-    refunds = load_recorded_refunds(session, line.booked_on - timedelta(days=MAX_GAP_DAYS))
-    return RecordedRefundMatcher(refunds).may_be_in(ParsedBankLine(line))
+    return RecordedRefundMatcher(load_recorded_refunds(session)).may_be_in(ParsedBankLine(line))
 
 
 def _sum_expected_cheques(session: Session, line: BankMovement) -> Decimal:

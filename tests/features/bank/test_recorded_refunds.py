@@ -136,3 +136,11 @@ def test_recorded_refunds_can_be_chosen_when_a_line_is_split(app: Application) -
 
     refunds = [(share.name, share.amount, day) for share, day in records if share.amount < 0]
     assert refunds == [("Claire Martin", -10, NOVEMBER_15), ("Denis Roux", -10, NOVEMBER_15)]
+
+
+def test_an_old_refund_is_proposed_for_a_line_that_names_its_member(app: Application) -> None:
+    add_refunded_member(app, "Ines Morel")
+
+    (row,) = import_bank_lines(app, "07/10/2028;VIR EMIS INES MOREL REMB;10,00;")
+
+    assert list_refunded_names(row) == [["Ines Morel"]]

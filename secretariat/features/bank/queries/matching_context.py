@@ -123,7 +123,7 @@ def load_matching_context(
         online_balances=_load_online_balances(session, accounts),
         uncalled=list(iter_uncalled_dues(session, since, today, lines)) if today else (),
         credits=list(_iter_credits(session)),
-        refunds=load_recorded_refunds(session, first_on),
+        refunds=load_recorded_refunds(session),
         held_cheques=[
             MemberHeldCheque(party_id, cheque.amount, cheque.until)
             for cheque in load_held_cheques(session)
@@ -455,14 +455,17 @@ def _iter_credits(session: Session) -> Iterator[MatchableCredit]:
             yield MatchableCredit(payment_id, number, party_id, name, amounts_by_payment[payment_id])
 
 
-def load_recorded_refunds(session: Session, since: date) -> list[RecordedRefund]:
-    """Load the refunds of payments that no bank line confirms, apart from those in cash."""
+def load_recorded_refunds(session: Session) -> list[RecordedRefund]:
+    """Load the refunds of payments that no bank line confirms, apart from those in cash.
+
+    Old ones are included: a refund may bear the date of the correction that caused it, long before the transfer.
+    """
     payment = alias(Payment, "original")
     name = func.coalesce(Party.name, payment.payer)
     query = select(Refund.id, payment.number, payment.party_id, name, Refund.amount, Refund.paid_on)
     query = query.select_from(payment).outerjoin(Party, Party.id == payment.party_id)
     query = query.join(Refund, Refund.payment_id == payment.id)
-    query = query.where(Refund.paid_on >= since, Refund.method != PaymentMethod.CASH, is_unmatched())
+    query = query.where(Refund.method != PaymentMethod.CASH, is_unmatched())
     return list(map(RecordedRefund._make, session.execute(query.order_by(Refund.id))))
 
 

@@ -130,4 +130,7 @@ def _build_proposal(
 
     oldest_on = min(refund.paid_on for refund in refunds)
     date_clue = Clue(ClueTopic.AMOUNT, "for", N_("refund entered for {day}"), {"day": oldest_on})
+    if (line.booked_on - oldest_on).days > MAX_GAP_DAYS:
+        # It may have been paid before the first statement, so a credit of the line's amount comes first.
+        return BankMatchProposal(shares, score, (*clues, date_clue._replace(verdict="open")))
     return BankMatchProposal(shares, score + _RECORDED_BONUS, (*clues, date_clue))
