@@ -30,9 +30,13 @@ from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.cli.runner import Run
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
-from tests.helpers.services.dues_letters_sample import create_debtors, read_letter_texts
+from tests.helpers.services.accounting_sample import add_invoicing_details
+from tests.helpers.services.dues_letters_sample import addressee, create_debtors, pay, read_letter_texts
+from tests.helpers.services.dues_sample import find_parties_to_remind
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle
 
 pytestmark = pytest.mark.both_databases
@@ -231,6 +235,47 @@ def test_the_reminder_for_dues_invoiced_late_quotes_the_invoice_and_its_due_date
     for text in read_letter_texts(app.dues_letters.prepare_reminders(), members["Écume"]):
         assert "FAC-2027-0001" in text
         assert "à payer depuis le 1er juin 2027" in text
+
+
+def raise_paid_invoice(app: Application, party_id: int) -> None:
+    """Replace a paid invoice of 600 by one of 700, today, three months after the date of its due."""
+    (invoice_id,) = issue(app, party_id)
+    pay(app, party_id, "600", paid_on=date(2027, 2, 1))
+    app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice_id, reason="Erreur"))
+
+    due = due_of(app, party_id)
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(700), reason="Erreur"))
+    issue(app, party_id)
+
+
+@pytest.mark.parametrize(("days", "is_reminded"), [(0, False), (14, False), (15, True)])
+def test_a_corrected_invoice_is_reminded_only_fifteen_days_after_its_own_due_date(
+    app: Application, members: dict[str, int], clock: FixedClock, days: int, is_reminded: bool
+) -> None:
+    party_id = members["Écume"]
+    raise_paid_invoice(app, party_id)
+    clock.instant += timedelta(days=days)
+
+    assert (addressee(app.dues_letters.prepare_reminders(), party_id).exclusion_reason is None) is is_reminded
+    assert (party_id in find_parties_to_remind(app)) is is_reminded
+
+
+def test_the_list_of_debts_gives_the_due_date_of_a_corrected_invoice(app: Application, members: dict[str, int]) -> None:
+    raise_paid_invoice(app, members["Écume"])
+
+    (row,) = (row for row in app.dues.debts_detail().rows if row.id == members["Écume"])
+    assert (row.since, row.next_on) == (date(2027, 6, 1), date(2027, 6, 16))
+
+
+def test_a_club_does_not_remind_a_due_on_the_day_of_its_invoice(app: Application) -> None:
+    create_club(app)
+    add_invoicing_details(app)
+    party_id = add_person(app, "Zoé Blanc", street="2 rue Haute", postcode="79000", city="Niort")
+    assert party_id in find_parties_to_remind(app)
+
+    issue(app, party_id)
+
+    assert party_id not in find_parties_to_remind(app)
 
 
 def test_a_departure_names_the_unpaid_invoice_of_a_place(app: Application, members: dict[str, int]) -> None:

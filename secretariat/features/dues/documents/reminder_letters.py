@@ -41,7 +41,6 @@ class ReminderLetters(DebtLetters):
 
     assembly: date | None = None
     shares: Mapping[int, tuple[NamedShare, ...]] = field(default_factory=dict)  # by due id
-    invoice_dates: Mapping[int, date] = field(default_factory=dict)  # the due dates on invoices, by due id
 
     @property
     def has_joint_letters(self) -> bool:
@@ -77,14 +76,11 @@ class ReminderLetters(DebtLetters):
         }
 
     def _list_dated_dues(self, addressee: Addressee) -> list[DueRow]:
-        """List the debtor's dues with the dates to quote: that of an instalment, else that of the invoice."""
+        """List the debtor's dues with the dates to quote: that of a refused instalment, else the due date."""
         dues = []
         for due in self._get_debtor(addressee).dues:
-            invoice_due_on = self.invoice_dates.get(due.id)
             if due.refused_on is not None:
                 dues.append(replace(due, due_on=due.refused_on))
-            elif invoice_due_on is not None and invoice_due_on <= self.stationery.on and not due.instalments:
-                dues.append(replace(due, due_on=invoice_due_on))
             else:
                 dues.append(due)
         return dues

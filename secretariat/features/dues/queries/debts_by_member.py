@@ -15,12 +15,12 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import is_due_active, select_payments_of_dues
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
-from secretariat.features.dues.queries.due_balances import count_debtors, load_unpaid_dues
+from secretariat.features.dues.queries.due_balances import count_debtors
+from secretariat.features.dues.queries.dues_to_collect import load_dues_to_collect
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.letter_recipients import add_credits, load_debtors, load_other_debtors
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.payments import load_payment_rows
-from secretariat.features.dues.queries.refused_instalments import apply_refused_instalments
 from secretariat.features.dues.rows.debts import Debtor, DebtRow, DebtsDetail, OtherDebtsRowId
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.reminder_schedule import (
@@ -47,7 +47,7 @@ _NEWCOMER_PERIOD = timedelta(days=14)
 def load_debts_detail(session: Session, on: date) -> DebtsDetail:
     """Load each debtor's balance and next reminder as of a date, in a constant number of queries."""
     credits = load_credits(session)
-    dues = apply_refused_instalments(session, on, load_unpaid_dues(session, on))
+    dues = load_dues_to_collect(session, on)
     all_debtors = add_credits(load_debtors(session, on, dues, checks_bank=True), credits)
     bounced_emails = load_bounced_addresses(session)
     credit_by_party = {

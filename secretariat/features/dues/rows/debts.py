@@ -92,7 +92,7 @@ class Debtor:
         """Return the last date whose reminders do not count: an automatic due can be reminded on its first day."""
         if not self.is_for_dues:  # a place can be reminded before the event
             return min(due.called_on for due in self.dues) - timedelta(days=1)
-        is_late_at_once = all(due.is_automatic and not due.instalments for due in self.dues)
+        is_late_at_once = all(due.is_reminded_at_once and not due.instalments for due in self.dues)
         return self.since - timedelta(days=1) if is_late_at_once else self.since
 
     def find_hold(self, on: date, *, is_notice: bool) -> ReminderHold | None:

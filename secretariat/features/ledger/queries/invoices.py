@@ -51,9 +51,10 @@ def build_due_date(on: date) -> ColumnElement[date]:
     return func.coalesce(invoiced.scalar_subquery(), Receivable.due_on)
 
 
-def load_invoice_due_dates(session: Session) -> dict[int, date]:
-    """Load by receivable id the due date that is printed on its invoice in force."""
-    return dict(session.execute(select_invoiced(InvoiceItem.receivable_id, Invoice.due_on)).all())
+def load_invoice_due_dates(session: Session, on: date) -> dict[int, date]:
+    """Load by receivable id the due date that is printed on the invoice that was in force on a date."""
+    query = select_invoiced_on(on).with_only_columns(InvoiceItem.receivable_id, Invoice.due_on)
+    return dict(session.execute(query).all())
 
 
 def load_invoice_rows(

@@ -1,0 +1,31 @@
+"""Load the unpaid dues as « À encaisser » and the reminders ask for them (decision 041)."""
+
+from dataclasses import replace
+from datetime import date
+
+from sqlalchemy.orm import Session
+
+from secretariat.features.dues.queries.due_balances import load_unpaid_dues
+from secretariat.features.dues.queries.refused_instalments import apply_refused_instalments
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.ledger.queries.invoices import load_invoice_due_dates
+
+
+def load_dues_to_collect(session: Session, on: date) -> list[DueRow]:
+    """Load the dues that are unpaid as of a date, each with the due date from which its reminders count.
+
+    That is the date of its next instalment, else the date on its invoice if the invoice was issued late or replaced.
+    """
+    dues = apply_refused_instalments(session, on, load_unpaid_dues(session, on))
+    if not any(due.invoice for due in dues):
+        return dues
+
+    invoice_dates = load_invoice_due_dates(session, on)
+    dated_dues = []
+    for due in dues:
+        invoice_due_on = invoice_dates.get(due.id, due.due_on)
+        if due.due_on < invoice_due_on <= on and not due.instalments:
+            dated_dues.append(replace(due, due_on=invoice_due_on))
+        else:
+            dated_dues.append(due)
+    return dated_dues
