@@ -14,6 +14,7 @@ from secretariat.features.members.queries.season_members import load_members_on,
 from secretariat.features.members.rules.members import State
 from tests.helpers.departures import record_departure
 from tests.helpers.renewing_club import RenewingClub
+from tests.helpers.services.dues_letters_sample import create_debtors
 
 JANUARY = date(2027, 1, 15)
 JULY = date(2027, 7, 15)
@@ -53,6 +54,26 @@ def test_a_departure_entered_seasons_later_counts_from_its_own_day(app: Applicat
     assert [app.dues.member_dues(club.paul, day)[0].balance for day in (JANUARY, JULY)] == [40, 0]
     with app.store.read() as unit:
         assert not load_season_members(unit.session, 2027)[club.paul].is_enrolled
+
+
+def test_the_highlighted_answers_cancel_only_the_dues_of_a_year_that_starts_after_the_departure(
+    app: Application,
+) -> None:
+    party_id = create_debtors(app)["Horizon"]
+
+    with answering(lambda question: question.highlights_alternative):
+        app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=date(2026, 12, 15)))
+
+    assert {due.year: due.balance for due in app.dues.member_dues(party_id)} == {2026: 600, 2027: 0}
+
+
+def test_the_dues_of_a_year_that_starts_after_the_departure_can_be_kept(app: Application) -> None:
+    party_id = create_debtors(app)["Horizon"]
+
+    questions = record_departure(app, party_id, writes_off=False, on=date(2026, 12, 15))
+
+    assert questions == ["Horizon & Fils : 600,00 € pour 2026", "Horizon & Fils : 600,00 € pour 2027"]
+    assert {due.year: due.balance for due in app.dues.member_dues(party_id)} == {2026: 600, 2027: 600}
 
 
 def test_a_write_off_keeps_what_was_paid(app: Application, club: RenewingClub) -> None:

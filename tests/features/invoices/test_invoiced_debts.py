@@ -287,6 +287,20 @@ def test_a_departure_names_the_unpaid_invoice_of_a_place(app: Application, membe
     assert "il reste 300,00 € à payer : FAC-2027-0001" in flat(" ".join(seen[0].notices))
 
 
+def test_a_departure_before_a_year_credits_only_the_invoice_of_that_year(
+    app: Application, members: dict[str, int]
+) -> None:
+    party_id = members["Horizon"]
+    due_ids = tuple(due.id for due in app.dues.member_dues(party_id))
+    app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=due_ids, taxation=Taxation.OUTSIDE))
+
+    with answering(lambda question: question.highlights_alternative and not question.needs_consent):
+        app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=date(2026, 12, 15)))
+
+    dues = app.dues.member_dues(party_id)
+    assert {due.year: (due.balance, bool(due.invoice)) for due in dues} == {2026: (600, True), 2027: (0, False)}
+
+
 def test_undoing_a_merge_names_the_invoice_to_issue_again(app: Application, members: dict[str, int]) -> None:
     issue(app, members["Écume"])
     issue(app, members["Horizon"])

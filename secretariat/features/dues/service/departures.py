@@ -54,10 +54,9 @@ def follow_departures(unit: WriteUnit) -> None:
     changes = load_record_changes(unit.session, unit.row_changes)
     if changes.leaver_ids:
         debts = list(_iter_unpaid_debts(unit.session, changes.leaver_ids))
-        if debts and _ask_to_write_off(unit.session, debts):
-            # Cancelling a due, instead of lowering it, would take the member off the lists of her season.
-            for debt in debts:
-                _change_amount(unit, debt, is_write_off=True)
+        # Cancelling a due, instead of lowering it, would take the member off the lists of her season.
+        for debt in _choose_write_offs(unit.session, debts):
+            _change_amount(unit, debt, is_write_off=True)
         _notify_other_debts(unit, changes.leaver_ids)
 
     if returning_ids := changes.new_ids | changes.staying_ids:
@@ -146,6 +145,32 @@ def _load_written_off_lines(session: Session, due: Due, party_ids: Collection[in
             key = ShareKey(row.party_id or due.party_id, row.activity_id)
             lines[key] = lines.get(key, ZERO) - row.amount
     return lines
+
+
+def _choose_write_offs(session: Session, debts: Sequence[_Debt]) -> list[_Debt]:
+    """Ask about the seasons that began before the departure, then about the later ones; list the debts given up."""
+    begun = [debt for debt in debts if debt.state.due.starts_on < debt.on]
+    later = [debt for debt in debts if debt.state.due.starts_on >= debt.on]
+
+    chosen = []
+    if begun and _ask_to_write_off(session, begun):
+        chosen += begun
+    # These are asked about too, because statutes may require notice of a resignation.
+    if later and _ask_to_cancel_later_dues(session, later):
+        chosen += later
+    return chosen
+
+
+@screen_language()
+def _ask_to_cancel_later_dues(session: Session, debts: Sequence[_Debt]) -> bool:
+    question = ActionQuestion(
+        title=_("Cancel the dues for the period after the departure?"),
+        text=_format_debts(session, debts),
+        proposed=_("Keep the amount owed"),
+        alternative=_("Waive {amount}", amount=_format_total(session, debts)),
+        highlights_alternative=True,
+    )
+    return chooses_alternative(question)
 
 
 @screen_language()
