@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import cached_property
 
 from secretariat.core.member_kind import MemberKind
@@ -37,12 +37,20 @@ class FamilyColumnReader:
         self._orders = orders
         self._options = options
 
-    def plan_links(self, links: FamilyLinks, indexes: Mapping[int, int], split_lines: Collection[int]) -> None:
+    def plan_links(
+        self,
+        links: FamilyLinks,
+        indexes: Mapping[int, int],
+        split_lines: Collection[int],
+        changes_address: Callable[[int], bool],
+    ) -> None:
         """Plan and propose in ``links`` the families of the persons whose draft ``indexes`` are given by reference.
 
-        ``split_lines`` are the numbers of the lines that this import proposes to split in two.
+        ``split_lines`` are the numbers of the lines that this import proposes to split in two. ``changes_address``
+        tells by reference whether the import replaces a known member's address.
         """
         if not GUARDIAN_ROLES.isdisjoint(self._mapping.roles.values()):
+            self._compare_guardians(links, indexes, changes_address)
             self._read_guardians(links, indexes)
             self._read_other_parents(links, indexes)
         self._read_heads(links)
@@ -86,9 +94,31 @@ class FamilyColumnReader:
             if any(are_new) and not all(map(self._keeps_family, refs)):
                 yield refs
 
+    @cached_property
+    def _guardian_roles(self) -> dict[int, ColumnRole]:
+        return {position: role for position, role in self._mapping.roles.items() if role in GUARDIAN_ROLES}
+
+    @cached_property
+    def _other_parent_roles(self) -> dict[int, ColumnRole]:
+        return detect_other_parent_roles(self._table, self._mapping, self._member_kind)
+
+    def _get_parent_cells(self, index: int, roles: Mapping[int, ColumnRole]) -> dict[ColumnRole, str]:
+        cells = self._lines.get_cells(index)
+        return {role: cells[position] for position, role in roles.items() if cells[position]}
+
+    def _compare_guardians(
+        self, links: FamilyLinks, indexes: Mapping[int, int], changes_address: Callable[[int], bool]
+    ) -> None:
+        """Compare the guardians of known members with the parents on their lines, given by reference."""
+        for ref, index in indexes.items():
+            if links.has_guardian(ref) and not self._keeps_family(ref):
+                first = self._get_parent_cells(index, self._guardian_roles)
+                second = self._get_parent_cells(index, self._other_parent_roles)
+                links.propose_other_guardian(ref, (first, second), changes_address)
+
     def _read_guardians(self, links: FamilyLinks, person_refs: Collection[int]) -> None:
         """Plan the guardian that each line names, and move to the notes the cells that are not used up."""
-        roles = {position: role for position, role in self._mapping.roles.items() if role in GUARDIAN_ROLES}
+        roles = self._guardian_roles
         for index, draft in enumerate(self._drafts):
             cells = self._lines.get_cells(index)
             filled = {position: cells[position] for position in roles if cells[position]}
@@ -124,12 +154,7 @@ class FamilyColumnReader:
     def _read_other_parents(self, links: FamilyLinks, indexes: Mapping[int, int]) -> None:
         """Take the other parent as the guardian on the lines, given by reference, that do not name the first."""
         refs = [ref for ref in indexes if not links.has_guardian(ref)]
-        if not refs:
-            return
-
-        roles = detect_other_parent_roles(self._table, self._mapping, self._member_kind)
         for ref in refs:
-            cells = self._lines.get_cells(indexes[ref])
-            by_role = {role: cells[position] for position, role in roles.items() if cells[position]}
+            by_role = self._get_parent_cells(indexes[ref], self._other_parent_roles)
             if ColumnRole.GUARDIAN in by_role:
                 links.plan_listed_guardian(ref, by_role)

@@ -11,8 +11,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
+from secretariat.core.name_comparison import is_named_in
 from secretariat.core.phone_validation import check_phone
-from secretariat.core.text_normalization import normalize, split_words
+from secretariat.core.text_normalization import name_key, normalize, split_words
 from secretariat.features.association.queries import load_territory
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.couples import split_couple_line
@@ -20,6 +21,7 @@ from secretariat.features.member_import.household_detection import (
     Resident,
 )
 from secretariat.features.members.commands import NewContact
+from secretariat.features.members.models import Party
 from secretariat.features.members.rules.name_parsing import UNKNOWN_ORDER, NameOrder, split_full_name
 
 _EMAIL = re.compile(r"[^\s(),;]+@[^\s(),;]+")
@@ -56,6 +58,19 @@ def parse_guardian(
     guardian = NewContact(civility=parts.civility, first_name=parts.first_name, last_name=parts.last_name, **details)
     are_details_valid = "email" in details and "mobile" in details
     return guardian, couple is None and are_details_valid
+
+
+def is_same_guardian(stored: Party, listed: NewContact, cells: Mapping[ColumnRole, str]) -> bool:
+    """Return whether the cells that gave ``listed`` name a stored guardian: in full, in short or as one of a couple."""
+    stored_name = f"{stored.first_name} {stored.last_name}"
+    listed_name = f"{listed.first_name} {listed.last_name}"
+    text = _EMAIL.sub(" ", cells.get(ColumnRole.GUARDIAN, ""))
+    if is_named_in(listed_name, stored_name) or is_named_in(stored_name, f"{listed_name} {text}"):
+        return True
+
+    # Parents may share an e-mail address, so it only tells that a family name was corrected or changed.
+    has_same_email = bool(listed.email) and listed.email.lower() == stored.email.lower()
+    return has_same_email and name_key(listed.first_name) == name_key(stored.first_name)
 
 
 def _find_first(pattern: re.Pattern[str], text: str) -> str:

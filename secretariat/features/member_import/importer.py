@@ -411,8 +411,16 @@ class MemberImporter:
         drafts = {ref: self._drafts[index] for ref, index in indexes.items()}
         links = FamilyLinks(session, drafts, self.prices.default_rate, self._answers, self._today)
         reader = FamilyColumnReader(self._lines, self._source.member_kind, self._orders, self._options)
-        reader.plan_links(links, indexes, {proposal.line for proposal in self._split_proposals})
+        split_lines = {proposal.line for proposal in self._split_proposals}
+        reader.plan_links(links, indexes, split_lines, lambda ref: self._changes_address(session, indexes[ref]))
         return links
+
+    def _changes_address(self, session: Session, index: int) -> bool:
+        """Return whether a line replaces the street of its known member, which a manual edit may prevent."""
+        party_id = self._members[index]
+        member = load_existing_members(session, {party_id}, self._today)[party_id]
+        change = self._compare_fields(index, member, with_roles=False, reaches_contacts=True)
+        return bool(member.values.get("street")) and "street" in change.values
 
     def _describe_links(self, index: int) -> list[Difference]:
         """Return the changes to a member's household, guardian, activities and discount."""

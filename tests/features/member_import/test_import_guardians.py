@@ -124,3 +124,56 @@ def test_the_mother_is_the_guardian_where_no_father_is_named(app: Application, t
     )
     import_list(app, tmp_path, text)
     assert load_guardians(app) == {"Lou": ("Yves Marin", "", ""), "Tom": ("Béatrice Ozan", "bea@example.org", "")}
+
+
+CHILD = "Nom;Prénom;Date de naissance;Parent;Email parent;Adresse\nDurand;Inès;21/01/2016;{}\n"
+WITH_FATHER = CHILD.format("Paul Durand;paul@example.org;8 avenue de Lavaur")
+WITH_MOTHER = CHILD.format("Claire Petit;claire@example.org;40 rue Neuve")
+FATHER = ("Paul Durand", "paul@example.org", "")
+MOTHER = ("Claire Petit", "claire@example.org", "")
+
+
+def test_the_other_parent_becomes_the_guardian_when_the_child_takes_her_address(
+    app: Application, tmp_path: Path
+) -> None:
+    import_list(app, tmp_path, WITH_FATHER)
+    (line,) = import_list(app, tmp_path, WITH_MOTHER).lines
+
+    assert load_guardians(app) == {"Inès": MOTHER}
+    assert "Paul Durand → Claire Petit" in line.summary
+    assert "Paul Durand" in line.warnings[0]
+
+
+def test_the_other_parent_at_the_same_address_is_only_proposed(app: Application, tmp_path: Path) -> None:
+    text = WITH_MOTHER.replace("40 rue Neuve", "8 avenue de Lavaur")
+    import_list(app, tmp_path, WITH_FATHER)
+
+    assert "Claire Petit" in import_list(app, tmp_path, text).lines[0].warnings[0]
+    assert load_guardians(app) == {"Inès": FATHER}
+
+    import_list(app, tmp_path, text, accepts_all=True)
+    assert load_guardians(app) == {"Inès": MOTHER}
+
+
+def test_an_old_list_does_not_bring_back_the_former_guardian(app: Application, tmp_path: Path) -> None:
+    for text in (WITH_FATHER, WITH_MOTHER, WITH_FATHER):
+        import_list(app, tmp_path, text)
+    assert load_guardians(app) == {"Inès": MOTHER}
+
+
+@pytest.mark.parametrize("name", ["DURAND Paul", "M. Durand", "Paul", "Claire et Paul Durand"])
+def test_the_guardian_written_in_another_way_is_not_replaced(app: Application, tmp_path: Path, name: str) -> None:
+    import_list(app, tmp_path, WITH_FATHER)
+    assert not import_list(app, tmp_path, CHILD.format(f"{name};;40 rue Neuve")).proposals
+
+
+def test_the_guardian_named_as_the_second_parent_is_not_replaced(app: Application, tmp_path: Path) -> None:
+    text = "Nom;Prénom;Date de naissance;Nom du père;Nom de la mère\nDurand;Inès;21/01/2016;Paul Durand;Claire Petit\n"
+    import_list(app, tmp_path, WITH_MOTHER)
+    assert not import_list(app, tmp_path, text).proposals
+
+
+def test_a_replaced_guardian_can_become_that_of_another_child(app: Application, tmp_path: Path) -> None:
+    import_list(app, tmp_path, WITH_FATHER)
+    import_list(app, tmp_path, WITH_MOTHER + "Durand;Léo;04/05/2020;Paul Durand;paul@example.org;8 avenue de Lavaur\n")
+    assert load_guardians(app) == {"Inès": MOTHER, "Léo": FATHER}

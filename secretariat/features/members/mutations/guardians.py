@@ -25,11 +25,14 @@ from secretariat.features.members.rules.age import is_adult, is_minor
 from secretariat.features.members.rules.members import PartyKind
 
 
-def set_guardian(unit: WriteUnit, minor_id: int, guardian: int | NewGuardian | None) -> int | None:
+def set_guardian(
+    unit: WriteUnit, minor_id: int, guardian: int | NewGuardian | None, *, keeps_former: bool = False
+) -> int | None:
     """Record a minor's guardian, or remove the guardian if ``guardian`` is None, and return the guardian's party id.
 
     A ``NewGuardian`` reuses a matching person, so that brothers and sisters share one. A former guardian to whom
-    nothing else refers is deleted. Raises ``UserError`` if the guardian is the minor, a child or an organisation.
+    nothing else refers is deleted, unless ``keeps_former``. Raises ``UserError`` if the guardian is the minor, a child
+    or an organisation.
     """
     link = unit.session.scalar(select(Guardianship).where(Guardianship.minor_id == minor_id))
     former_id = link.guardian_id if link else None
@@ -45,7 +48,7 @@ def set_guardian(unit: WriteUnit, minor_id: int, guardian: int | NewGuardian | N
         unit.delete(link)
     unit.session.flush()
 
-    if former_id is not None and former_id != guardian_id:
+    if former_id is not None and former_id != guardian_id and not keeps_former:
         _delete_if_unreferenced(unit, former_id)
     return guardian_id
 
