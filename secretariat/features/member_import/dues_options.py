@@ -11,7 +11,7 @@ from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.member_import.discount_cells import parse_discount
-from secretariat.features.member_import.hookspecs import OrderedChoice
+from secretariat.features.member_import.hookspecs import OrderedChoice, UnchangedChoices
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
 from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.rows import Difference
@@ -35,6 +35,8 @@ class ListedOptions:
         self.activities: dict[int, tuple[str, ...]] = {}
         self.discounts: dict[int, Discount] = {}
         self.discounted_refs: set[int] = set()
+        self._unchanged_activities: dict[int, tuple[str, ...]] = {}
+        self._unchanged_discounts: dict[int, Discount] = {}
         self.hashes: dict[int, list[str]] = defaultdict(list)
 
     def record_value(self, ref: int, *fact: object) -> bool:
@@ -50,7 +52,9 @@ class ListedOptions:
         names = sorted({*listed, *not_offered})
 
         is_new_value = self.record_value(ref, "activities", *sorted(listed))
-        if is_new_value and names != sorted(stored):
+        if names == sorted(stored):
+            self._unchanged_activities[ref] = tuple(names)
+        elif is_new_value:
             self.activities[ref] = tuple(names)
 
     def read_ordered_choices(self, ref: int, choices: Sequence[OrderedChoice]) -> None:
@@ -74,10 +78,15 @@ class ListedOptions:
 
         self.discounted_refs.add(ref)
         stored = self._stored_discounts.get(ref)
-        is_stored = stored is not None and replace(stored, reason=discount.reason) == discount
         is_new_value = self.record_value(ref, "discount", cell)
-        if is_new_value and not is_stored:
+        if stored is not None and replace(stored, reason=discount.reason) == discount:
+            self._unchanged_discounts[ref] = stored
+        elif is_new_value:
             self.discounts[ref] = discount
+
+    def get_unchanged(self, ref: int, rate: str) -> UnchangedChoices:
+        """Return the listed activities and discount that a member's record already has, with such a ``rate``."""
+        return UnchangedChoices(rate, self._unchanged_activities.get(ref, ()), self._unchanged_discounts.get(ref))
 
     def describe(self, ref: int) -> list[Difference]:
         """Return the changes to a member's activities and discount, for the preview."""

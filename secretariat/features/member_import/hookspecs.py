@@ -35,6 +35,14 @@ TICKET_LIST_CHECKS: Hook[Callable[[Sequence[str]], bool]] = Hook()
 """Return whether a file with these column headers holds tickets, and must not be imported as members."""
 
 
+class UnchangedChoices(NamedTuple):
+    """Hold the rate, the activities and the discount that a line gives and that the member's record already has."""
+
+    rate: str = ""
+    activities: tuple[str, ...] = ()
+    discount: Discount | None = None
+
+
 class ListedMember(NamedTuple):
     """Hold one imported line, whose cells may tell of a payment.
 
@@ -54,6 +62,7 @@ class ListedMember(NamedTuple):
         may_have_paid: False under a heading such as « Impayés ».
         relatives: The persons for whom this member may have paid: her probable household, and namesakes beside her.
         activity_columns: The activities of this line, as (column, name).
+        unchanged: What the line gives without changing the record. The season's enrolment may still lack it.
     """
 
     position: int
@@ -73,6 +82,7 @@ class ListedMember(NamedTuple):
     may_have_paid: bool = True
     relatives: frozenset[int] = frozenset()
     activity_columns: Sequence[tuple[int, str]] = ()
+    unchanged: UnchangedChoices = UnchangedChoices()
 
 
 class NewPrices(NamedTuple):

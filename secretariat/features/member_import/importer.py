@@ -53,6 +53,7 @@ from secretariat.features.member_import.hookspecs import (
     ListedMember,
     ListedPayments,
     NewPrices,
+    UnchangedChoices,
 )
 from secretariat.features.member_import.image_answers import IMAGE_KEY, StoredImageConsents
 from secretariat.features.member_import.import_groups import ImportGroupIds, find_new_categories
@@ -612,7 +613,14 @@ class MemberImporter:
                 may_have_paid=not is_unpaid_section(draft.section),
                 relatives=relatives.get(ref) if relatives else frozenset(),
                 activity_columns=self.prices.line_activities.get(index, ()),
+                unchanged=self._get_unchanged_choices(first, former_rate),
             )
+
+    def _get_unchanged_choices(self, index: int, former_rate: str) -> UnchangedChoices:
+        if self._orders.is_order_list:
+            return UnchangedChoices()  # orders are compared with the enrolments, not with the records
+        rate = former_rate if self._drafts[index].values.get("category") == former_rate else ""
+        return self._options.get_unchanged(self._refs[index], rate)
 
     def _compare_dues(self, unit: ReadUnit) -> None:
         """Fill the dues results by draft index. Cells that become dues or payments leave the extra values."""

@@ -11,13 +11,15 @@ from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.roles import Role
 from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.models import Enrolment
+from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.member_import.rate_matching import UnknownActivitiesError
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
 from secretariat.features.members.mutations.dues_options import set_discount
-from secretariat.features.members.queries.dues_options import load_discounts
+from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts
 from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.club import create_club
 from tests.helpers.tables import assert_undoable
@@ -64,6 +66,13 @@ class Club:
         """Return what is asked and received for each due, in the order in which their holders were imported."""
         with self.app.store.read() as unit:
             return [(due.amount, due.received) for _key, due in sorted(load_called_dues(unit.session, [year]).items())]
+
+    def enrolment(self) -> tuple[list[str], Discount | None, Decimal]:
+        """Return the activities, the discount and the surcharge of the only enrolment for 2026."""
+        with self.app.store.read() as unit:
+            (member,) = load_enrollees(unit.session, self.app.today, Enrolment.year == 2026).values()
+            names = load_activity_names(unit.session)
+            return sorted(names[id_] for id_ in member.activities), member.discount, member.surcharge
 
     def discounts(self) -> list[Discount]:
         with self.app.store.read() as unit:
@@ -198,6 +207,50 @@ def test_paid_due_changes_only_on_request(club: Club, text: str, is_approved: bo
     assert club.dues() == [(asked, 40)]
     assert "60,00" in report.season.protected_changes[0]
     assert "60,00" in report.lines[0].summary
+
+
+CHOIR_LIST = "Nom;Prénom;Tarif;Activités;Payé\nRoux;Léa;Enfant;Chorale;70\n"
+PIANO_LIST = "Nom;Prénom;Tarif;Activités;Réduction\nRoux;Léa;Adulte;Piano;10 %\n"
+PRICED_PIANO_LIST = "Nom;Prénom;Tarif;Activités;Réduction;Montant dû\nRoux;Léa;Adulte;Piano;10 %;189\n"
+
+
+@pytest.mark.parametrize("text", [PIANO_LIST, PRICED_PIANO_LIST], ids=["without amounts", "with amounts"])
+def test_change_approved_at_a_second_import_gives_the_rate_activities_and_discount(club: Club, text: str) -> None:
+    club.import_list(CHOIR_LIST, activities=ACTIVITIES)
+    club.import_list(text, activities=ACTIVITIES)
+    report = club.import_list(text, changes_protected_dues=True)
+
+    assert club.enrolment() == (["Piano"], Discount(percent=10), 0)
+    assert club.dues() == [(189, 70)]
+    assert "Chorale → Piano" in report.lines[0].summary
+
+
+def test_line_whose_due_is_kept_says_that_its_activities_are_kept_too(club: Club) -> None:
+    club.import_list(CHOIR_LIST, activities=ACTIVITIES)
+    report = club.import_list(PIANO_LIST, activities=ACTIVITIES)
+
+    assert club.enrolment() == (["Chorale"], None, 0)
+    assert "activités" in report.lines[0].warnings[1]
+
+
+def test_new_amount_brings_the_activities_that_only_the_record_had(club: Club) -> None:
+    club.app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    club.import_list(CHOIR_LIST, activities=ACTIVITIES)
+    club.go_to(2027, 6)
+    club.import_list(PIANO_LIST, activities=ACTIVITIES, year=2027)
+
+    club.import_list(PRICED_PIANO_LIST, year=2026, changes_protected_dues=True)
+    assert club.enrolment() == (["Piano"], Discount(percent=10), 0)
+
+
+def test_next_seasons_list_imported_again_without_its_season_leaves_this_one_alone(club: Club) -> None:
+    club.app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    club.import_list(CHOIR_LIST, activities=ACTIVITIES)
+    club.go_to(2027, 6)
+    club.import_list(PRICED_PIANO_LIST, activities=ACTIVITIES, year=2027)
+
+    club.import_list(PRICED_PIANO_LIST, changes_protected_dues=True)
+    assert club.enrolment() == (["Chorale"], None, 0)
 
 
 def test_list_for_next_season_does_not_change_the_current_one(club: Club) -> None:

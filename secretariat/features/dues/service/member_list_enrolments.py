@@ -15,6 +15,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.rules.listed_amounts import fit_to_amount
 from secretariat.features.dues.service.change_approval import accept_changes
+from secretariat.features.dues.service.member_list_choices import hash_kept_enrolment
 from secretariat.features.dues.service.member_list_dues import ListedDue, ListedSeason, compute_price
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -44,7 +45,10 @@ class ListedEnrolments:
         self.warnings: dict[int, list[str]] = defaultdict(list)
         self.protected_changes: list[str] = []
         self.kept_refs: set[int] = set()
+        self.kept_hashes: dict[int, tuple[str]] = {}  # by position, for the import that will be allowed to change them
         self.renewed_refs: set[int] = set()
+        # The members whose records already have what the list gives, so that their enrolments have no edit to follow.
+        self.ahead_refs: set[int] = set()
         # The known members who join a household's due that is to stay as it is.
         self.unannounced_refs: set[int] = set()
 
@@ -56,6 +60,7 @@ class ListedEnrolments:
 
     def _plan(self, due: ListedDue) -> None:
         lines = [self._season.lines[ref] for ref in due.refs if ref in self._season.lines]
+        has_protected_edit = due.needs_approval  # before any amount of the list is imposed
         amount = self._season.reconcile_amounts(due, self._amounts)
         if amount is not None:
             self._plan_differing_amount(due, lines, amount)
@@ -69,10 +74,28 @@ class ListedEnrolments:
             self.protected_changes.append(change)
             if not self._answers.changes_protected_dues:
                 self._warn_of_kept_amount(lines[0], due.total, due.before)
+                if has_protected_edit:
+                    self._report_kept_choices(due)
                 due.total = due.before
                 self.kept_refs.update(due.refs)
                 return
         self._accepted.append(due)
+
+    def _report_kept_choices(self, due: ListedDue) -> None:
+        """Mark the enrolments that do not follow their lines, and warn of the activities that they keep."""
+        for member in due.members:
+            line = self._season.lines.get(member.party_id)
+            enrolled = self._season.enrolled.get(member.party_id)
+            if line is None or enrolled is None:
+                continue
+
+            self.kept_hashes[line.position] = (hash_kept_enrolment(self._season.terms.year, enrolled),)
+            if member.activities.keys() != enrolled.activities.keys():
+                warning = _(
+                    "The {season} activities do not change either. To change them, choose “Change them this season”.",
+                    season=self._season.terms.label,
+                )
+                self.warnings[line.position].append(warning)
 
     def _is_approved(self, due: ListedDue) -> bool:
         """Return whether a protected due changes without a question."""
@@ -178,7 +201,7 @@ class ListedEnrolments:
         for due in self._accepted:
             # The enrolments of a past season do not follow the records.
             is_past_edit = self._season.terms.is_past_club_season and due.is_edited and bool(due.states)
-            if due.listed_price is not None or due.needs_approval or is_past_edit:
+            if due.listed_price is not None or due.needs_approval or is_past_edit or self.ahead_refs & set(due.refs):
                 by_date[self._get_change_date(due)].append(due)
         for on, dues in by_date.items():
             self._save_dues(unit, new_ids, dues, on)

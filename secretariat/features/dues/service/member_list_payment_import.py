@@ -26,6 +26,7 @@ from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.service.change_approval import keep_protected
 from secretariat.features.dues.service.enrolling import enrol
 from secretariat.features.dues.service.member_list_amounts import ListedAmounts
+from secretariat.features.dues.service.member_list_choices import MissingChoices
 from secretariat.features.dues.service.member_list_claims import (
     ListedAccount,
     ListedClaim,
@@ -104,6 +105,7 @@ class DuesPaymentImporter:
         # What ``compare`` works out, for ``record`` to write.
         self._new_prices = NewPrices()
         self._lines: dict[int, ListedMember] = {}  # by reference
+        self._missing_choices = MissingChoices(self.context)
         self._listed_amounts: ListedAmounts | None = None
         self._seasons: dict[int, ListedSeason] = {}  # by starting year
         self._enrolments: ListedEnrolments | None = None
@@ -197,7 +199,7 @@ class DuesPaymentImporter:
                 columns=tuple(self.findings.used_columns[position]),
                 payments=tuple(self.findings.differences[position]),
                 warnings=(*enrolments.warnings[position], *self.findings.warnings[position]),
-                hashes=hashes.get(position, ()),
+                hashes=(*hashes.get(position, ()), *enrolments.kept_hashes.get(position, ())),
             )
             yield position, preview
 
@@ -224,6 +226,10 @@ class DuesPaymentImporter:
         enrolments.choose_members(asked_refs, enrolled_refs)
         for position, difference in enrolments.describe().items():
             self.findings.differences[position].insert(0, difference)
+
+        for ref in self._missing_choices.differences.keys() & enrolments.accepted_refs:
+            self.findings.differences[self._lines[ref].position] += self._missing_choices.differences[ref]
+            enrolments.ahead_refs.add(ref)
 
     def _hash_amounts(
         self, enrolments: ListedEnrolments, amounts: Mapping[int, list[Decimal]], written: Mapping[int, list[Decimal]]
@@ -300,19 +306,30 @@ class DuesPaymentImporter:
             or self.context.itemised.is_used
         )
 
-        for line in lines:
+        for listed in lines:
+            amount = self._read_season_amount(listed)
+            if amount is not None:
+                amounts.setdefault(listed.ref, []).append(amount)
+            if listed.ref in self._lines:
+                continue
+
+            line = self._missing_choices.complete(listed, amount)
             has_new_rate = is_saved_ref(line.ref) and "category" in line.values
             if is_about_dues or has_new_rate or line.discount or line.activities is not None or line.new_household:
-                self._lines.setdefault(line.ref, line._replace(cells=()))
-
-            if self.context.amount_column is None or not self.context.source.may_set_amounts:
-                continue
-            amount = self.read_price(line.cells)
-            if amount is not None and self._is_for_season(line, amount):
-                amounts.setdefault(line.ref, []).append(amount)
-            elif amount is not None and self.context.is_club:
-                self.findings.used_columns[line.position].append(self.context.amount_column)
+                self._lines[line.ref] = line._replace(cells=())
         return amounts
+
+    def _read_season_amount(self, line: ListedMember) -> Decimal | None:
+        """Return a line's amount due for the list's season, or None. A club's cell for another season is used up."""
+        if self.context.amount_column is None or not self.context.source.may_set_amounts:
+            return None
+
+        amount = self.read_price(line.cells)
+        if amount is None or self._is_for_season(line, amount):
+            return amount
+        if self.context.is_club:
+            self.findings.used_columns[line.position].append(self.context.amount_column)
+        return None
 
     def _is_for_season(self, line: ListedMember, amount: Decimal) -> bool:
         """Return whether a line's amount due is for the list's season, rather than for another that it mentions."""
