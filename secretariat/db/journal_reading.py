@@ -54,3 +54,16 @@ def iter_former_values(session: Session, table: Table, ids: Collection[int]) -> 
     for chunk in chunk_ids(ids):
         for row_id, packed, changed_at in session.execute(query.where(change.first_id.in_(chunk))).all():
             yield row_id, unpack_row_values(packed) or {}, changed_at
+
+
+def iter_updates_since(session: Session, table_name: str, since: datetime) -> Iterator[tuple[int, Values]]:
+    """Yield (row id, replaced values) for each update of a table journaled from an instant on, oldest first."""
+    change = journal_change.c
+    query = (
+        select(change.first_id, change.before)
+        .join(journal_entry, journal_entry.c.id == change.entry_id)
+        .where(change.table_name == table_name, change.operation == "update", journal_entry.c.at >= since)
+        .order_by(change.id)
+    )
+    for row_id, packed in session.execute(query).all():
+        yield row_id, unpack_row_values(packed) or {}

@@ -8,8 +8,22 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
-from tests.helpers.past.changes import CHANGES, GOVERNANCE_CHANGES, RENEWAL_CHANGES, admit_newcomer, change_guardian
-from tests.helpers.past.readers import DAY_READERS, READERS, read_deposit_slip, read_receipts, read_report
+from tests.helpers.past.changes import (
+    CHANGES,
+    GOVERNANCE_CHANGES,
+    RENEWAL_CHANGES,
+    admit_newcomer,
+    change_guardian,
+    move_to_mazamet,
+)
+from tests.helpers.past.readers import (
+    DAY_READERS,
+    READERS,
+    read_deposit_slip,
+    read_grant_figures,
+    read_receipts,
+    read_report,
+)
 from tests.helpers.past.sample import PastSample, create_past_sample
 
 pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
@@ -53,6 +67,12 @@ def test_a_season_that_has_ended_reads_the_same_after_every_change(sample: PastS
 def test_the_running_season_reads_the_same_after_renewals(sample: PastSample) -> None:
     sample.go_to(JUNE)
     check_stable(sample, READERS, RENEWAL_CHANGES)
+
+
+def test_a_season_that_has_ended_keeps_its_towns_and_areas_after_a_move(sample: PastSample) -> None:
+    sample.set_address("Anne", "2 rue du Port", "79000", "Niort")
+    sample.go_to(OCTOBER)
+    check_stable(sample, [read_report, read_grant_figures], [move_to_mazamet])
 
 
 def test_a_past_day_of_the_running_season_reads_the_same(sample: PastSample) -> None:

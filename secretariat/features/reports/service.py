@@ -278,8 +278,8 @@ class ReportsService(BaseService):
         with self._store.read() as unit:
             context = ReportContext(unit.session, self._store.clock.now())
             attendance = load_participations(unit.session, report.span, context.now)
-            members = {
-                id_: (context.parties[id_].name if id_ else "", format_area_name(context.get_member_area(id_)))
-                for id_ in {entry.member_id for entry in attendance}
-            }
+            members = {}
+            for id_ in {entry.member_id for entry in attendance}:
+                area = context.get_member_area(id_, report.span.last_on)
+                members[id_] = (context.parties[id_].name if id_ else "", format_area_name(area))
         write_workbook(target, build_report_worksheets(for_document(report), attendance, members), progress=progress)

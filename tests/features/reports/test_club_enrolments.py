@@ -11,7 +11,7 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.events.commands.events import RegisterParticipant
-from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.commands import ChangeState, EditMember
 from secretariat.features.members.rules.members import State
 from secretariat.features.reports.indicators import get_indicator_key
 from secretariat.features.reports.models import ReportFigure
@@ -82,6 +82,31 @@ def test_the_paper_gives_members_by_activity_age_sex_and_town(app: Application, 
     assert "Femmes et filles (1), Hommes et garçons (2), Sexe non renseigné (5)" in printed
     assert "Clermont-Ferrand (5), Saint-Rémy (3)" in printed
     assert "venus au moins une fois" not in printed
+
+
+def edit_address(app: Application, party_id: int, **address: str) -> None:
+    app.members.edit_member(EditMember(party_id=party_id, version=app.members.member(party_id).version, **address))
+
+
+def test_moves_after_the_season_leave_its_towns(app: Application, club: RenewingClub) -> None:
+    edit_address(app, club.anne, street="40 rue Neuve", postcode="81200", city="Mazamet")
+    edit_address(app, club.anne, street="2 rue du Port", postcode="79000", city="Niort")
+
+    assert "Clermont-Ferrand (5), Saint-Rémy (3)" in print_report(app, 2026)
+
+
+def test_a_move_during_the_season_counts_for_it(app: Application, club: RenewingClub) -> None:
+    club.go_to(date(2027, 8, 31))
+    edit_address(app, club.anne, street="40 rue Neuve", postcode="81200", city="Mazamet")
+    club.go_to(date(2027, 9, 10))
+
+    assert app.reports.report(2026).value("town:mazamet") == 1
+
+
+def test_a_town_corrected_after_the_season_counts_for_it(app: Application, club: RenewingClub) -> None:
+    edit_address(app, club.anne, postcode="63400", city="Chamalières")
+
+    assert app.reports.report(2026).value("town:chamalieres") == 1
 
 
 def test_the_workbook_has_a_sheet_for_each_breakdown(app: Application, club: RenewingClub, tmp_path: Path) -> None:

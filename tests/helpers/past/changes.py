@@ -67,6 +67,11 @@ def change_guardian(sample: PastSample) -> None:
         sample.app.members.set_guardian(sample.ids["Chloé"], NewGuardian(first_name="Karim", last_name="Marin"))
 
 
+def move_to_mazamet(sample: PastSample) -> None:
+    """Give Anne another address. It is not in ``CHANGES``: lists and letters give today's."""
+    sample.set_address("Anne", "40 rue Neuve", "81200", "Mazamet")
+
+
 def suspend(sample: PastSample) -> None:
     sample.change_state("Hugo", State.SUSPENDED)
 

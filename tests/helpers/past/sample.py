@@ -20,7 +20,14 @@ from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.features.meetings.rules.states import AttendanceStatus
-from secretariat.features.members.commands import AddMember, ChangeState, NewContact, NewGuardian, SaveCategory
+from secretariat.features.members.commands import (
+    AddMember,
+    ChangeState,
+    EditMember,
+    NewContact,
+    NewGuardian,
+    SaveCategory,
+)
 from secretariat.features.members.rules.members import ContactRoleKind, State
 from tests.helpers.families import add_person
 from tests.helpers.services.events import draft
@@ -113,6 +120,12 @@ class PastSample:
     def change_state(self, name: str, state: State) -> None:
         self.app.members.change_state(
             ChangeState(party_id=self.ids[name], state=state, since=self.app.today, decided_by="CA", reason="Décision")
+        )
+
+    def set_address(self, name: str, street: str, postcode: str, city: str) -> None:
+        member = self.app.members.member(self.ids[name])
+        self.app.members.edit_member(
+            EditMember(party_id=self.ids[name], version=member.version, street=street, postcode=postcode, city=city)
         )
 
     def call_dues(self, year: int) -> None:

@@ -11,7 +11,6 @@ from sqlalchemy import select
 from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import normalize
-from secretariat.db.statement_cache import alias
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Guardianship, Party
 from secretariat.features.members.queries.dues_options import load_activity_names
@@ -109,20 +108,22 @@ def _build_town_key(town: str) -> str:
 
 
 def _load_profiles(context: ReportContext, span: AccountingPeriod) -> dict[int, _Profile]:
-    """Load the age group, sex and town of the members by party id. A child without a town has her guardian's."""
+    """Load the age group, sex and town of the members by party id.
+
+    The town is that of the last day. A child without one has her guardian's.
+    """
     members = context.members(span)
-    guardian = alias(Party, "guardian")
-    query = (
-        select(Party.id, Party.born_on, Party.civility, Party.extra, Party.city, guardian.city)
-        .outerjoin(Guardianship, Guardianship.minor_id == Party.id)
-        .outerjoin(guardian, guardian.id == Guardianship.guardian_id)
-    )
+    query = select(Party.id, Party.born_on, Party.civility, Party.extra, Guardianship.guardian_id)
+    query = query.outerjoin(Guardianship, Guardianship.minor_id == Party.id)
 
     profiles = {}
-    for party_id, born_on, civility, extra, town, guardian_town in context.session.execute(query):
-        if party_id in members:
-            age = _find_age_group(born_on, span.first_on)
-            profiles[party_id] = _Profile(age, _find_sex(civility, extra), town or guardian_town or "")
+    for party_id, born_on, civility, extra, guardian_id in context.session.execute(query).all():
+        if party_id not in members:
+            continue
+        town = context.get_town(party_id, span.last_on)
+        if not town and guardian_id is not None:
+            town = context.get_town(guardian_id, span.last_on)
+        profiles[party_id] = _Profile(_find_age_group(born_on, span.first_on), _find_sex(civility, extra), town)
     return profiles
 
 

@@ -52,7 +52,7 @@ def count_events(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
 
     yield from _count_by_kind(events, lines)
     yield from _count_by_month(span, events, lines)
-    yield from _count_by_member(context, members, by_member)
+    yield from _count_by_member(context, span, members, by_member)
 
     people = group_by_key(attendance, lambda entry: entry.who).values()
     yield build_count_figure(
@@ -87,7 +87,10 @@ def _format_month_title(month: int) -> str:
 
 
 def _count_by_member(
-    context: ReportContext, members: dict[int, FigureSourceLine], attendance: dict[int | None, list[EventParticipation]]
+    context: ReportContext,
+    span: AccountingPeriod,
+    members: dict[int, FigureSourceLine],
+    attendance: dict[int | None, list[EventParticipation]],
 ) -> Iterator[CountedFigure]:
     """Yield participations by area, by member and by frequency.
 
@@ -99,8 +102,8 @@ def _count_by_member(
         if id_ is not None
     }
 
-    sizes = Counter(map(context.get_member_area, members))
-    for area, ids in group_by_key(firms, context.get_member_area).items():
+    sizes = Counter(context.get_member_area(id_, span.last_on) for id_ in members)
+    for area, ids in group_by_key(firms, lambda id_: context.get_member_area(id_, span.last_on)).items():
         lines = sort_by_amount(firms[id_] for id_ in ids if firms[id_].amount)
         yield build_sum_figure(
             f"area:{area}", lines, name=format_area_name(area), aside=sizes[area] if members else None

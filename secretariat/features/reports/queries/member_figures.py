@@ -60,8 +60,8 @@ def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[Co
         yield from count_enrolments(context, span)
     yield from _count_up_to_date(context, span.last_on, lines)
 
-    if any(context.get_member_area(id_) != UNKNOWN for id_ in members):
-        yield from _count_areas(context, lines, with_jobs)
+    if any(context.get_member_area(id_, span.last_on) != UNKNOWN for id_ in members):
+        yield from _count_areas(context, span.last_on, lines, with_jobs)
     if with_jobs:
         yield from _count_sizes(lines | with_jobs)
 
@@ -100,11 +100,11 @@ def _count_sizes(lines: dict[int, FigureSourceLine]) -> Iterator[CountedFigure]:
 
 
 def _count_areas(
-    context: ReportContext, lines: dict[int, FigureSourceLine], with_jobs: dict[int, FigureSourceLine]
+    context: ReportContext, day: date, lines: dict[int, FigureSourceLine], with_jobs: dict[int, FigureSourceLine]
 ) -> Iterator[CountedFigure]:
     """Yield the members and jobs by area; those of the territory are listed even without a member."""
     areas: dict[str, list[int]] = {code: [] for code in context.territory}
-    areas |= group_by_key(lines, context.get_member_area)
+    areas |= group_by_key(lines, lambda id_: context.get_member_area(id_, day))
 
     covered = {area: ids for area, ids in areas.items() if ids and area not in (OUTSIDE, UNKNOWN)}
     yield build_count_figure(

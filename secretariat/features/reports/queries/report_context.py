@@ -17,6 +17,7 @@ from secretariat.features.association.queries import load_association, load_enab
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.consents import load_publication_withdrawals
+from secretariat.features.members.queries.former_places import FormerPlace, load_former_places
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.members.queries.season_members import load_members_on, load_season_members
 from secretariat.features.members.rules.members import PartyKind, State, is_sole_trader
@@ -44,6 +45,7 @@ class ReportContext:
         self.member_kind = load_member_kind(session)
         self.coverage = load_member_coverage(session, now)
         self._records_by_day: dict[date, dict[int, SeasonMember]] = {}
+        self._former_places_by_day: dict[date, dict[int, FormerPlace]] = {}
         self._enrolled_by_span: dict[AccountingPeriod, dict[int, SeasonMember] | None] = {}
 
     @cached_property
@@ -53,9 +55,11 @@ class ReportContext:
 
     @cached_property
     def parties(self) -> dict[int, Any]:
-        """Return each party's name, sort key, kind, legal form and département, by id."""
+        """Return each party's name, sort key, kind, legal form, and today's town and département, by id."""
         party = Party.__table__.c
-        query = select(party.id, party.name, party.sort_key, party.kind, party.legal_form, party.departement)
+        query = select(
+            party.id, party.name, party.sort_key, party.kind, party.legal_form, party.city, party.departement
+        )
         return {row.id: row for row in self.session.execute(query)}
 
     @cached_property
@@ -151,11 +155,24 @@ class ReportContext:
         """Build a drill-down line that links to a member."""
         return FigureSourceLine(self.parties[party_id].name, SourceLineKind.MEMBER, party_id, on, amount, whole)
 
-    def get_member_area(self, party_id: int | None) -> str:
-        """Return a member's département or province code, ``OUTSIDE`` or ``UNKNOWN``; None is ``GUESTS``."""
+    def _get_former_place(self, party_id: int, day: date) -> FormerPlace | None:
+        if day not in self._former_places_by_day:
+            self._former_places_by_day[day] = load_former_places(self.session, day)
+        return self._former_places_by_day[day].get(party_id)
+
+    def get_town(self, party_id: int, day: date) -> str:
+        """Return a party's town on a day, or an empty string."""
+        former = self._get_former_place(party_id, day)
+        town: str = former.city if former else self.parties[party_id].city
+        return town
+
+    def get_member_area(self, party_id: int | None, day: date) -> str:
+        """Return a member's département or province code on a day, ``OUTSIDE`` or ``UNKNOWN``; None is ``GUESTS``."""
         if party_id is None:
             return GUESTS
-        code: str = self.parties[party_id].departement
+
+        former = self._get_former_place(party_id, day)
+        code: str = former.departement if former else self.parties[party_id].departement
         if not code:
             return UNKNOWN
         if self.territory and code not in self.territory:
