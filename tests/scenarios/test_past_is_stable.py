@@ -15,6 +15,7 @@ from tests.helpers.past.changes import (
     admit_newcomer,
     change_guardian,
     move_to_mazamet,
+    rename_rates_and_classes,
 )
 from tests.helpers.past.readers import (
     DAY_READERS,
@@ -67,6 +68,11 @@ def test_a_season_that_has_ended_reads_the_same_after_every_change(sample: PastS
 def test_the_running_season_reads_the_same_after_renewals(sample: PastSample) -> None:
     sample.go_to(JUNE)
     check_stable(sample, READERS, RENEWAL_CHANGES)
+
+
+def test_the_running_season_keeps_its_names_when_the_next_has_others(sample: PastSample) -> None:
+    sample.go_to(JUNE)
+    check_stable(sample, READERS, [rename_rates_and_classes])
 
 
 def test_a_season_that_has_ended_keeps_its_towns_and_areas_after_a_move(sample: PastSample) -> None:

@@ -27,6 +27,14 @@ def raise_prices(sample: PastSample) -> None:
     dues.start_season(StartSeason(year=NEXT_YEAR, rates=rates, activities=activities))
 
 
+def rename_rates_and_classes(sample: PastSample) -> None:
+    """Type other names over next season's lines. It is not in ``CHANGES``, which use the former ones."""
+    dues = sample.app.dues
+    rates = tuple(replace(rate, name=f"{rate.name} plus") for rate in dues.rates())
+    activities = tuple(replace(activity, name=f"Atelier {activity.name}") for activity in dues.activities())
+    dues.start_season(StartSeason(year=NEXT_YEAR, rates=rates, activities=activities))
+
+
 def choose_other_rates_and_classes(sample: PastSample) -> None:
     ids = sample.ids
     edit = EnrolmentEdit(

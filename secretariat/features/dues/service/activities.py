@@ -18,6 +18,7 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.models import ActivityPrice, Enrolment, EnrolmentActivity, StoredShare
 from secretariat.features.dues.queries.rates import load_activity_prices, load_never_reduced
 from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.service.renaming import resolve_activity_name
 from secretariat.features.members.models import Activity, MemberActivity
 from secretariat.features.members.queries.dues_options import load_activity_names
 
@@ -29,16 +30,17 @@ def write_activities(
 
     One without ``activity_id`` takes the activity of its name, or a new one. Raises ``ValidationError`` with keys such
     as ``activities.2`` (third activity), or ``UserError`` if members are enrolled for one that is left out.
-    From the later season ``unchanged_from`` on, nothing changes.
+    From the later season ``unchanged_from`` on, nothing changes. The user is asked before a name changes in
+    other seasons.
     """
     session = unit.session
-    names = load_activity_names(session)
-    ids_by_name = {normalize(name): activity_id for activity_id, name in names.items()}
+    ids_by_name = {normalize(name): activity_id for activity_id, name in load_activity_names(session).items()}
     activities = [replace(activity, name=" ".join(activity.name.split())) for activity in activities]
     _check_activities(session, activities, ids_by_name)
+    activities = [resolve_activity_name(unit, item, year, is_past=unchanged_from is not None) for item in activities]
 
     if unchanged_from is not None:
-        _pin_prices(unit, names, unchanged_from.year)
+        _pin_prices(unit, load_activity_names(session), unchanged_from.year)
 
     former_prices = load_activity_prices(session, year)
     position = session.scalar(select(func.max(Activity.position))) or 0

@@ -18,6 +18,7 @@ from secretariat.features.dues.models import Campaign, Enrolment, Scale, ScaleLi
 from secretariat.features.dues.queries.rates import find_year_scale, load_rates
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.dues.service.renaming import resolve_rate_name
 from secretariat.features.dues.service.scales import add_scale_line, add_scale_reduction
 from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.queries.members import select_current_memberships
@@ -32,9 +33,11 @@ def write_rates(
 
     A rate without ``category_id`` takes the category of its name, or a new one. Raises ``ValidationError`` with keys
     such as ``rates.2`` (third rate), or ``UserError`` if a rate that is left out is in use that year.
-    From the later season ``unchanged_from`` on, nothing changes but names.
+    From the later season ``unchanged_from`` on, nothing changes. The user is asked before a name changes in
+    other seasons.
     """
     session = unit.session
+    rates = [resolve_rate_name(unit, rate, period.year, is_past=unchanged_from is not None) for rate in rates]
     categories = {category.id: category for category in session.scalars(select(Category))}
     rates = _match_categories(rates, categories)
 
