@@ -101,6 +101,7 @@ PAYMENT_LISTS = {
     "a tick for the means": ("Cotisation 2027;Chèque;Espèces", ["600;x;", "300;;x", "1200;;"], "600 300 0"),
     "a means, or none": ("Cotisation 2027;Mode", ["600;chèque", "300;Pass’Sport", "1200;"], "600 300 0"),
     "the number of a cheque": ("Cotisation 2027;N° chèque", ["200;0012345", "300;", "1200;4587123"], "200 0 1200"),
+    "numbered cheques": ("Cotisation;Chèque n°1;Chèque n°2", ["600;200;400", "300;100;", "1200;;"], "600 100 0"),
     "a means that paid something else too": (
         "Montant payé;Chèque;Réduction",
         ["600;70;", "200;;20", ";15;"],
@@ -148,6 +149,25 @@ def test_payments_stated_in_a_list_are_recorded_once(app: Application, tmp_path:
     before = app.dues.payments()
     import_list(app, path)
     assert app.dues.payments() == before
+
+
+@pytest.mark.parametrize(
+    ("headers", "cells"),
+    [
+        ("Montant dû;Montant payé;Mode de paiement;N° chèque;Date de paiement", "600;200;Chèque;1003;12/01/2027"),
+        ("Montant payé;Mode de paiement;Numéro de chèque", "200;Chèque;1003"),
+        ("Montant payé;Chèque n°", "200;1003"),
+        ("Cotisation 2027;N° chèque", "200;1003"),
+    ],
+)
+def test_a_short_cheque_number_is_kept_if_its_column_is_titled_so(
+    app: Application, tmp_path: Path, headers: str, cells: str
+) -> None:
+    prepare_with_dues(app)
+    import_list(app, write_list(tmp_path, headers, cells, names=NAMES[:1]))
+
+    (payment,) = app.dues.payments()
+    assert (payment.amount, payment.method, payment.cheque_number) == (200, PaymentMethod.CHEQUE, "1003")
 
 
 @pytest.mark.parametrize(

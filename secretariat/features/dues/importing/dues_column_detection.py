@@ -23,6 +23,8 @@ from secretariat.features.dues.importing.payment_cells import (
     parse_method,
     parse_method_cell,
 )
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.member_import.money_titles import TitleHint, find_title_hint
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words
 from secretariat.importing.cells import DITTO_MARKS
@@ -123,7 +125,9 @@ class PaymentColumnDetector:
         means = list(words - _NUMBERED)
         method = METHODS_BY_NAME.get(means[0].removesuffix("s")) if len(means) == 1 else None
         if method:
-            parse_cell = partial(self._parser.parse_under_method_header, method)
+            parse_cell: Callable[[str], object] = partial(self._parser.parse_under_method_header, method)
+            if method is PaymentMethod.CHEQUE and find_title_hint(header) is TitleHint.NOT_MONEY:
+                parse_cell = self._parser.parse_cheque_number_cell
             return DuesColumn(index=index, read=parse_cell, is_proof=True, is_part=True, is_method=True)
 
         is_amount_due = header_words[-1:] == ("du",)  # « Montant dû »

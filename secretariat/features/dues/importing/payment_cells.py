@@ -151,6 +151,12 @@ class PaymentCellParser:
             return (method, value)
         return method
 
+    def parse_cheque_number_cell(self, cell: str) -> object:
+        """Parse a cell under « N° chèque », where even a short number is not an amount."""
+        if cell.isdecimal() and cell.strip("0"):
+            return PaymentMethod.CHEQUE, ChequeNumberCell(cell)
+        return self.parse_under_method_header(PaymentMethod.CHEQUE, cell)
+
     def parse_balance_cell(self, cell: str, *, is_settled: bool) -> Decimal | bool:
         """Parse the amount left to pay; True if it is unknown, zero for « Soldé : oui »."""
         value = self.parse_flag_or_amount(cell)
