@@ -38,6 +38,9 @@ LIST_OPERATION_PREFIX = "list:"
 DATED_OPERATION_SUFFIX = ":dated"
 """End of that key if the list gave the payment's date. Otherwise its date may be the import's default."""
 
+REPLACEMENT_OPERATION_PREFIX = "after-reversal:"
+"""Start of the key of a payment that replaces a locked one received on the same day; the reversal's id follows."""
+
 
 class Scale(Record):
     """Store a scale of dues, in force from a date on."""

@@ -20,6 +20,7 @@ from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
 from tests.helpers.families import add_person
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.accounting_sample import match_bank_line, pay, statement
+from tests.helpers.services.dues_letters_sample import read_letter_texts
 from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases
@@ -187,6 +188,46 @@ def test_a_locked_amount_is_corrected_on_the_first_open_day(app: Application, cl
     assert read_owed(app, YEAR_END) == []
     assert read_bank_and_cheques(app, date(2027, 1, 1)) == [25, 0]
     assert read_owed(app, date(2027, 1, 1)) == [15]
+
+
+def read_receipt(app: Application, payment: PaymentRow) -> str:
+    assert payment.party_id is not None
+    return read_letter_texts(app.dues_letters.prepare_receipts([payment.id]), payment.party_id)[0]
+
+
+def test_the_papers_of_a_corrected_locked_payment_give_the_day_it_was_received(
+    app: Application, club: RenewingClub
+) -> None:
+    payment_id = pay(app, club.paul, 30, PAID_ON)
+    app.closing.lock(YEAR_END)
+    corrected = edit(app, payment_id, amount=Decimal(40))
+
+    assert "05/10/2026" in read_receipt(app, corrected)
+    assert "5 octobre 2026" in read_letter_texts(app.dues_letters.prepare_certificates(2026, [club.paul]), club.paul)[0]
+
+
+def test_a_payment_corrected_after_two_locks_keeps_its_day_on_the_receipt(app: Application, club: RenewingClub) -> None:
+    payment_id = pay(app, club.paul, 20, PAID_ON)
+    app.closing.lock(YEAR_END)
+    corrected = edit(app, payment_id, amount=Decimal(30))
+    app.closing.lock(date(2027, 3, 31))
+
+    assert "05/10/2026" in read_receipt(app, edit(app, corrected.id, amount=Decimal(40)))
+
+
+def test_the_receipt_of_a_locked_payment_gives_its_corrected_date(app: Application, club: RenewingClub) -> None:
+    payment_id = pay(app, club.paul, 40, PAID_ON)
+    app.closing.lock(YEAR_END)
+
+    assert "01/01/2027" in read_receipt(app, edit(app, payment_id, paid_on=date(2027, 1, 1)))
+
+
+def test_the_receipt_of_a_replacement_gives_a_date_corrected_later(app: Application, club: RenewingClub) -> None:
+    payment_id = pay(app, club.paul, 30, PAID_ON)
+    app.closing.lock(YEAR_END)
+    corrected = edit(app, payment_id, amount=Decimal(40))
+
+    assert "05/02/2027" in read_receipt(app, edit(app, corrected.id, paid_on=date(2027, 2, 5)))
 
 
 def test_a_locked_payment_cannot_move_to_another_locked_date(app: Application, club: RenewingClub) -> None:

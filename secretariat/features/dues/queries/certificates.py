@@ -14,7 +14,7 @@ from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERAT
 from secretariat.features.dues.queries.balance_sql import is_due_active, select_payments_of_dues
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.queries.payments import load_payment_rows
+from secretariat.features.dues.queries.payments import load_attested_payment_rows, load_replaced_payments
 from secretariat.features.dues.queries.share_names import load_named_shares
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.shares import CertifiedPayment, DuesCertificate, NamedShare
@@ -70,12 +70,14 @@ def _load_payments(
 ) -> dict[int, list[CertifiedPayment]]:
     """Load by due id what stays paid or handed over, oldest first, for the dues that match the condition."""
     allocations = load_allocations(session, Split.receivable_id.in_(select(Due.id).where(condition).correlate(None)))
-    rows = {row.id: row for row in load_payment_rows(session, ids={part.payment_id for part in allocations})}
+    rows = {row.id: row for row in load_attested_payment_rows(session, {part.payment_id for part in allocations})}
 
     payment_ids = select(Payment.id).where(Payment.id.in_(select_payments_of_dues(condition)))
     is_from_list = Payment.operation.startswith(LIST_OPERATION_PREFIX)
     is_dated = Payment.operation.endswith(DATED_OPERATION_SUFFIX)
     undated_ids = set(session.scalars(payment_ids.where(is_from_list & ~is_dated)))
+    undated_ids |= {id_ for id_, original in load_replaced_payments(session).items() if original.id in undated_ids}
+
     of_organisations = payment_ids.join(Party, Party.id == Payment.party_id).where(Party.kind == PartyKind.ORGANISATION)
     organisation_payment_ids = set(session.scalars(of_organisations))
 

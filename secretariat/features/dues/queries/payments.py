@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Container, Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from sqlalchemy import Select, func, select
+from sqlalchemy import Select, String, cast, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
@@ -16,7 +17,7 @@ from secretariat.core.money import Currency
 from secretariat.core.text_normalization import search_key, sort_name
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency
-from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.models import REPLACEMENT_OPERATION_PREFIX, Campaign
 from secretariat.features.dues.rows.payments import PaymentPart, PaymentRow, RefundRow
 from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.ledger.models import (
@@ -158,6 +159,34 @@ def load_payment_rows(
         )
         rows.append(row)
     return tuple(rows)
+
+
+def load_attested_payment_rows(session: Session, ids: Collection[int]) -> list[PaymentRow]:
+    """Load payments for a receipt or a certificate, latest first, each dated on the day when it was received."""
+    originals = load_replaced_payments(session)
+    rows = []
+    for row in load_payment_rows(session, ids=ids):
+        original = originals.get(row.id)
+        rows.append(row if original is None else replace(row, paid_on=original.paid_on))
+    return sorted(rows, key=lambda row: (row.paid_on, row.id), reverse=True)
+
+
+def load_replaced_payments(session: Session) -> dict[int, Payment]:
+    """Load, by the id of each payment that only a lock has dated, the first of the payments that it replaces."""
+    replacement = alias(Payment, "replacement")
+    reversal = alias(Reversal, "reversal")
+    query = (
+        select(replacement.id, Payment)
+        .join_from(reversal, Payment, Payment.id == reversal.payment_id)
+        .join(replacement, replacement.operation == REPLACEMENT_OPERATION_PREFIX + cast(reversal.id, String))
+        .where(replacement.paid_on == reversal.paid_on)  # otherwise its date was corrected since
+        .order_by(replacement.id)
+    )
+
+    originals: dict[int, Payment] = {}
+    for replacement_id, replaced in session.execute(query):
+        originals[replacement_id] = originals.get(replaced.id, replaced)
+    return originals
 
 
 def _load_payment_records(session: Session, since: date | None, ids: Collection[int] | None) -> list[_PaymentRecord]:

@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.dues.queries.due_balances import load_dues_paid_by
 from secretariat.features.dues.queries.letter_recipients import get_recipient_sort_key, load_letter_readers
 from secretariat.features.dues.queries.other_debts import load_other_debts
-from secretariat.features.dues.queries.payments import load_payment_rows
+from secretariat.features.dues.queries.payments import load_attested_payment_rows
 from secretariat.features.dues.rows.dues import OutsiderId
 from secretariat.features.dues.rows.payment_entry import PayerKey, get_payer_key
 from secretariat.features.dues.rows.payments import Payer, PaymentRow
@@ -48,7 +48,7 @@ def load_payers(session: Session, on: date, payment_ids: Collection[int]) -> tup
 
     Cancelled payments and held cheques are ignored.
     """
-    payments = {row.id: row for row in reversed(load_payment_rows(session, ids=payment_ids)) if row.is_received}
+    payments = {row.id: row for row in reversed(load_attested_payment_rows(session, payment_ids)) if row.is_received}
     dues = {row.id: row for row in load_dues_paid_by(session, payment_ids, on)}
     allocations = load_allocations(session, is_of_payments(list(payments)))
     other_ids = {part.receivable_id for part in allocations if part.receivable_id and not part.is_credit} - dues.keys()

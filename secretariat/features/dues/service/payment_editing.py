@@ -19,7 +19,7 @@ from secretariat.features.association.queries import (
     load_today,
 )
 from secretariat.features.dues.commands import EditPayment, RecordPayment
-from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.models import REPLACEMENT_OPERATION_PREFIX, Due, Enrolment
 from secretariat.features.dues.queries import load_unpaid_dues
 from secretariat.features.dues.queries.advances import load_payments_to_resplit
 from secretariat.features.dues.queries.payment_edits import (
@@ -289,6 +289,8 @@ class _PaymentEditor:
         locked.cancelled_on = load_today(unit)
 
         values = _build_replacement_values(locked, on)
+        if self._paid_on == locked.paid_on:  # only the entry moves, so papers keep the locked payment's date
+            values["operation"] = f"{REPLACEMENT_OPERATION_PREFIX}{reversal.id}"
         (copy_id,) = receive_money_in_bulk(unit, [IncomingMoney(values, splits)])
         copy = unit.get(Payment, copy_id)
 
