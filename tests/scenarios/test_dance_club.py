@@ -130,6 +130,7 @@ class Scenario:
             changed_on=day,
             amount=Decimal(178),
             refund_method=PaymentMethod.TRANSFER,
+            refunded_on=day,
         )
         self.app.dues.save_enrolment(stop)
 

@@ -101,6 +101,7 @@ class SaveEnrolment:
         changed_on: By default today. It is required in a season that has ended.
         amount: The total of one member's due, or of her household's, instead of the proposed one.
         refund_method: How the excess that the change leaves was paid back. Without it, that stays as credit.
+        refunded_on: When it was paid back, by default today, whatever the date of the change.
         seen_amount: The new total that the user saw. A protected due takes no other.
         over: By party id, what the form started from, so that a colleague's later change is not overwritten.
     """
@@ -112,6 +113,7 @@ class SaveEnrolment:
     changed_on: date | None = None
     amount: Decimal | None = None
     refund_method: PaymentMethod | None = None
+    refunded_on: date | None = None
     seen_amount: Decimal | None = None
     over: Mapping[int, SeasonChoice] | None = None
 

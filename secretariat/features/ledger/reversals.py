@@ -9,10 +9,10 @@ from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_currency
+from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import (
     Account,
@@ -132,6 +132,19 @@ def refund_credit(
 
     unit.touch(payment)
     return add_refund(unit, payment_id, SplitDraft(-amount), on=on, account_id=account_id, method=method)
+
+
+def refund_on_typed_date(unit: WriteUnit, payment_id: int, amount: Decimal, on: date, method: PaymentMethod) -> Refund:
+    """Refund like :func:`refund_credit`, but raise ``ValidationError`` on ``refunded_on`` for an impossible date."""
+    if on > load_today(unit):
+        error = UserError(N_("This date is in the future. Enter today’s date at the latest."))
+        raise ValidationError({"refunded_on": error})
+
+    refund = refund_credit(unit, payment_id, amount, on, method)
+    if refund.paid_on != on:
+        message = N_("This credit dates from {date}. Enter a date between then and today.")
+        raise ValidationError({"refunded_on": UserError(message, date=format_short_date(refund.paid_on))})
+    return refund
 
 
 def add_refund(

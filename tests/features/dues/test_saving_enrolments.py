@@ -48,7 +48,13 @@ def sum_debts(app: Application, on: date | None = None) -> Decimal:
 def stop_jazz_with_refund(club: DanceClub, typed_on: date) -> None:
     """Stop Bea's Jazz in January, charging 100 of its 300: her due falls to 170, and 200 is paid back."""
     club.go_to(typed_on)
-    club.change_bea(stop=club.jazz, changed_on=JANUARY, amount=Decimal(170), refund_method=PaymentMethod.TRANSFER)
+    club.change_bea(
+        stop=club.jazz,
+        changed_on=JANUARY,
+        amount=Decimal(170),
+        refund_method=PaymentMethod.TRANSFER,
+        refunded_on=JANUARY,
+    )
 
 
 def set_due_by_hand(club: DanceClub, amount: Decimal) -> None:
@@ -57,7 +63,7 @@ def set_due_by_hand(club: DanceClub, amount: Decimal) -> None:
 
 
 @on_time_or_years_later
-def test_stopping_a_class_refunds_the_excess_on_the_date_of_the_change(
+def test_stopping_a_class_refunds_the_excess_on_the_date_typed(
     app: Application, club: DanceClub, typed_on: date
 ) -> None:
     stop_jazz_with_refund(club, typed_on)
@@ -67,6 +73,21 @@ def test_stopping_a_class_refunds_the_excess_on_the_date_of_the_change(
     assert due.paid == 170
     with app.store.read() as unit:
         assert unit.session.execute(select(Refund.paid_on, Refund.amount)).all() == [(JANUARY, -200)]
+
+
+def test_the_refund_of_a_backdated_change_is_dated_today_by_default(app: Application, club: DanceClub) -> None:
+    club.go_to(YEARS_LATER)
+    club.change_bea(stop=club.jazz, changed_on=JANUARY, refund_method=PaymentMethod.TRANSFER)
+
+    with app.store.read() as unit:
+        assert unit.session.scalars(select(Refund.paid_on)).all() == [YEARS_LATER]
+
+
+@pytest.mark.parametrize(("day", "message"), [(date(2027, 1, 14), "15/01/2027"), (date(2027, 1, 16), "futur")])
+def test_an_impossible_refund_date_is_refused(club: DanceClub, day: date, message: str) -> None:
+    with pytest.raises(ValidationError, match=message):
+        club.change_bea(stop=club.jazz, refund_method=PaymentMethod.TRANSFER, refunded_on=day)
+    assert club.asked() == {2026: 370}
 
 
 @on_time_or_years_later

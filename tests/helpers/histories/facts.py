@@ -115,6 +115,7 @@ class Enrol(Fact):
             edit=edit,
             changed_on=self.day,
             refund_method=PaymentMethod.CASH if self.refund else None,
+            refunded_on=self.day,
         )
 
     def enter(self, treasurer: Treasurer) -> None:

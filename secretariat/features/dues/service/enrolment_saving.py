@@ -22,7 +22,7 @@ from secretariat.features.dues.service.record_following import list_open_years, 
 from secretariat.features.dues.service.renewal_choices import save_renewal_choices
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.field_checks import check_field_amount
-from secretariat.features.ledger.reversals import refund_credit
+from secretariat.features.ledger.reversals import refund_on_typed_date
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.models import Category, Party
 from secretariat.features.members.mutations.dues_options import check_discount
@@ -52,7 +52,7 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment) -> EnrolmentQuote:
         amount = format_money(quote.after, load_currency(unit.session))
         raise UserError(N_("The amount is now {amount}. Check it, then save again."), amount=amount)
     if command.refund_method is not None and quote.excess:
-        _refund(unit, snapshot.load_excess(), _check_change_date(unit, command, offer), command.refund_method)
+        _refund(unit, snapshot.load_excess(), command.refunded_on or load_today(unit), command.refund_method)
 
     former_discounts = load_discounts(unit.session)
     save_renewal_choices(unit, offer, command.edit, waiting_ids)
@@ -164,7 +164,7 @@ def set_enrolment_amount(unit: WriteUnit, party_id: int, year: int, amount: Deci
 def _refund(unit: WriteUnit, excess: dict[int, Decimal], on: date, method: PaymentMethod) -> None:
     unit.require_permission(Permission.MONEY)
     for payment_id, amount in excess.items():
-        refund_credit(unit, payment_id, amount, on, method)
+        refund_on_typed_date(unit, payment_id, amount, on, method)
     total = format_money(sum(excess.values(), ZERO), load_currency(unit.session))
     unit.notices.append(_("A refund of {amount} was recorded.", amount=total))
 

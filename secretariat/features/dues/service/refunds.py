@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_money
 from secretariat.features.association.queries import add_switch_hint, load_currency
 from secretariat.features.dues.commands import RefundCredit
 from secretariat.features.dues.service.deposits import DepositSlipActions
@@ -15,7 +14,7 @@ from secretariat.features.ledger.models import (
     Refund,
 )
 from secretariat.features.ledger.mutations import delete_transaction
-from secretariat.features.ledger.reversals import refund_credit
+from secretariat.features.ledger.reversals import refund_on_typed_date
 
 
 class RefundActions(DepositSlipActions):
@@ -29,13 +28,7 @@ class RefundActions(DepositSlipActions):
         """
         with self._store.write(N_("Credit refunded")) as unit:
             payment = unit.load(Payment, command.id, command.version)
-            refund = refund_credit(unit, payment.id, command.amount, command.refunded_on, command.method)
-            # ``refund_credit`` moves a date that is too early to the first day on which the credit existed.
-            if refund.paid_on != command.refunded_on or command.refunded_on > self._today(unit):
-                first = refund.paid_on if refund.paid_on > command.refunded_on else payment.paid_on
-                message = N_("This credit dates from {date}. Enter a date between then and today.")
-                raise ValidationError({"refunded_on": UserError(message, date=format_short_date(first))})
-
+            refund = refund_on_typed_date(unit, payment.id, command.amount, command.refunded_on, command.method)
             unit.label(
                 N_("{amount} refunded to {name}"),
                 amount=format_money(command.amount, load_currency(unit.session)),

@@ -17,6 +17,7 @@ from secretariat.features.members_tab.ui.editor import MemberEditor
 from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.theme import Theme
+from secretariat.ui.widgets.date_time_fields import DateEdit
 from tests.helpers.dance_club import DanceClub
 from tests.helpers.families import add_person
 from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
@@ -96,6 +97,22 @@ def test_stopping_a_class_with_a_part_refund_takes_six_clicks(club: DanceClub, s
     assert club.asked() == {2026: 170}
     assert club.app.dues.payment_draft(club.bea).credit == 0
     assert club.renewal() == 20 + 50
+
+
+def test_a_refund_takes_the_date_typed_instead_of_today(club: DanceClub, screen: Screen) -> None:
+    dialog = screen.open_first_member()
+    screen.click(dialog.fields.activities.boxes[club.jazz])
+    screen.type(dialog.form.get_control("changed_on", DateEdit), "01/12/2026")
+    screen.click(dialog.refund)
+    refunded_on = dialog.form.get_control("refunded_on", DateEdit)
+    assert refunded_on.isVisible()
+    assert refunded_on.text() == "15/01/2027"
+
+    refunded_on.clear()
+    screen.type(refunded_on, "10/01/2027")
+    screen.click(dialog.record)
+    refunds = [refund for payment in club.app.dues.payments() for refund in payment.refunds]
+    assert [refund.refunded_on for refund in refunds] == [date(2027, 1, 10)]
 
 
 def test_the_main_button_charges_an_added_class_this_season(club: DanceClub, screen: Screen) -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from PySide6.QtCore import QSize
@@ -55,7 +56,7 @@ class EnrolmentDialog(FormDialog):
 
         form = FormWidget(page.context)
         fields = EnrolmentFields(form, draft)
-        _add_fields(form, fields, get_category_title(page.context.member_kind))
+        _add_fields(form, fields, get_category_title(page.context.member_kind), draft.today)
         super().__init__(
             page,
             form,
@@ -102,6 +103,7 @@ class EnrolmentDialog(FormDialog):
         self.refund.setText(_("Refund {amount}", amount=format_money(excess, self._enrolment.currency)))
         self.form.fields["is_refunded"].setVisible(excess > 0)
         self.form.fields["refund_method"].setVisible(excess > 0 and self.refund.isChecked())
+        self.form.fields["refunded_on"].setVisible(excess > 0 and self.refund.isChecked())
 
     def _submit_choice(self) -> None:
         self._is_choice_only = True
@@ -122,13 +124,13 @@ class EnrolmentDialog(FormDialog):
     def _build_command(self, values: dict[str, Any]) -> SaveEnrolment:
         command = replace(self._build_quoted_command(values["season_year"]), changed_on=values["changed_on"])
         if values["is_refunded"]:
-            command = replace(command, refund_method=values["refund_method"])
+            command = replace(command, refund_method=values["refund_method"], refunded_on=values["refunded_on"])
         if self.fields.quote is not None and command.amount is None:
             command = replace(command, seen_amount=self.fields.quote.after)
         return command
 
 
-def _add_fields(form: FormWidget, fields: EnrolmentFields, rate_title: str) -> None:
+def _add_fields(form: FormWidget, fields: EnrolmentFields, rate_title: str, today: date) -> None:
     fields.add_season()
     fields.add_rate(rate_title, 6)
     form.add_date("changed_on", _("Date of the change"), tense=DateTense.PAST, span=6)
@@ -141,3 +143,4 @@ def _add_fields(form: FormWidget, fields: EnrolmentFields, rate_title: str) -> N
     form.add_checkbox("is_refunded", _("Excess received"), text="", span=6, help=hint)
     methods = [(method, _(PAYMENT_METHOD_LABELS[method])) for method in _REFUND_METHODS]
     form.add_choice("refund_method", _("Refunded by"), PaymentMethod.TRANSFER, methods, span=3)
+    form.add_date("refunded_on", _("Refunded on"), today, tense=DateTense.PAST, span=3)
