@@ -8,7 +8,9 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
+from secretariat.features.events.queries.letter_recipients import load_participant_recipients
 from secretariat.features.members.commands import AddMember, ChangeState
+from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.queries.member_emails import MemberEmailResolver
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
 from secretariat.features.merge.commands import BecomeContact
@@ -201,3 +203,37 @@ def test_the_search_lists_the_current_firm_before_the_future_one(app: Applicatio
     now, later = (" ".join(answer.entry.detail.split()) for answer in answers)
     assert now.endswith("Abeille Data · jusqu’au 9 juin")
     assert later.endswith("Atelier Brume · dès le 10 juin")
+
+
+def load_participant_email(app: Application, event_id: int) -> str:
+    with app.store.read() as unit:
+        (reader,) = load_participant_recipients(unit.session, event_id, JUNE_10).values()
+    return reader.email
+
+
+def test_mail_about_a_place_that_stays_goes_to_the_former_firm(app: Application) -> None:
+    sample = marc(app)
+    move(app, sample)
+    with app.store.write("E-mail") as unit:
+        unit.get(Contact, sample.alternate).email = "lucas@abeille.example.org"
+    assert load_participant_email(app, sample.events[1]) == "lucas@abeille.example.org"
+
+
+def test_mail_about_a_place_that_stays_is_posted_if_the_former_firm_has_no_e_mail(app: Application) -> None:
+    sample = marc(app)
+    move(app, sample)
+    with app.store.write("E-mail") as unit:
+        unit.get(Party, sample.members["Abeille"]).email = ""
+    assert load_participant_email(app, sample.events[1]) == ""
+
+
+def test_mail_about_a_place_that_follows_goes_to_the_new_address(app: Application) -> None:
+    sample = marc(app)
+    move(app, sample)
+    assert load_participant_email(app, sample.events[2]) == NEW_MAIL
+
+
+def test_mail_about_an_event_before_the_change_goes_to_the_new_address(app: Application) -> None:
+    sample = marc(app)
+    move(app, sample)
+    assert load_participant_email(app, sample.events[0]) == NEW_MAIL
