@@ -31,6 +31,8 @@ from secretariat.features.meetings.ui.attendance_table import (
     AttendanceTable,
     AttendanceTableRow,
     build_attendance_columns,
+    came_in_person,
+    exclude_represented,
     has_void_proxy,
     is_attending,
     takes_part,
@@ -137,7 +139,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.tick_all = button(
             _("Tick all"),
             compact=True,
-            on=lambda: self._tick(self.model.shown_rows(), True),
+            on=lambda: self._tick(exclude_represented(self.model.shown_rows()), True),
             needs=Permission.SECRETARIAT,
         )
 
@@ -390,7 +392,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
     @needs(Permission.SECRETARIAT)
     def _tick(self, lines: Sequence[AttendanceTableRow], is_ticked: bool) -> None:
         """Mark rows as present, or clear their attendance. Rows that are already so keep their mark."""
-        rows = [line.row for line in lines if is_attending(line) != is_ticked]
+        rows = [line.row for line in lines if came_in_person(line) != is_ticked]
         meeting_id = self._meeting_id
         service = self._app.meetings
 
@@ -401,15 +403,10 @@ class AttendanceView(MeetingSubview, ScanHandler):
                     meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=party_ids[0]
                 )
                 act(self._context, lambda _p: service.record_presences(party_ids, command), owner=self)
-        elif len(rows) == 1 and rows[0].proxy is not None:
-            self._remove_proxy(rows[0].proxy.proxy_id)
         else:
             attendance_ids = [attendee.attendance_id for attendee in rows if attendee.attendance_id]
             if attendance_ids:
                 act(self._context, lambda _p: service.clear_presences(meeting_id, attendance_ids), owner=self)
-
-    def _remove_proxy(self, proxy_id: int) -> None:
-        act(self._context, lambda _p: self._app.proxies.remove(proxy_id), owner=self)
 
     @needs(Permission.SECRETARIAT)
     def _admit(self, *, everybody: bool) -> None:
@@ -436,7 +433,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
         """Remove the selected guest or proxy, or put the selected member back to « Not recorded »."""
         lines = self.table.selected_rows()
         if len(lines) == 1 and lines[0].row.proxy is not None:
-            self._remove_proxy(lines[0].row.proxy.proxy_id)
+            proxy_id = lines[0].row.proxy.proxy_id
+            act(self._context, lambda _p: self._app.proxies.remove(proxy_id), owner=self)
             return
         attendance_id = lines[0].row.attendance_id if len(lines) == 1 else None
         if attendance_id is None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -13,7 +14,7 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.tones import Tone
 from secretariat.features.meetings.rows import MeetingAttendanceRow
 from secretariat.features.meetings.rules.proxies import VOID_STATUSES
-from secretariat.features.meetings.rules.states import PRESENCE_LABELS, AttendanceStatus
+from secretariat.features.meetings.rules.states import ATTENDING_STATUSES, PRESENCE_LABELS, AttendanceStatus
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -53,6 +54,16 @@ def is_attending(line: AttendanceTableRow) -> bool:
     return line.row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
 
 
+def came_in_person(line: AttendanceTableRow) -> bool:
+    """Return whether a row's box is ticked. A proxy leaves it empty, so that the giver can be ticked if she came."""
+    return line.row.presence in ATTENDING_STATUSES
+
+
+def exclude_represented(lines: Iterable[AttendanceTableRow]) -> list[AttendanceTableRow]:
+    """Return the rows that ticking everybody applies to."""
+    return [line for line in lines if line.row.presence is not AttendanceStatus.REPRESENTED]
+
+
 def has_void_proxy(line: AttendanceTableRow) -> bool:
     return line.row.proxy is not None and line.row.proxy.standing in VOID_STATUSES
 
@@ -82,7 +93,7 @@ def _format_presence_pill(line: AttendanceTableRow) -> str:
 
 def build_attendance_columns() -> tuple[TableColumn, ...]:
     return (
-        checkbox_column(is_attending),
+        checkbox_column(came_in_person),
         TableColumn(
             key="number",
             title=lambda: pgettext("column", "No."),
@@ -121,9 +132,18 @@ class AttendanceTable(CheckableTableView):
     typed = Signal(str, object)
 
     def __init__(self, model: RowTableModel) -> None:
-        super().__init__(model, is_attending, row_height=46, name=_("Attendance"))
+        super().__init__(model, came_in_person, row_height=46, name=_("Attendance"))
         self.setSelectionMode(self.SelectionMode.ExtendedSelection)
         self._is_box_pressed = False
+
+    def is_all_selected(self) -> bool:
+        """Return whether all displayed rows are ticked, apart from the represented members."""
+        lines = exclude_represented(self.shown_rows())
+        return bool(lines) and all(map(came_in_person, lines))
+
+    def selectAll(self) -> None:
+        """Tick or untick all displayed rows, apart from the represented members."""
+        self._tick(exclude_represented(self.shown_rows()), not self.is_all_selected())
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         column = self.columnAt(event.position().toPoint().x())

@@ -573,3 +573,62 @@ def test_a_member_stays_represented_if_deleting_the_proxy_is_declined(club: Main
     giver = mark_proxy_giver_absent(club, answer=False)
     assert giver.presence is AttendanceStatus.REPRESENTED
     assert giver.proxy is not None
+
+
+def click_tick_box(club: MainWindow, page: MeetingsPage, name: str) -> None:
+    view = page.attendance
+    rank = [line.row.name for line in view.model.shown_rows()].index(name)
+    box = view.table.visualRect(view.model.index(rank, 0)).center()
+    QTest.mouseClick(view.table.viewport(), Qt.MouseButton.LeftButton, pos=box)
+    settle(club)
+
+
+def create_assembly_with_counted_proxy(club: MainWindow) -> MeetingsPage:
+    """Give Anne Barbier's proxy to Anne Allain, then tick Anne Allain."""
+    page = create_past_assembly(club)
+    give_proxy(club, page, "Anne Barbier", "Anne Allain")
+    click_tick_box(club, page, "Anne Allain")
+    assert read_attendance(page, "Anne Barbier").presence is AttendanceStatus.REPRESENTED
+    return page
+
+
+def read_attendance(page: MeetingsPage, name: str) -> MeetingAttendanceRow:
+    return next(line.row for line in page.attendance.model.rows if line.row.name == name)
+
+
+def test_the_box_of_a_represented_member_marks_her_present(club: MainWindow) -> None:
+    page = create_assembly_with_counted_proxy(club)
+    click_tick_box(club, page, "Anne Barbier")
+    assert read_attendance(page, "Anne Barbier").presence is AttendanceStatus.PRESENT
+
+
+def test_the_typed_name_of_a_represented_member_marks_her_present(club: MainWindow) -> None:
+    page = create_assembly_with_counted_proxy(club)
+    page.attendance.search.setText("Anne Barbier")
+    QTest.keyClick(page.attendance.search, Qt.Key.Key_Return)
+    settle(club)
+    assert read_attendance(page, "Anne Barbier").presence is AttendanceStatus.PRESENT
+
+
+def test_a_giver_ticked_by_mistake_is_represented_again_once_unticked(club: MainWindow) -> None:
+    page = create_assembly_with_counted_proxy(club)
+    click_tick_box(club, page, "Anne Barbier")
+    click_tick_box(club, page, "Anne Barbier")
+    assert read_attendance(page, "Anne Barbier").presence is AttendanceStatus.REPRESENTED
+
+
+def test_ticking_all_leaves_a_represented_member_represented(club: MainWindow) -> None:
+    page = create_assembly_with_counted_proxy(club)
+    page.attendance.tick_all.click()
+    settle(club)
+    assert read_attendance(page, "Anne Barbier").presence is AttendanceStatus.REPRESENTED
+
+
+def test_unticking_all_keeps_the_proxies(club: MainWindow) -> None:
+    page = create_assembly_with_counted_proxy(club)
+    for _click in range(2):
+        page.attendance.table.horizontalHeader().sectionClicked.emit(0)
+        settle(club)
+
+    assert read_attendance(page, "Anne Allain").presence is None
+    assert read_attendance(page, "Anne Barbier").proxy is not None
