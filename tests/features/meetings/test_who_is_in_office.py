@@ -401,6 +401,11 @@ def declare(club, day):
     club.app.committees.record_declaration(RecordDeclaration(changed_on=day, declared_on=club.app.today))
 
 
+def test_the_follow_up_names_the_earlier_changes_that_its_declaration_covers(club):
+    board_id, day = hold_assembly_then_board(club)
+    assert club.app.minute_book.post_meeting_tasks(board_id).earlier_change_days[-1] == day - timedelta(days=4)
+
+
 def test_the_filing_pack_holds_all_that_its_declaration_covers(club, tmp_path):
     board_id, day = hold_assembly_then_board(club)
     deadline = add_months(day - timedelta(days=4), 3)

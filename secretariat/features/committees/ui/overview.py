@@ -65,7 +65,7 @@ class CommitteeOverviewPage(QWidget):
     mandate_requested = Signal(int)
     committee_requested = Signal(int)
     list_requested = Signal(object)
-    declared = Signal(object)
+    declared = Signal(object)  # the days of the undeclared changes, oldest first
     officers_requested = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -87,8 +87,8 @@ class CommitteeOverviewPage(QWidget):
 
         pending = [declaration for declaration in data.declarations if declaration.declared_on is None]
         if pending:
-            latest = pending[0]  # declarations come latest first
-            self._cards.add(self._build_pending_declaration(oldest=pending[-1], latest=latest))
+            pending.reverse()  # declarations come latest first
+            self._cards.add(self._build_pending_declaration(pending))
 
         for detail, seats in list_shown_seats(data.details):
             self._cards.add(self._build_committee_card(detail, seats))
@@ -98,8 +98,20 @@ class CommitteeOverviewPage(QWidget):
             self._cards.add(self._build_last_declaration(last, data.today))
         self._cards.add(None)
 
-    def _build_pending_declaration(self, oldest: DeclarationRow, latest: DeclarationRow) -> QWidget:
-        """Show the deadline of the ``oldest`` undeclared change. Declaring the ``latest`` one covers them all."""
+    def _build_pending_declaration(self, pending: Sequence[DeclarationRow]) -> QWidget:
+        """Show the undeclared changes, given oldest first, with the deadline of the oldest."""
+        oldest = pending[0]
+        days = [change.changed_on for change in pending]
+
+        later_changes = ""
+        if later_days := days[1:]:
+            later_changes = ngettext(
+                "The change of {dates} must also be declared.",
+                "The changes of {dates} must also be declared.",
+                len(later_days),
+                dates=format_list([format_short_date(day) for day in later_days]),
+            )
+
         if oldest.is_late:
             time_left = _("The deadline has passed. Declare this change as soon as possible.")
         else:
@@ -121,14 +133,12 @@ class CommitteeOverviewPage(QWidget):
                 date=format_short_date(oldest.changed_on),
                 target=format_short_date(target),
             ),
-            " ".join(part for part in (time_left, postponement) if part),
+            " ".join(part for part in (time_left, postponement, later_changes) if part),
         )
 
+        strip.add_action(button(_("List of officers"), icon="printer", on=lambda: self.list_requested.emit(days[-1])))
         strip.add_action(
-            button(_("List of officers"), icon="printer", on=lambda: self.list_requested.emit(latest.changed_on))
-        )
-        strip.add_action(
-            button(_("Mark as declared"), on=lambda: self.declared.emit(latest), needs=Permission.SECRETARIAT)
+            button(_("Mark as declared"), on=lambda: self.declared.emit(days), needs=Permission.SECRETARIAT)
         )
         return strip
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from datetime import date
 from functools import partial
 
@@ -11,10 +11,11 @@ from PySide6.QtCore import QSize
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, for_document, ngettext
+from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteesRoute, Route
 from secretariat.features.committees.commands import RecordDeclaration
-from secretariat.features.committees.rows import DeclarationRow, MandateRow
+from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.overview import CommitteeOverviewData, CommitteeOverviewPage, list_shown_seats
 from secretariat.features.committees.ui.shared.mandate_columns import build_mandate_columns
@@ -96,7 +97,13 @@ class CommitteesPage(MandatesPage):
 
     @needs(Permission.SECRETARIAT)
     def _ask_past_day(
-        self, title: str, name: str, draft_name: str, proposed: date | None, record: Callable[[date], object]
+        self,
+        title: str,
+        name: str,
+        draft_name: str,
+        proposed: date | None,
+        record: Callable[[date], object],
+        subtitle: str = "",
     ) -> None:
         """Ask for the day of something already done, then ``record`` it in the background."""
         form = FormWidget(self.context)
@@ -105,24 +112,40 @@ class CommitteesPage(MandatesPage):
             self,
             form,
             title=title,
+            subtitle=subtitle,
             verb=_("Save"),
             make=lambda values: values["on"],
             send=record,
-            size=QSize(480, 240),
+            size=QSize(480, 300 if subtitle else 240),
             draft_name=draft_name,
         )
         dialog.begin()
 
     @needs(Permission.SECRETARIAT)
-    def _declare(self, change: DeclarationRow) -> None:
+    def _declare(self, change_days: Sequence[date]) -> None:
+        """Ask for the day of a declaration, which covers the changes made until then. The oldest comes first."""
         service = self._app.committees
-        changed_on = change.changed_on
+
+        def record(day: date) -> None:
+            # For a day before every change, the command refuses the oldest.
+            changed_on = max((change_day for change_day in change_days if change_day <= day), default=change_days[0])
+            service.record_declaration(RecordDeclaration(changed_on=changed_on, declared_on=day))
+
+        subtitle = ngettext(
+            "Change of officers on {dates}.",
+            "Changes of officers on {dates}. Those made after the day that you enter will remain to be declared.",
+            len(change_days),
+            dates=format_list([format_short_date(day) for day in change_days]),
+        )
+        # Today would cover every change, although the user may be recording an old declaration.
+        proposed = self.context.today() if len(change_days) == 1 else None
         self._ask_past_day(
             _("Declared to the prefecture"),
             _("Declared on"),
-            f"declare:{changed_on.isoformat()}",
-            self.context.today(),
-            lambda day: service.record_declaration(RecordDeclaration(changed_on=changed_on, declared_on=day)),
+            f"declare:{change_days[-1].isoformat()}",
+            proposed,
+            record,
+            subtitle,
         )
 
     def _print_officers(self, changed_on: date) -> None:

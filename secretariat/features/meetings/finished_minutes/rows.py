@@ -142,6 +142,7 @@ class PostMeetingTasks:
     amending: tuple[int, ...]
     articles: tuple[str, ...]
     deadline: DeclarationDeadline | None
+    earlier_change_days: tuple[date, ...]  # of the other changes of officers that the declaration covers
     declared_on: date | None
     reader_count: int
     sent_count: int

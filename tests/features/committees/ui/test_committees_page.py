@@ -282,17 +282,12 @@ def test_commissions_and_clubs_are_neither_shown_nor_offered(
 def test_the_banner_gives_the_earlier_of_two_deadlines_until_they_are_declared(
     page: CommitteesPage, app: Application, settle: Settle
 ) -> None:
-    body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
-    person_ids = sorted({person.person_id for person in app.committees.person_choices()})
-    for person_id, day in zip(person_ids, (date(2027, 4, 1), date(2027, 4, 8)), strict=False):
-        app.committees.save_mandate(SaveMandate(body_id=body, person_id=person_id, starts_on=day))
-    settle()
+    dialog = open_declaration_of_two_changes(page, app, settle)
     assert len(app.committees.declarations()) == 2
     assert "du 01/04/2027 est à déclarer avant le 01/07/2027." in join_label_texts(page.board)
 
     # One declaration covers both changes.
-    click_button(page.board, "Marquer comme déclaré")
-    (dialog,) = (dialog for dialog in page.findChildren(FormDialog) if dialog.isVisible())
+    dialog.form.set_values({"on": app.today})
     dialog.submit()
     settle()
     assert "est à déclarer" not in join_label_texts(page.board)
@@ -334,3 +329,44 @@ def test_the_first_officers_keep_their_organisation(page: CommitteesPage, app: A
     dialog.submit()
     settle()
     assert [mandate.organisation for mandate in app.committees.mandates()] == ["Abeille Data"]
+
+
+def open_declaration_of_two_changes(page: CommitteesPage, app: Application, settle: Settle) -> FormDialog:
+    """Change the board on 1 and 8 April, then click « Marquer comme déclaré »."""
+    body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    person_ids = sorted({person.person_id for person in app.committees.person_choices()})
+    for person_id, day in zip(person_ids, (date(2027, 4, 1), date(2027, 4, 8)), strict=False):
+        app.committees.save_mandate(SaveMandate(body_id=body, person_id=person_id, starts_on=day))
+    settle()
+
+    click_button(page.board, "Marquer comme déclaré")
+    (dialog,) = (dialog for dialog in page.findChildren(FormDialog) if dialog.isVisible())
+    return dialog
+
+
+def test_the_banner_and_its_dialog_name_every_undeclared_change(
+    page: CommitteesPage, app: Application, settle: Settle
+) -> None:
+    dialog = open_declaration_of_two_changes(page, app, settle)
+    assert "Le changement du 08/04/2027 est aussi à déclarer." in join_label_texts(page.board)
+    assert "01/04/2027 et 08/04/2027" in join_label_texts(dialog)
+    assert_no_cut_text(dialog)
+    dialog.reject()
+
+
+def test_no_day_is_proposed_for_declaring_several_changes(
+    page: CommitteesPage, app: Application, settle: Settle
+) -> None:
+    dialog = open_declaration_of_two_changes(page, app, settle)
+    assert dialog.form.values() == {"on": None}
+    dialog.reject()
+
+
+def test_a_declaration_leaves_a_later_change_to_declare(page: CommitteesPage, app: Application, settle: Settle) -> None:
+    dialog = open_declaration_of_two_changes(page, app, settle)
+    dialog.form.set_values({"on": date(2027, 4, 5)})
+    dialog.submit()
+    settle()
+
+    assert [row.declared_on for row in app.committees.declarations()] == [None, date(2027, 4, 5)]
+    assert "du 08/04/2027 est à déclarer" in join_label_texts(page.board)

@@ -85,10 +85,11 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
     has_elected_without_office = any(not (row.offices or row.title) for row in elected)
 
     deadline = None
+    change_days: list[date] = []
     if must_declare:
         territory = association_queries.load_association_detail(session).territory
-        first_change_on = min(load_days_to_declare(session, day, today), default=day)
-        deadline = compute_declaration_deadline(first_change_on, territory)
+        change_days = load_days_to_declare(session, day, today)
+        deadline = compute_declaration_deadline(min(change_days, default=day), territory)
 
     return PostMeetingTasks(
         incoming_count=len(change.incoming),
@@ -97,6 +98,7 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
         amending=tuple(resolution.number for resolution in amending),
         articles=_find_outdated_articles(session, amending, day),
         deadline=deadline,
+        earlier_change_days=tuple(change_day for change_day in change_days if change_day < day),
         declared_on=session.scalar(first_declaration),
         reader_count=len(load_minutes_recipients(session, meeting, today)),
         sent_count=len(load_sent_minutes(session, meeting, today)),

@@ -173,7 +173,7 @@ class FinishedMinutesPanel(Panel):
             else:
                 detail = _("to the prefecture, by {date}", date=when)
                 tone = "warn"
-            declare = partial(self._declare, meeting)
+            declare = partial(self._declare, meeting, follow_up)
             buttons.append(self._create_button("declared", _("Mark as done"), declare, kind="link"))
 
         self._add_task("bank", tone, title, detail, *buttons)
@@ -257,8 +257,18 @@ class FinishedMinutesPanel(Panel):
         return self._create_button(key, text, partial(self._context.go_to, route), icon, kind)
 
     @needs(Permission.SECRETARIAT)
-    def _declare(self, meeting: MeetingDetail) -> None:
-        dialog = FactDialog(self._context, self, _("Declared to the prefecture"), height=240)
+    def _declare(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
+        subtitle = ""
+        if follow_up.earlier_change_days:
+            subtitle = ngettext(
+                "The change of officers on {dates} will also be marked as declared.",
+                "The changes of officers on {dates} will also be marked as declared.",
+                len(follow_up.earlier_change_days),
+                dates=format_list([format_date(day) for day in follow_up.earlier_change_days]),
+            )
+
+        height = 300 if subtitle else 240
+        dialog = FactDialog(self._context, self, _("Declared to the prefecture"), subtitle, height=height)
         dialog.form.add(
             "declared_on", _("Declared on"), DateEdit(DateTense.PAST, today=self._context.today), 6, required=True
         )
