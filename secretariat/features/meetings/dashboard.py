@@ -283,24 +283,28 @@ def find_pending_declaration(
 ) -> PendingDeclaration | None:
     """Return the oldest undeclared change of officers or statutes, or None.
 
-    A declaration also covers all earlier changes.
+    A declaration also covers all earlier changes. Long overdue ones are ignored, until a recent change is to be
+    declared: its filing pack includes the earlier changes of officers, and takes their deadline.
     """
     rows = tuple(declarations)
     amended = set(amended_on)
     declared_until = max((row.changed_on for row in rows if row.declared_on is not None), default=date.min)
     officer_change_dates = {row.changed_on for row in rows}
 
-    for day in sorted(officer_change_dates | amended):
-        deadline = compute_declaration_deadline(day, territory)
-        if declared_until < day <= today <= deadline.rolled + _MAX_OVERDUE:
-            return PendingDeclaration(
-                changed_on=day,
-                due_on=deadline.target,
-                is_late=deadline.rolled < today,
-                has_officers=day in officer_change_dates,
-                has_statutes=day in amended,
-            )
-    return None
+    undeclared = {day for day in officer_change_dates | amended if declared_until < day <= today}
+    recent = {day for day in undeclared if today <= compute_declaration_deadline(day, territory).rolled + _MAX_OVERDUE}
+    if not recent:
+        return None
+
+    changed_on = min(recent | (undeclared & officer_change_dates))
+    deadline = compute_declaration_deadline(changed_on, territory)
+    return PendingDeclaration(
+        changed_on=changed_on,
+        due_on=deadline.target,
+        is_late=deadline.rolled < today,
+        has_officers=changed_on in officer_change_dates,
+        has_statutes=changed_on in amended,
+    )
 
 
 def load_prefecture_todos(app: Application, today: date) -> Iterator[TodoItem]:
