@@ -13,7 +13,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.questions import answering
+from secretariat.core.questions import ActionQuestion, answering
 from secretariat.db.store import Store
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
@@ -153,6 +153,27 @@ def test_letters_printed_for_another_date_cannot_convene(assembly: Assembly) -> 
     convoke(assembly.app, assembly.id, assembly.file)
     assembly.change(held_on=june(24))
     assert mark_convocations_sent(assembly.app, assembly.id) == 0
+    assert assembly.detail.postponements == ()
+
+
+def choose_highlighted_answer(question: ActionQuestion) -> bool:
+    return question.highlights_alternative
+
+
+def test_letters_printed_on_an_earlier_day_suggest_a_postponement(assembly: Assembly) -> None:
+    assembly.go_to(2)
+    convoke(assembly.app, assembly.id, assembly.file)
+    assembly.go_to(14)
+    with answering(choose_highlighted_answer):
+        assembly.change(held_on=june(24))
+    assert [row.planned_on for row in assembly.detail.postponements] == [june(17)]
+
+
+def test_letters_printed_today_suggest_a_mistyped_date(assembly: Assembly) -> None:
+    assembly.go_to(2)
+    convoke(assembly.app, assembly.id, assembly.file)
+    with answering(choose_highlighted_answer):
+        assembly.change(held_on=june(24))
     assert assembly.detail.postponements == ()
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import func
 
@@ -43,14 +44,15 @@ def record_postponement_if_announced(
 
     session = unit.session
     last_sent_on = session.scalar(select_current_convocations(meeting.id, func.max(Message.sent_on)))
-    unsent_states = {message.state for message in load_unsent_convocations(session, meeting.id)}
+    unsent = load_unsent_convocations(session, meeting.id)
+    unsent_states = {message.state for message in unsent}
     may_have_left = meeting.convened_on is not None or bool(unsent_states.difference(QUEUED_STATES))
 
     was_announced = last_sent_on is not None
     if was_announced and is_correction:
         _confirm_other_day(meeting, former_on)
     elif not was_announced and may_have_left and not is_correction:
-        was_announced = _ask_whether_announced(meeting, former_on, today)
+        was_announced = _ask_whether_announced(meeting, unsent, former_on, today)
 
     # Marking these as sent later would convene the meeting with letters that give another day.
     withdraw_convocations(unit, meeting, UNSENT_STATES)
@@ -77,7 +79,7 @@ def _confirm_other_day(meeting: Meeting, former_on: date) -> None:
         raise ValidationError({"held_on": UserError(N_("The date given in the convocations is kept."))})
 
 
-def _ask_whether_announced(meeting: Meeting, former_on: date, today: date) -> bool:
+def _ask_whether_announced(meeting: Meeting, unsent: Sequence[Message], former_on: date, today: date) -> bool:
     """Ask what the outbox cannot tell: whether a convocation gave the former date."""
     title = _("Were the members convened for {date}?", date=format_date(former_on))
     text = _("If so, the meeting needs a convocation for its new date, and the minutes give both dates.")
@@ -86,7 +88,16 @@ def _ask_whether_announced(meeting: Meeting, former_on: date, today: date) -> bo
 
     if meeting.convened_on is not None and meeting.held_on >= today:
         return not chooses_alternative(ActionQuestion(title=title, text=text, proposed=moved, alternative=mistaken))
-    return chooses_alternative(ActionQuestion(title=title, text=text, proposed=mistaken, alternative=moved))
+
+    # Letters printed on an earlier day were probably posted, although nobody confirmed it.
+    zone = ZoneInfo(meeting.time_zone)
+    has_probably_left = any(
+        message.state in MANUAL_SEND_STATES and message.state_at.astimezone(zone).date() < today for message in unsent
+    )
+    question = ActionQuestion(
+        title=title, text=text, proposed=mistaken, alternative=moved, highlights_alternative=has_probably_left
+    )
+    return chooses_alternative(question)
 
 
 def _postpone(unit: WriteUnit, meeting: Meeting, former_on: date, convened_on: date | None, today: date) -> None:
