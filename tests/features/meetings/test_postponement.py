@@ -358,3 +358,24 @@ def test_sending_date_of_a_postponement_can_be_corrected(assembly: Assembly) -> 
 
     assert "par convocation du 4 juin" in assembly.read_minutes()
     assert not format_notice_warning(assembly.detail)
+
+
+def print_letters_then_type_their_day(assembly: Assembly, sent_on: date) -> None:
+    """Print the convocations on 2 June, never confirm them, and type a day of sending after the assembly."""
+    assembly.go_to(2)
+    convoke(assembly.app, assembly.id, assembly.file)
+    assembly.go_to(20)
+    with answering(choose_highlighted_answer):
+        assembly.record_external_convocation(sent_on)
+
+
+def test_typing_the_day_of_sending_offers_to_mark_the_printed_letters_as_posted(assembly: Assembly) -> None:
+    print_letters_then_type_their_day(assembly, june(3))
+    assert mark_convocations_sent(assembly.app, assembly.id) == 0
+    assert assembly.detail.last_sent_on == assembly.detail.convened_on == june(3)
+    assert "3 juin" in assembly.read_minutes()
+
+
+def test_letters_printed_after_the_typed_day_of_sending_stay_to_be_posted(assembly: Assembly) -> None:
+    print_letters_then_type_their_day(assembly, june(1))
+    assert assembly.detail.last_sent_on is None

@@ -7,15 +7,21 @@ from datetime import date
 from zoneinfo import ZoneInfo
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import VotingRightsCutoff
 from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.meetings.minutes.commands import CorrectSendingDates, RecordExternalConvocation
 from secretariat.features.meetings.minutes.mutations import lock_unsigned_meeting
 from secretariat.features.meetings.models.meetings import Meeting
-from secretariat.features.meetings.queries.convocation_send_log import get_manual_sending, select_current_convocations
+from secretariat.features.meetings.queries.convocation_send_log import (
+    get_manual_sending,
+    load_unsent_convocations,
+    select_current_convocations,
+)
 from secretariat.features.meetings.queries.meetings import (
     load_meeting_statutes,
     load_minutes_record,
@@ -27,6 +33,7 @@ from secretariat.features.meetings.service.convocation_sending import mark_conve
 from secretariat.features.meetings.service.frozen_roll import offer_roll_update
 from secretariat.features.meetings.service.postponement import replace_postponements
 from secretariat.features.meetings.service_base import MeetingsServiceBase
+from secretariat.features.members.rules.members import Channel
 
 # Earlier versions recorded a convocation by adding this sentence to the draft, where it would state a second day.
 _FORMER_CONVOCATION_SENTENCE = re.compile(
@@ -62,6 +69,8 @@ class ConvocationCorrectionActions(MeetingsServiceBase):
             meeting.convened_on = command.sent_on
             meeting.convened_way = command.channel.value if command.channel else VERBAL_CONVOCATION
 
+            if command.sent_on and command.channel and command.channel.is_posted:
+                _offer_to_mark_letters_posted(unit, meeting, command.sent_on, command.channel)
             if is_new_date:
                 _offer_roll_of_convocation_day(unit, meeting, today)
             if command.sent_on and (minutes := load_minutes_record(unit.session, meeting.id)) is not None:
@@ -94,6 +103,35 @@ class ConvocationCorrectionActions(MeetingsServiceBase):
                 meeting.convened_on = convened_on
                 _offer_roll_of_convocation_day(unit, meeting, today)
             unit.touch(meeting)
+
+
+def _offer_to_mark_letters_posted(unit: WriteUnit, meeting: Meeting, sent_on: date, channel: Channel) -> None:
+    """Ask whether the convocations printed by ``sent_on`` left that day; otherwise they stay among those to post."""
+    zone = ZoneInfo(meeting.time_zone)
+    letters = [
+        message
+        for message in load_unsent_convocations(unit.session, meeting.id)
+        if message.state is MessageState.PRINTED
+        and message.channel is channel
+        and message.state_at.astimezone(zone).date() <= sent_on
+    ]
+    if not letters:
+        return
+
+    question = ActionQuestion(
+        title=_("Were the printed convocations posted on {date}?", date=format_date(sent_on)),
+        text=ngettext(
+            "{count} letter is not marked as posted yet.", "{count} letters are not marked as posted yet.", len(letters)
+        ),
+        proposed=_("Save only the date"),
+        alternative=_("Mark as posted"),
+        highlights_alternative=True,
+    )
+    if chooses_alternative(question):
+        for letter in letters:
+            letter.state = MessageState.POSTED
+            letter.state_at = unit.now
+            letter.sent_on = sent_on
 
 
 def _offer_roll_of_convocation_day(unit: WriteUnit, meeting: Meeting, today: date) -> None:
