@@ -1,6 +1,6 @@
 """Compute what « A payé » would record for some members, without writing."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -20,6 +20,10 @@ from secretariat.features.ledger.queries.allocations import load_held_amounts
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember, Party
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.households import load_household_ids
+from secretariat.features.members.queries.member_emails import DUES_RECIPIENT_ROLES
+from secretariat.features.members.rules.family_mail import HomeKey
 
 
 @dataclass(slots=True)
@@ -130,14 +134,14 @@ def _iter_kept_housemates(
         return
 
     open_dues = load_open_charges(session, kept_ids)
-    for group in group_by_household(session, [*payer_ids, *sorted(kept_ids)], on):
+    for group in _group_by_household(session, [*payer_ids, *sorted(kept_ids)], on):
         payer_id = next((party_id for party_id in group if party_id in payer_ids), None)
         for party_id in group:
             if payer_id is not None and party_id in open_dues:
                 yield payer_id, session.get_one(Party, party_id), open_dues[party_id]
 
 
-def group_by_household(session: Session, party_ids: Collection[int], on: date) -> list[list[int]]:
+def _group_by_household(session: Session, party_ids: Collection[int], on: date) -> list[list[int]]:
     """Group parties by household, those who pay in their own name on a date first."""
     query = select(HouseholdMember.party_id, HouseholdMember.household_id)
     households = dict(session.execute(query.where(HouseholdMember.party_id.in_(party_ids))).all())
@@ -148,3 +152,42 @@ def group_by_household(session: Session, party_ids: Collection[int], on: date) -
         key = ("household", households[party_id]) if party_id in households else ("party", party_id)
         groups.setdefault(key, []).append(party_id)
     return [sorted(group, key=lambda id_: adults.find(id_, on) is not None) for group in groups.values()]
+
+
+def group_by_family(session: Session, party_ids: Sequence[int], on: date) -> list[list[int]]:
+    """Group the parties who share a household or a dues letter, those who pay in their own name on a date first."""
+    if len(party_ids) <= 1:
+        return [[party_id] for party_id in party_ids]
+
+    links = _load_family_links(session, party_ids, on)
+    group_by_link: dict[Hashable, set[int]] = {}
+    for party_id in party_ids:
+        group = {party_id}.union(*(group_by_link.get(link, ()) for link in links[party_id]))
+        for member_id in group:
+            group_by_link.update(dict.fromkeys(links[member_id], group))
+
+    families: dict[int, list[int]] = {}  # by lowest party id
+    for party_id in party_ids:
+        families.setdefault(min(group_by_link[party_id]), []).append(party_id)
+
+    adults = PayingAdults(session, party_ids)
+    return [sorted(family, key=lambda id_: adults.find(id_, on) is not None) for family in families.values()]
+
+
+def _load_family_links(session: Session, party_ids: Collection[int], on: date) -> dict[int, list[Hashable]]:
+    """Load by party id what a party may share with relatives: its id, household, envelope and e-mail address."""
+    household_ids = load_household_ids(session)
+    readers = load_addressees(session, on, DUES_RECIPIENT_ROLES, party_ids, with_non_members=True)
+
+    links: dict[int, list[Hashable]] = {}
+    for party_id, reader in readers.items():
+        links[party_id] = [party_id]
+        if party_id in household_ids:
+            links[party_id].append(HomeKey(household_id=household_ids[party_id]))
+        if reader.family is None:  # organisations never share a letter
+            continue
+
+        links[party_id].append(reader.family.home_key)
+        if reader.email:
+            links[party_id].append(reader.email.casefold())
+    return links
