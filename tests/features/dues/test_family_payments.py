@@ -1,12 +1,18 @@
 """Test that the money of one family is treated as such, whether or not its members form a household."""
 
+from datetime import date, timedelta
+from decimal import Decimal
+
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.questions import answering
+from secretariat.features.dues.commands import Cheque, ReserveCredit
 from secretariat.features.ledger.rules.kinds import PaymentMethod
+from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club
 from tests.helpers.families import Families, add_families, add_person
+from tests.helpers.services.accounting_sample import pay
 
 
 @pytest.fixture
@@ -35,3 +41,63 @@ def test_members_who_get_one_email_may_share_a_cheque(app: Application, family: 
 
 def test_unrelated_members_pay_a_cheque_each(app: Application, family: Families) -> None:
     assert pay_together(app, [family.hugo, family.jean_pierre]) == [40, 40]
+
+
+def sum_owed(app: Application, party_id: int) -> Decimal:
+    """Return what a member owes beyond her held cheques."""
+    return sum((due.unpaid for due in app.dues.member_dues(party_id)), Decimal(0))
+
+
+def is_reminded(app: Application, party_id: int) -> bool:
+    """Return whether a member would get a reminder on the last day of Léa's childhood."""
+    with on_day(app, date(2027, 6, 30)):
+        (addressee,) = app.dues_letters.prepare_reminders([party_id]).addressees
+    return not addressee.exclusion_reason
+
+
+def test_the_excess_of_a_new_payment_pays_a_sisters_due_if_confirmed(app: Application, family: Families) -> None:
+    with answering(lambda question: "Léa Chevalier" in question.text):
+        pay(app, family.hugo, 80, keep_credit=True)
+
+    assert sum_owed(app, family.lea) == 0
+    assert app.dues.payment_draft(family.hugo).credit == 0
+
+
+def test_the_excess_of_several_cheques_pays_a_sisters_due_once(app: Application, family: Families) -> None:
+    cheques = (Cheque(Decimal(50), "1"), Cheque(Decimal(50), "2", app.today + timedelta(days=30)))
+    with answering(lambda _question: True):
+        pay(app, family.hugo, 100, keep_credit=True, method=PaymentMethod.CHEQUE, cheques=cheques)
+
+    (due,) = app.dues.member_dues(family.lea)
+    assert due.paid == 10
+    assert due.held == 30
+
+
+def test_an_excess_pays_the_payers_own_due_before_a_sisters(app: Application, family: Families) -> None:
+    (due,) = app.dues.member_dues(family.hugo)
+    with answering(lambda _question: True):
+        pay(app, family.hugo, 40, keep_credit=True, allocation={due.id: Decimal(10)})
+
+    assert sum_owed(app, family.hugo) == 0
+    assert sum_owed(app, family.lea) == 40
+
+
+def test_a_debt_that_a_brothers_credit_covers_is_not_reminded(app: Application, family: Families) -> None:
+    pay(app, family.hugo, 80, keep_credit=True)
+
+    assert not is_reminded(app, family.lea)
+    assert is_reminded(app, family.jean_pierre)
+
+
+def test_a_debt_above_a_brothers_credit_is_reminded(app: Application, family: Families) -> None:
+    pay(app, family.hugo, 45, keep_credit=True)
+
+    assert is_reminded(app, family.lea)
+
+
+def test_a_brothers_credit_that_is_to_be_refunded_stops_no_reminder(app: Application, family: Families) -> None:
+    pay(app, family.hugo, 80, keep_credit=True)
+    (payment,) = app.dues.payments()
+    app.dues.reserve_credit(ReserveCredit(id=payment.id, version=payment.version, is_to_refund=True))
+
+    assert is_reminded(app, family.lea)

@@ -76,6 +76,7 @@ class ReminderHoldReason(TextChoices):
         N_("On statement, {day}"),
     )
     CREDIT = "credit", N_("has a credit that can pay this amount"), N_("Credit to use")
+    FAMILY_CREDIT = "family_credit", N_("has a relative whose credit can pay this amount"), N_("Family’s credit")
     UNSENT = "unsent", N_("the letter of {date} has not been sent yet"), N_("Letter not sent yet")
     REMINDED = "reminded", N_("reminded on {date}"), N_("Reminded on {day}")
     RECENT = "recent", N_("late since {date} only")
@@ -126,6 +127,7 @@ def find_reminder_hold(
     *,
     is_notice: bool = False,
     has_credit: bool = False,
+    has_family_credit: bool = False,
     is_disputed: bool = False,
     is_awaited_online: bool = False,
     promised_on: date | None = None,
@@ -161,6 +163,8 @@ def find_reminder_hold(
         return ReminderHold(ReminderHoldReason.CHEQUE, kept_until)
     if has_credit:
         return ReminderHold(ReminderHoldReason.CREDIT)
+    if has_family_credit:
+        return ReminderHold(ReminderHoldReason.FAMILY_CREDIT)
 
     letters_since = [letter for letter in history if (letter.sent_on or letter.created_on) > since]
     return _find_schedule_hold(since, letters_since, on, cycle, is_notice)

@@ -24,6 +24,29 @@ def load_guardian_ids(session: Session) -> dict[int, int]:
     return dict(session.execute(select(Guardianship.minor_id, Guardianship.guardian_id)).all())
 
 
+def load_relative_ids(session: Session, on: date) -> dict[int, set[int]]:
+    """Load by party id a person's living housemates, guardian and wards, and the other wards of her guardian.
+
+    Only those who are children on the date count as wards. Persons without a relative are omitted.
+    """
+    households: dict[int, set[int]] = {}
+    for party_id, household_id in load_household_ids(session).items():
+        households.setdefault(household_id, set()).add(party_id)
+
+    families: dict[int, set[int]] = {}  # by guardian
+    query = select(Guardianship.guardian_id, Party.id, Party.born_on).join(Party, Party.id == Guardianship.minor_id)
+    for guardian_id, child_id, born_on in session.execute(query):
+        if not is_adult(born_on, on):
+            families.setdefault(guardian_id, {guardian_id}).add(child_id)
+
+    deceased_ids = set(session.scalars(select_deceased_ids()))
+    relative_ids: dict[int, set[int]] = {}
+    for group in (*households.values(), *families.values()):
+        for party_id in group:
+            relative_ids.setdefault(party_id, set()).update(group - deceased_ids - {party_id})
+    return relative_ids
+
+
 def select_deceased_ids() -> Select[Any]:
     """Build a SELECT of the members who have died. They stay in their household, whose dues they may have paid."""
     return select(Membership.party_id).where(Membership.state == State.DECEASED).correlate(None)
