@@ -6,7 +6,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.features.dues.commands import SaveEnrolment, StartSeason
+from secretariat.features.dues.commands import Cheque, RecordPayment, SaveEnrolment, StartSeason
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -43,6 +43,17 @@ class DanceClub:
         """Add or stop one activity, given by its id, in Bea's enrolment for the season that starts in ``year``."""
         edit = EnrolmentEdit(added_ids=frozenset({add} - {0}), removed_ids=frozenset({stop} - {0}))
         self.app.dues.save_enrolment(SaveEnrolment(party_ids=(self.bea,), year=year, edit=edit, **options))
+
+    def add_member_with_held_cheque(self) -> int:
+        """Add Jade, who pays 370 like Bea by two cheques of 185. The second is held. Return her party id."""
+        jade = add_person(self.app, "Jade Abel", joined_on=self.app.today, activity_ids=(self.jazz, self.licence))
+        cheques = (Cheque(Decimal(185), "1"), Cheque(Decimal(185), "2", date(2027, 3, 1)))
+        self.app.dues.receive_payment(
+            RecordPayment(
+                party_id=jade, paid_on=self.app.today, amount=Decimal(370), method=PaymentMethod.CHEQUE, cheques=cheques
+            )
+        )
+        return jade
 
     def asked(self, party_id: int = 0) -> dict[int, Decimal]:
         """Return the amounts of a member's dues, by default Bea's, by the starting year of their season."""

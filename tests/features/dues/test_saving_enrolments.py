@@ -294,3 +294,14 @@ def test_a_role_without_money_rights_can_discount_an_unpaid_due_but_not_a_paid_o
         give_discount(app, club.bea, free)
     assert club.asked(anne) == {2026: 0}
     assert club.asked() == {2026: 370}
+
+
+def test_lowering_a_due_below_its_held_cheque_gives_a_notice(app: Application, club: DanceClub) -> None:
+    jade = club.add_member_with_held_cheque()
+    notices: list[str] = []
+    app.store.changes.subscribe(lambda changes: notices.extend(changes.notices))
+
+    edit = EnrolmentEdit(removed_ids=frozenset({club.licence}))
+    app.dues.save_enrolment(SaveEnrolment(party_ids=(jade,), year=2026, edit=edit))
+
+    assert "Jade Abel dépassent de 50,00 € la somme due" in " ".join(" ".join(notices).split())

@@ -110,3 +110,11 @@ class PaymentBatchDetail:
     number: str
     currency: str
     on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HeldSurplus:
+    """Hold the part of a held cheque that the member ``name`` does not owe."""
+
+    name: str
+    amount: Decimal

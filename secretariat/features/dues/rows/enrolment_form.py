@@ -6,6 +6,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
+from secretariat.features.dues.rows.deposits import HeldSurplus
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.season_rows import SeasonChoice
@@ -68,6 +69,7 @@ class EnrolmentQuote:
     before: Decimal = ZERO
     after: Decimal = ZERO
     excess: Decimal = ZERO  # received beyond the new amount
+    held_surpluses: tuple[HeldSurplus, ...] = ()  # not received yet, so they cannot be refunded
     has_price: bool = True  # false for a prospect, or while a headcount is missing
     is_protected: bool = False
     is_shared: bool = False  # it also counts other members of the household

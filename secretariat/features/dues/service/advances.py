@@ -12,9 +12,11 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.queries.advances import load_advance_history
+from secretariat.features.dues.queries.held_surpluses import load_held_surpluses
 from secretariat.features.dues.rules.advances import DailyMoves, plan_automatic_moves, sum_daily_moves
+from secretariat.features.dues.text.payment_phrases import format_held_surpluses
 from secretariat.features.ledger.commands import SplitDraft
-from secretariat.features.ledger.models import Reallocation
+from secretariat.features.ledger.models import Reallocation, Split
 from secretariat.features.ledger.mutations import add_transaction, delete_transaction
 from secretariat.features.ledger.rules.kinds import ZERO
 
@@ -39,6 +41,14 @@ def redo_allocations(unit: WriteUnit, party_ids: Collection[int]) -> None:
     if used := _sum_newly_used(stored, planned):
         amount = format_money(used, load_currency(unit.session))
         unit.notices.append(_("An advance of {amount} went to unpaid dues.", amount=amount))
+
+
+def warn_of_held_surpluses(unit: WriteUnit) -> None:
+    """Tell the user of the surplus that an action leaves on held cheques. No advance shows it before their deposit."""
+    changed_ids = set(unit.list_changed_ids(Split))
+    surpluses = [surplus for id_, surplus in load_held_surpluses(unit.session).items() if id_ in changed_ids]
+    if surpluses:
+        unit.notices.append(format_held_surpluses(surpluses, load_currency(unit.session).code))
 
 
 def _replace_moves(unit: WriteUnit, day: date, payment_id: int, parts: Mapping[int, Decimal]) -> None:

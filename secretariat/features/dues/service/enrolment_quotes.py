@@ -10,8 +10,10 @@ from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
+from secretariat.features.dues.queries.held_surpluses import load_held_surpluses
 from secretariat.features.dues.queries.household_dues import load_related_ids
 from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rows.deposits import HeldSurplus
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote
 from secretariat.features.ledger.queries.allocations import load_credits
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -29,6 +31,7 @@ class DuesSnapshot:
         self._states = self._load_states()
         self._totals = {due_id: state.total for due_id, state in self._states.items()}
         self._credits = self._load_credits()
+        self._held_surpluses = load_held_surpluses(unit.session)
 
     def load_excess(self) -> dict[int, Decimal]:
         """Load by payment id the money that has become credit since the snapshot."""
@@ -52,10 +55,15 @@ class DuesSnapshot:
             before=sum((self._totals[due_id] for due_id in former_ids), ZERO),
             after=sum((states[due_id].total for due_id in due_ids & states.keys()), ZERO),
             excess=sum(self.load_excess().values(), ZERO),
+            held_surpluses=self._load_new_held_surpluses(),
             is_protected=any(self._states[due_id].is_protected for due_id in former_ids),
             is_shared=bool(sharer_ids - self._party_ids),
             cancels_invoice=any(self._states[due_id].is_invoiced for due_id in former_ids - invoiced_ids),
         )
+
+    def _load_new_held_surpluses(self) -> tuple[HeldSurplus, ...]:
+        surpluses = load_held_surpluses(self._unit.session)
+        return tuple(surplus for id_, surplus in surpluses.items() if surplus != self._held_surpluses.get(id_))
 
     def _load_states(self) -> dict[int, DueState]:
         is_related = narrow_to_parties(Enrolment.party_id, self._related_ids)

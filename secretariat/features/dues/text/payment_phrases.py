@@ -13,9 +13,11 @@ from secretariat.core.locale_formatting import (
     format_short_day_month,
     format_short_money,
 )
-from secretariat.features.dues.rows.deposits import HeldCheque, PaymentBatchLine
+from secretariat.features.dues.rows.deposits import HeldCheque, HeldSurplus, PaymentBatchLine
 from secretariat.features.dues.rows.payments import PaymentPart, PaymentRow
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
+
+_MAX_SURPLUS_NAMES = 4
 
 PAYMENT_METHOD_LABELS = {
     PaymentMethod.TRANSFER: N_("Transfer"),
@@ -107,3 +109,20 @@ def describe_payment_cancellation(payment: PaymentRow) -> str:
     text = _("Unpaid on {day}", day=day) if is_bounced else _("Refunded on {day}", day=day)
     is_obvious = reason in for_document(("", format_payment_reversal(payment.ending), _("Returned unpaid by the bank")))
     return text if is_obvious else f"{text} ({reason})"
+
+
+def format_held_surpluses(surpluses: Sequence[HeldSurplus], currency: str) -> str:
+    """Warn that held cheques exceed what some members owe; empty if none does."""
+    if not surpluses:
+        return ""
+
+    members = list(dict.fromkeys(surplus.name for surplus in surpluses))
+    names = format_list(members)
+    if len(members) > _MAX_SURPLUS_NAMES:
+        names = ngettext("{count} member", "{count} members", len(members))
+    return _(
+        "The cheques kept for {names} exceed what is owed by {amount}. "
+        "Have them replaced, or deposit them to get this sum as credit.",
+        names=names,
+        amount=format_money(sum((surplus.amount for surplus in surpluses), ZERO), currency),
+    )

@@ -222,3 +222,14 @@ def test_a_discount_for_several_members_warns_that_it_replaces_an_individual_one
 
     assert any("1 adhérent a déjà une réduction" in read_text(text) for text in dialog.findChildren(QLabel))
     screen.click(dialog.record)
+
+
+def test_the_form_warns_that_a_held_cheque_exceeds_the_new_total(club: DanceClub, screen: Screen) -> None:
+    club.add_member_with_held_cheque()
+    dialog = screen.open_first_member()
+
+    screen.click(dialog.fields.activities.boxes[club.licence])
+
+    shown = " ".join(read_text(text) for text in dialog.fields.total.findChildren(QLabel))
+    assert "Jade Abel dépassent de 50,00 € la somme due" in shown
+    screen.click(dialog.record)

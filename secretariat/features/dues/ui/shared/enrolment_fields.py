@@ -21,6 +21,7 @@ from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote, SeasonOffer
 from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
 from secretariat.features.dues.rules.rates import propose_rate_for_age
+from secretariat.features.dues.text.payment_phrases import format_held_surpluses
 from secretariat.features.dues.ui.shared.season_field import SeasonField
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.age import is_minor
@@ -251,7 +252,8 @@ class EnrolmentFields(QObject):
         if quote.before != quote.after and (quote.before or quote.is_protected):
             text = _("{total} instead of {before}", total=text, before=self._format(quote.before))
 
-        warning = self._warn_of_replaced_discounts()
+        surpluses = format_held_surpluses(quote.held_surpluses, self._draft.currency)
+        warning = join_texts(self._warn_of_replaced_discounts(), surpluses)
         detail = join_texts(warning, self._explain(quote))
         self.total.set_result("warn" if warning or quote.cancels_invoice else "info", text, detail)
         self.amount.setPlaceholderText(amount)
