@@ -19,6 +19,7 @@ import secretariat.features.dues.cli.scales
 import secretariat.features.dues.service.activities
 import secretariat.features.dues.service.member_list_enrolments
 import secretariat.features.dues.service.rate_saving
+import secretariat.features.dues.service.renaming
 import secretariat.features.events.rules.participant_import.table_parser
 import secretariat.features.evoting.rules.voter_lookup
 import secretariat.features.member_import.dues_options
@@ -68,6 +69,7 @@ ALLOWED = {
     secretariat.features.dues.service.member_list_enrolments: 2,
     secretariat.features.member_import.dues_options: 2,
     secretariat.features.dues.service.rate_saving: 3,
+    secretariat.features.dues.service.renaming: 3,
     secretariat.features.member_import.imported_lines: 1,
     secretariat.features.dues.cli.scales: 1,
     secretariat.features.dues.cli.never_reduced: 2,

@@ -48,6 +48,7 @@ ALLOWED = {
         "dues/service/member_list_enrolments.py",
         "dues/service/rate_saving.py",
         "dues/service/record_following.py",
+        "dues/service/renaming.py",
         "dues/service/renewal_choices.py",
     ),
     "storing, editing, importing and merging the record": (
