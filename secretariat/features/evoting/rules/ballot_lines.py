@@ -26,7 +26,7 @@ class BallotStatus(enum.IntEnum):
 
 UNRESOLVED_BALLOT_STATUSES = (BallotStatus.UNKNOWN, BallotStatus.WEIGHT, BallotStatus.UNCLEAR)
 SET_ASIDE = 0
-"""What the user's choice of a line's voter holds, instead of a party id, to exclude the line from the count."""
+"""Mark a ballot line that the user excluded from the count; it takes the place of the voter's party id."""
 
 
 _HEADINGS = {

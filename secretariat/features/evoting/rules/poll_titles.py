@@ -13,7 +13,7 @@ from secretariat.features.evoting.rules.value_matching import MappingPrompt
 TOPIC_KEY_PREFIX = "topic|"  # of the keys under which the user’s mappings of question titles are stored
 
 IGNORED_TARGET = VoteColumnRole.UNREAD.value
-"""What stands for the poll of a column or of a question that the user chose to ignore."""
+"""Mark a column or a question that the user chose to ignore; it takes the place of a poll."""
 
 
 class PollTitleResolver:
