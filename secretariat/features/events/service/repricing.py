@@ -1,8 +1,7 @@
-"""Make the places already taken follow a change of an event's prices, or of a member's dues (decision 055)."""
+"""Make the places already taken follow a change of an event's prices (decision 055)."""
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
@@ -22,7 +21,7 @@ from secretariat.features.dues.service.repriced_places import complete_places
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.tickets import load_event_prices, load_place_price_categories
 from secretariat.features.events.rules.events import RegistrationState
-from secretariat.features.events.rules.tickets import ZERO, EventPrices, ParticipantPriceCategory, PriceSource
+from secretariat.features.events.rules.tickets import ZERO, EventPrices, PriceSource
 from secretariat.features.events.ticket_ledger import TicketLedger
 from secretariat.features.ledger.invoicing import credit_active_invoice
 from secretariat.features.ledger.models import ReceivableAdjustment, TicketReceivable
@@ -52,69 +51,20 @@ def reprice_places(unit: WriteUnit, former_prices: Mapping[Event, EventPrices]) 
     changes: list[_PriceChange] = []
     for event, former in former_prices.items():
         changes += _iter_changes(session, event, former)
-    if changes:
-        _apply_changes(unit, changes)
+    if not changes:
+        return
 
-
-def follow_dues_status(unit: WriteUnit, places: Sequence[Registration]) -> None:
-    """Switch places between the member and guest prices, as the dues now stand on the day of their registration.
-
-    The user is asked about those that are paid or invoiced.
-    """
-    places_by_event: dict[int, list[Registration]] = defaultdict(list)
-    for place in places:
-        places_by_event[place.event_id].append(place)
-
-    changes: list[_PriceChange] = []
-    for event_id, event_places in places_by_event.items():
-        changes += _iter_status_changes(unit.session, unit.get(Event, event_id), event_places)
-
-    lowered = [change for change in changes if change.price < change.place.price]
-    raised = [change for change in changes if change.price > change.place.price]
-    if lowered:
-        reason = _("The dues were up to date on the day of registration ({names}).", names=_format_names(lowered))
-        _apply_changes(unit, lowered, reason)
-    if raised:
-        reason = _("The dues were late on the day of registration ({names}).", names=_format_names(raised))
-        _apply_changes(unit, raised, reason)
-
-
-def _iter_status_changes(session: Session, event: Event, places: Sequence[Registration]) -> Iterator[_PriceChange]:
-    """Yield the places of members who have the guest price though up to date, or the member price though late."""
-    prices = load_event_prices(session, event)
-    categories = load_place_price_categories(session, places, event, prices)
-    waived_ids = _load_waived_ids(session, event.id)
-
-    for place, category in zip(places, categories, strict=True):
-        if category is ParticipantPriceCategory.GUEST or place.receivable_id in waived_ids:
-            continue
-
-        other_category = ParticipantPriceCategory.MEMBER
-        if category is ParticipantPriceCategory.MEMBER:
-            other_category = ParticipantPriceCategory.LATE
-        answers = place.options or {}
-        other_price = prices.compute_price(other_category, place.tariff, answers)
-        price = prices.compute_price(category, place.tariff, answers)
-        if place.price == other_price != price and _is_at_rate(place, prices, other_price):
-            yield _PriceChange(place, price, is_fixed=False)
-
-
-def _apply_changes(unit: WriteUnit, changes: Sequence[_PriceChange], reason: str = "") -> None:
-    """Save new prices, after asking about the protected places. ``reason`` opens the question and the notices."""
-    session = unit.session
-    event_ids = sorted({change.place.event_id for change in changes})
+    event_ids = [event.id for event in former_prices]
     paid_ids, invoiced_ids = _load_protected_ids(session, event_ids)
     ledger = TicketLedger(unit)
     following, protected, unchanged = _reprice_cancelled_and_sort(ledger, changes, paid_ids | invoiced_ids)
 
-    applies_to_protected = bool(protected) and chooses_alternative(_build_question(session, protected, reason))
+    applies_to_protected = bool(protected) and chooses_alternative(_build_question(session, protected))
     if applies_to_protected:
         following += protected
     else:
         unchanged += protected
 
-    if reason and (following or unchanged):
-        unit.notices.append(reason)
     _announce(unit, following, len(unchanged))
     for place, price, _is_fixed in following:
         if place.receivable_id is not None and place.receivable_id in invoiced_ids:
@@ -218,26 +168,23 @@ def _load_protected_ids(session: Session, event_ids: Sequence[int]) -> tuple[set
     return paid_ids, load_invoiced_receivable_ids(session, [row.id for row in rows])
 
 
-def _format_names(changes: Sequence[_PriceChange]) -> str:
+def _build_question(session: Session, changes: Sequence[_PriceChange]) -> ActionQuestion:
     names = sorted({change.place.name for change in changes})
     if len(names) > _MAX_NAMES:
         names[_MAX_NAMES:] = ["…"]
-    return ", ".join(names)
 
-
-def _build_question(session: Session, changes: Sequence[_PriceChange], reason: str) -> ActionQuestion:
     before, after = _format_totals(session, changes)
     text = ngettext(
         "{count} place is already paid or invoiced ({names}). Its price would go from {before} to {after}.",
         "{count} places are already paid or invoiced ({names}). Their total would go from {before} to {after}.",
         len(changes),
-        names=_format_names(changes),
+        names=", ".join(names),
         before=before,
         after=after,
     )
     return ActionQuestion(
         title=_("Change the price of paid or invoiced places too?"),
-        text=f"{reason} {text}".lstrip(),
+        text=text,
         proposed=_("Keep the former price"),
         alternative=_("Apply the new price"),
     )
