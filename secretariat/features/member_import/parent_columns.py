@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
@@ -104,21 +104,20 @@ class ParentColumns:
             cells[ColumnRole.GUARDIAN_EMAIL] = emails[own]
             return _parse_email(emails[1 - own])
 
-        draft = self._lines.drafts[index]
-        warning = _(
-            "The list does not say which e-mail address belongs to {name}: {addresses}. Check the member’s record.",
-            name=guardian.name,
-            addresses=format_list([email for email in emails if email]),
-        )
-        draft.add_warning(warning)
-
         # A guess may fill an empty field, but replaces nothing.
+        draft = self._lines.drafts[index]
+        other_email = in_same_cell
+        ignored_emails = []
         if is_recorded and known.guardian:
             cells.pop(ColumnRole.GUARDIAN_EMAIL, None)
+            ignored_emails.append(emails[0])
         if known.other and has_unsure_columns:
             draft.values.get(KEPT_AS_EXTRA, {}).pop(SECOND_EMAIL.name, None)
-            return ""
-        return in_same_cell
+            ignored_emails.append(emails[1])
+            other_email = ""
+
+        draft.add_warning(_describe_unsure_emails(guardian.name, emails, ignored_emails))
+        return other_email
 
     def _sort_phones(self, index: int, own: int | None, *, is_recorded: bool) -> None:
         """Note a phone that may not be the guardian's. ``own`` is her e-mail column, if known."""
@@ -160,6 +159,26 @@ class ParentColumns:
 
     def _add_note(self, index: int, role: ColumnRole, text: str) -> None:
         self._lines.drafts[index].add_note(get_column_title(self._lines.table, self._positions[role]), text)
+
+
+def _describe_unsure_emails(guardian_name: str, emails: Sequence[str], ignored_emails: Sequence[str]) -> str:
+    """Return the warning about addresses that may be either parent's. Empty strings among them are skipped."""
+    listed = [email for email in emails if email]
+    if len(listed) == 1:
+        doubt = _(
+            "The list does not say whether {address} belongs to {name} or to the other parent.",
+            address=listed[0],
+            name=guardian_name,
+        )
+    else:
+        doubt = _(
+            "The list does not say which e-mail address belongs to {name}: {addresses}.",
+            name=guardian_name,
+            addresses=format_list(listed),
+        )
+
+    losses = [_("The address {address} is not imported.", address=email) for email in ignored_emails if email]
+    return " ".join([doubt, *losses, _("Check the member’s record.")])
 
 
 def _parse_email(cell: str) -> str:

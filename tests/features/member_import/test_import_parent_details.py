@@ -179,6 +179,25 @@ def test_addresses_that_cannot_be_told_apart_replace_nothing(app: Application) -
     assert load_emails(app) == ("am1@", "md1@")
 
 
+@pytest.mark.parametrize("cells", ["x1@;", ";x1@"])
+def test_a_single_address_of_an_unknown_parent_is_said_not_to_be_imported(app: Application, cells: str) -> None:
+    import_lines(app, PARENTS, with_parents(NINA))
+    (line,) = import_lines(app, FORUM, f"{NINA};Alice Morel;{cells}").lines
+
+    (warning,) = line.warnings
+    assert "ou de l’autre parent" in warning
+    assert "x1@example.org n’est pas importée" in warning
+    assert load_emails(app) == ("am1@", "md1@")
+
+
+def test_a_single_address_that_fills_an_empty_field_is_only_to_check(app: Application) -> None:
+    (line,) = import_lines(app, FORUM, f"{NINA};Alice Morel;x1@;").lines
+
+    (warning,) = line.warnings
+    assert "n’est pas importée" not in warning
+    assert load_emails(app) == ("x1@", "")
+
+
 @pytest.mark.parametrize("emails", ["md1@;am1@", ";"])
 def test_the_fathers_phone_does_not_replace_the_mothers(app: Application, emails: str) -> None:
     import_lines(app, PARENTS, with_parents(NINA))

@@ -503,7 +503,8 @@ class _PaymentEditor:
             return
 
         message = N_(
-            "This payment is for something other than dues. Leave this field as it was, or cancel the payment."
+            "This payment is for something other than dues, so you cannot choose its season or year. "
+            "Put this field back as it was, or cancel the payment."
         )
         raise _build_field_error("year", message)
 
