@@ -13,7 +13,7 @@ SAVED_KINDS = {
     "expense": r"Expense of .* recorded",
     "merge": r"Two records of .* merged",
     "mailing": r".* added to the outbox",
-    "rates or call": r"(Rates of|Dues) \{year\} (saved|requested)",
+    "rates or call": r"(Rates of|Dues) \{year\} (saved|requested)|Scale \{name\} (added|saved)",
 }
 
 
@@ -28,6 +28,7 @@ class Step:
     pattern: str
     verb: str = "click"
     is_required: bool = True
+    is_for_each: bool = False  # of the controls that match, not only the first
 
 
 @dataclass(frozen=True)
@@ -48,6 +49,22 @@ _DUE_ROW = "RowTableView:Cotisations"
 
 NEW_SEASON = Task("rates or call", "dues", (Step(".*Button:Nouvelle saison"),))
 NEW_CALL = Task("rates or call", "dues", (Step(".*Button:Autres actions"), Step(r"QAction:Demander les cotisations")))
+
+_NEW_MEMBER = Task("new member", "home", (Step(".*Button:Nouvel adhérent"),))
+# A session begins with these, since an empty association takes no dues before. Others lack the last two buttons.
+FIRST_TASKS = (
+    _NEW_MEMBER,
+    Task(
+        "rates or call",
+        "dues",
+        (
+            Step(".*Button:Saisir les tarifs"),
+            Step("MoneyEdit:", "enter", is_for_each=True),
+            Step(".*Button:Enregistrer"),
+        ),
+    ),
+    Task("rates or call", "dues", (Step(".*Button:Demander les cotisations"),)),
+)
 TASKS = (
     Task("payment", "dues", (*_filter_list("Pas payé"), Step(_DUE_ROW), Step(".*Button:A payé"))),
     Task(
@@ -61,7 +78,7 @@ TASKS = (
         ),
     ),
     Task("renewal", "dues", (*_filter_list("À renouveler"), Step(_DUE_ROW), Step(".*Button:Réinscrire"))),
-    Task("new member", "home", (Step(".*Button:Nouvel adhérent"),)),
+    _NEW_MEMBER,
     Task("expense", "transactions", (Step(".*Button:Dépense"),)),
     Task(
         "merge",

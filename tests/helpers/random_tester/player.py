@@ -186,7 +186,8 @@ class Player(logging.Handler):
             self._main.open_target(str(Path(ASSOCIATION_FILE).absolute()))
         elif page in SETTINGS_SECTIONS:
             self._main.show_settings(page)
-        else:
+        elif page in self._main._specs:
+            self._main._choose_subtab(page)  # or a page would stay at the sub-tab where it was left
             self._main.return_to_page(page)
 
 

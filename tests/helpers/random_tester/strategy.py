@@ -24,7 +24,15 @@ from secretariat.core.clock import read_system_time
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.random_tester.controls import TEXT_FIELDS, Controls, list_menu_entries
-from tests.helpers.random_tester.everyday_work import NEW_CALL, NEW_SEASON, TASKS, Step, Task, list_saved_kinds
+from tests.helpers.random_tester.everyday_work import (
+    FIRST_TASKS,
+    NEW_CALL,
+    NEW_SEASON,
+    TASKS,
+    Step,
+    Task,
+    list_saved_kinds,
+)
 from tests.helpers.random_tester.session import Action
 from tests.helpers.random_tester.values import (
     ODD_TEXTS,
@@ -74,7 +82,7 @@ class Strategy:
 
         self._explored_count = 0
 
-        self._tasks: list[Task] = []  # those not yet played in this round
+        self._tasks = list(reversed(FIRST_TASKS))  # those not yet played in this round, the next one last
         self._task_actions: Iterator[Action] = iter(())
         self._saved_kinds: set[str] = set()  # since the task began
         self._front: QWidget | None = None
@@ -142,11 +150,13 @@ class Strategy:
         yield Action("visit", task.page)
 
         for step in task.steps:
-            name = next((name for name in self._controls if re.match(step.pattern, name)), None)
-            if name is None and step.is_required:
+            names = [name for name in self._controls if re.match(step.pattern, name)]
+            if not names and step.is_required:
                 return
-            if name is not None and (action := self._take_step(step, name)):
-                yield action
+
+            for name in names if step.is_for_each else names[:1]:
+                if name in self._controls and (action := self._take_step(step, name)):
+                    yield action
 
         for attempt in range(_MAX_TASK_FORMS):
             if task.kind in self._saved_kinds:
