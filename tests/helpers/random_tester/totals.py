@@ -101,7 +101,7 @@ class ScreenTotals:
         if self._main.context.member_kind.has_organisations:  # a club has no such list
             page = yield from self._open("debts")
             rows = page.debts.list.model.rows
-            self.figures["dues of all years left to pay"]["À encaisser"] = _add(
+            self.figures["dues of all years to collect"]["À encaisser"] = _add(
                 row.owed for row in rows if row.is_for_dues
             )
 
@@ -144,7 +144,9 @@ class ScreenTotals:
         dues = [row for row in book.owed if row.kind is ReceivableKind.DUE]
         left = _add(row.balance - row.held for row in dues if row.year == self._usual_season)
         self._note_dues("Comptes", self._usual_season, left=left)
-        self.figures["dues of all years left to pay"]["Comptes"] = _add(row.balance - row.held for row in dues)
+
+        # A cheque kept for a later deposit is no longer to be paid, but is still to be collected.
+        self.figures["dues of all years to collect"]["Comptes"] = _add(row.balance for row in dues)
 
         report_page = yield from self._open("financial_report")
         report_page.show_year(book.financial_years.find(self._main.context.today()).key)
