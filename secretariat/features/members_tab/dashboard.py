@@ -61,7 +61,6 @@ def compute_member_figures(
     trend_days = [*_list_month_ends(today, _TREND_MONTH_ENDS), today]
     if not coverage.covers(trend_days[0], today):
         trend_days = [*(day for day in trend_days[:-1] if day >= coverage.entered_on), today]
-    next_year_starts_on = add_months(year_starts_on, 12)
 
     candidates = []
     lacking_papers = []
@@ -76,7 +75,7 @@ def compute_member_figures(
             counted_rows.append(row)
 
     def count_in_year(days: Iterable[date | None]) -> int:
-        return sum(day is not None and year_starts_on <= day < next_year_starts_on for day in days)
+        return sum(day is not None and year_starts_on <= day <= today for day in days)
 
     counts = _count_members_by_day(counted_rows, trend_days)
     return MemberFigures(

@@ -319,6 +319,18 @@ def test_a_season_counts_arrivals_from_its_first_month() -> None:
     assert build_members_figure(figures).sentence == "+2 depuis septembre"
 
 
+def test_an_arrival_to_come_is_not_counted_yet() -> None:
+    coming: Any = SimpleNamespace(
+        joined_on=date(2027, 2, 3), left_on=None, state=State.ACTIVE, is_unreachable=False, missing_papers=()
+    )
+
+    figures = compute_member_figures(
+        [coming], date(2027, 1, 4), MembershipHistoryCoverage(date(2026, 1, 1)), date(2027, 1, 1)
+    )
+
+    assert (figures.count, figures.joined_count) == (0, 0)
+
+
 def test_urgent_lines_come_first() -> None:
     convocation = build_convocation_todo(build_draft_meeting(0), 3, TODAY)
     assert convocation is not None

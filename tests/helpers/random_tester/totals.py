@@ -122,7 +122,10 @@ class ScreenTotals:
             expected=totals.expected.amount,
         )
         if not page.filtering.is_archived:
-            self.figures["active members"]["Adhérents"] = sum(row.state is State.ACTIVE for row in page.model.rows)
+            # The list already shows somebody who joins next month, whom Accueil does not count yet.
+            today = self._main.context.today()
+            arrived = [row for row in page.model.rows if row.joined_on is None or row.joined_on <= today]
+            self.figures["active members"]["Adhérents"] = sum(row.state is State.ACTIVE for row in arrived)
 
     def _read_home(self) -> Iterator[None]:
         page = yield from self._open("home")
