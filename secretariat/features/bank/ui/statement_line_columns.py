@@ -53,12 +53,24 @@ class BankListEntry:
     id: int
     group: BankLineGroup
     heading: str
-    texts: TwoLineText
     amount: Decimal
     currency: str
-    state: BankPillState
     day: date | None = None
     row: ReconciliationLineRow | None = None
+    summed_count: int = 0  # of the lines in the summary
+
+    # The texts are translated when read, because an export is in the language of documents.
+    @property
+    def texts(self) -> TwoLineText:
+        if self.row is None:
+            return TwoLineText(format_certain_count(self.summed_count), _("to accept at once"))
+        return split_line_for_display(self.row)
+
+    @property
+    def state(self) -> BankPillState:
+        if self.row is None:
+            return BankPillState(_("Recognised"), "ok", "done")
+        return _get_status_pill(self.row)
 
     @property
     def is_summary(self) -> bool:
@@ -84,8 +96,7 @@ def build_bank_list_entries(
             group=BankLineGroup.CERTAIN,
             heading=pgettext("bank lines", "Recognised"),
             currency=detail.currency,
-            texts=TwoLineText(format_certain_count(len(ticked)), _("to accept at once")),
-            state=BankPillState(_("Recognised"), "ok", "done"),
+            summed_count=len(ticked),
             amount=sum((row.line.amount for row in ticked.values()), Decimal(0)),
         )
         entries.append(summary)
@@ -105,10 +116,8 @@ def _build_group(group: BankLineGroup, title: str, rows: Sequence[Reconciliation
             id=row.id,
             group=group,
             heading=f"{title} {len(rows)}",
-            texts=split_line_for_display(row),
             amount=row.line.amount,
             currency=row.currency,
-            state=_get_status_pill(row),
             day=row.line.booked_on,
             row=row,
         )
