@@ -61,6 +61,12 @@ def test_open_dialog_gives_the_file_that_was_chosen(qtbot: QtBot, home: Path, mo
     assert ask_open_file(None, "a", [("Listes", "*.csv")]) == home / "liste.csv"
 
 
-def test_save_dialog_gives_the_proposed_file(qtbot: QtBot, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_save_dialog_proposes_the_folder_of_the_last_file_chosen(
+    qtbot: QtBot, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (home / "liste.csv").write_text("a")
+    monkeypatch.setattr(QFileDialog, "exec", lambda dialog: dialog.selectFile(str(home / "liste.csv")) or 1)
+    ask_open_file(None, "a", [("Listes", "*.csv")])
+
     monkeypatch.setattr(QFileDialog, "exec", lambda _dialog: 1)
     assert ask_save_file(None, "b", "cartes.pdf", [("PDF", "*.pdf")]) == home / "cartes.pdf"

@@ -273,6 +273,10 @@ def an_exchange(window: MainWindow) -> None:
     settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
+    if not page.debts.inspector.isVisible():  # a form that was left open takes its place
+        page.on_escape()
+        settle(window)
+
     buttons = page.debts.inspector.findChildren(QPushButton)
     click_button(next(button for button in buttons if button.text() == _("Note an exchange")))
 
