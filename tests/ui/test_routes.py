@@ -117,6 +117,11 @@ def test_route_opens_its_page_or_dialog(demo_window: MainWindow, user: Simulated
     user.wait()
 
 
+def _is_named_in(kind: type[Route], source: str) -> bool:
+    """Return whether code matches a kind of route, rather than only imports it."""
+    return f"{kind.__name__}(" in source or f"isinstance(route, {kind.__name__})" in source
+
+
 def test_every_route_of_a_page_with_several_is_named_by_that_page() -> None:
     """A route that its page does not name would show the page, and nothing else."""
     for key in ("members", "dues", "events", "meetings", "mail"):
@@ -128,7 +133,7 @@ def test_every_route_of_a_page_with_several_is_named_by_that_page() -> None:
         elsewhere = {kind for other in hookspecs.PAGES.all() if other.load is not spec.load for kind in other.routes}
         own_routes = [kind for kind in spec.routes[0].__subclasses__() if kind not in elsewhere | BY_HOOK]
         assert own_routes
-        assert not [kind.__name__ for kind in own_routes if f"{kind.__name__}(" not in source]
+        assert not [kind.__name__ for kind in own_routes if not _is_named_in(kind, source)]
 
 
 @pytest.mark.parametrize("step", [step for step in MeetingStep if step is not MeetingStep.PREPARE])
