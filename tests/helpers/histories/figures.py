@@ -6,6 +6,7 @@ from decimal import Decimal
 from sqlalchemy import select
 
 from secretariat.application import Application
+from secretariat.features.gifts.book_queries import load_gift_book
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.merges import select_absorbed_ids
@@ -15,7 +16,7 @@ Figures = dict[str, Decimal | int]
 
 
 def read_figures(treasurer: Treasurer) -> Figures:
-    """Read by label the reports, debts, seasons, places, payments, slips and addresses at the end, without zeros."""
+    """Read by label the reports, gifts, debts, seasons, places, payments, slips and addresses, without zeros."""
     treasurer.go_to(READING_DAY)
     app = treasurer.app
     assert app.ledger.count_unbalanced() == 0
@@ -23,6 +24,7 @@ def read_figures(treasurer: Treasurer) -> Figures:
     figures: Figures = {}
     for year in app.association.financial_years().list_between(FIRST_DAY, READING_DAY):
         figures |= _read_report(app, year.key)
+        figures |= _read_gifts(app, year.key)
         figures |= _read_debts(app, min(year.ends_on, READING_DAY))
     for season in (*SEASONS, READING_DAY.year):
         figures |= _read_season(app, season)
@@ -67,6 +69,15 @@ def _read_report(app: Application, year: int) -> Figures:
     return {f"report {year}, {label}": value for label, value in figures.items()}
 
 
+def _read_gifts(app: Application, year: int) -> Figures:
+    """Read each gift under the donor whom a tax receipt would name."""
+    figures: Figures = {}
+    with app.store.read() as unit:
+        for gift in load_gift_book(unit.session, READING_DAY, year).gifts:
+            _add(figures, f"gift on {gift.given_on} by {gift.name}", gift.amount)
+    return figures
+
+
 def _read_debts(app: Application, day: date) -> Figures:
     figures: Figures = {}
     for debt in (*app.dues.debts(day), *app.dues.other_debts(day)):
@@ -82,16 +93,19 @@ def _read_addresses(app: Application) -> Figures:
 
 
 def _read_payments(app: Application) -> Figures:
-    """Read the list of payments by member, except the money for places, which is read as one total.
+    """Read the list of payments by member, except gifts and the money for places, which are read as totals.
 
     A ticket is listed under its guest if the list of tickets is imported first, and otherwise under its buyer.
+    A gift made with an order is likewise a payment of its own or a part of the members'; ``_read_gifts`` has its donor.
     """
     figures: Figures = {}
     for payment in app.dues.payments():
         if payment.is_received:
             for_places = sum((part.amount for part in payment.parts if part.reference and not part.is_due), ZERO)
+            given = sum((part.amount for part in payment.parts if part.is_gift), ZERO)
             _add(figures, "payments for places", for_places)
-            _add(figures, f"other payments of {payment.name}", payment.amount - for_places)
+            _add(figures, "payments of gifts", given)
+            _add(figures, f"other payments of {payment.name}", payment.amount - for_places - given)
     return figures
 
 
