@@ -233,7 +233,7 @@ class BankMatchRecorder:
             transaction.payer_name = family.name
         elif party_id is None:
             transaction.payer = _find_payer_name(line, settled) if is_personal else line.payer
-        elif line.is_online and self._is_for_dues_of_person(party_id, shares, settled):
+        elif line.is_online and self._must_name_payer(party_id, shares, settled):
             transaction.payer_name = line.payer
 
         # The text may name somebody, and a description is kept when a person is anonymised.
@@ -257,6 +257,13 @@ class BankMatchRecorder:
         if line.amount < 0 or not self._is_for_dues_of_person(member_ids[0], shares, settled):
             return None
         return find_family_payer(self._unit.session, member_ids, extract_payer_name(line), line.booked_on)
+
+    def _must_name_payer(self, party_id: int, shares: Sequence[BankLineShare], settled: Sequence[Receivable]) -> bool:
+        """Return whether an online payment for a party keeps the name of its payer, whom a receipt would name."""
+        has_extra_gift = len(shares) > 1 and any(share.category_key is CategoryKey.GIFTS for share in shares)
+        if has_extra_gift:
+            return self._unit.get(Party, party_id).kind is PartyKind.PERSON
+        return self._is_for_dues_of_person(party_id, shares, settled)
 
     def _is_for_dues_of_person(
         self, party_id: int, shares: Sequence[BankLineShare], settled: Sequence[Receivable]

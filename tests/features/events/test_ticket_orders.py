@@ -7,6 +7,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.features.events.commands.events import CreateEvent
+from secretariat.features.gifts.service import GiftsService
 from secretariat.features.ledger.rows.book import ReceivableFilter
 from secretariat.features.ledger.rules.kinds import ReceivableKind
 from tests.helpers.services.event_tickets import refund
@@ -108,6 +109,18 @@ def test_ticket_imported_after_the_rest_of_its_order_adds_no_money(dinner: Dinne
     dinner.import_files("t", COUPLE)
     assert dinner.list_paid() == [25, 25]
     assert dinner.figures() == {"HelloAsso": 50, "Événements": 50}
+
+
+@pytest.mark.parametrize("files", ["pt", "tp"])
+def test_gift_made_with_a_relatives_ticket_is_the_buyers(dinner: Dinner, files: str) -> None:
+    membership = SampleOrder(59, date(2026, 9, 20), "Yves Aubry", [OrderedMember("Anne Aubry", "Adulte", 120)])
+    dinner.import_members(membership)
+    dinner.import_payments(membership)
+
+    dinner.import_files(files, SampleOrder(64, DAY, "Yves Aubry", [OrderedMember("Anne Aubry", "Repas", 25)], gift=15))
+
+    gifts = dinner.app.service(GiftsService).book().gifts
+    assert [(gift.name, gift.amount) for gift in gifts] == [("Yves Aubry", 15)]
 
 
 def test_ticket_of_an_erased_guest_is_left_out(dinner: Dinner) -> None:
