@@ -105,7 +105,7 @@ def _read_payments(app: Application) -> Figures:
             given = sum((part.amount for part in payment.parts if part.is_gift), ZERO)
             _add(figures, "payments for places", for_places)
             _add(figures, "payments of gifts", given)
-            _add(figures, f"other payments of {payment.name}", payment.amount - for_places - given)
+            _add(figures, f"other payments of {payment.name}", payment.received - for_places - given)
     return figures
 
 
