@@ -47,6 +47,7 @@ import secretariat.db.work_notes
 import secretariat.db.writer_note
 import secretariat.features.accounts_tab.ui.transactions_list
 import secretariat.features.association.default_letter_texts
+import secretariat.features.association.export_archive
 import secretariat.features.charters.signatory_export
 import secretariat.features.charters.ui.page
 import secretariat.features.closing.documents.accountant_archive
@@ -109,6 +110,7 @@ pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 OPENERS = {
     secretariat.features.mail.sent_mail_log: "the numbers of the messages sent by this workstation, in its own folder",
     secretariat.features.association.default_letter_texts: "the texts of the program",
+    secretariat.features.association.export_archive: "documents that were just written",
     secretariat.core.sandbox_worker: "the pipes between two processes",
     secretariat.core.catalogues: "the catalogues of the program",
     secretariat.core.lock_preserving_file_reads: "what it has found to be no database",
