@@ -604,6 +604,7 @@ def test_a_refusal_is_quoted_and_can_be_forgotten_or_resent(driver: MailPageDriv
     section = driver.open(MailingRoute(calls)).panel.failed_deliveries
     line = section.findChildren(FailedDeliveryRow)[0]
     assert reply in line.reply.text()
+    driver.user.wait(500)  # for the notice to step aside
     assert_within_reach(driver.window)
 
     driver.user.click(line.resend_button)
@@ -675,7 +676,7 @@ def test_a_withdrawn_letter_is_marked_as_such_in_the_export(driver: MailPageDriv
     table = read_table(tmp_path / "a.csv")
     assert list(table.headers) == ["Destinataire", "Envoi par", "Adresse", "État", "Date", "Détail"]
     statuses = {row.cells[0]: row.cells[-1] for row in table.rows}
-    assert statuses[withdrawn.name] == "Lettre non postée : retirée de l’envoi"
+    assert statuses[withdrawn.name] == "Lettre non postée\xa0: retirée de l’envoi"
     assert statuses[posted.name].startswith("Lettre postée")
 
 
