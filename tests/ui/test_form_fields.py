@@ -47,6 +47,7 @@ EXPECTED_TENSES = {
     "closes_on": DateTense.COMING,
     "done_on": DateTense.PAST,
     "died_on": DateTense.PAST,
+    "left_on": DateTense.EITHER,  # a departure may be planned
     "withdrawn_on": DateTense.PAST,
     **dict.fromkeys(("born_on", "founded_on", "admitted_on"), DateTense.ORIGIN),
     **dict.fromkeys(
