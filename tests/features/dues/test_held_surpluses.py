@@ -3,6 +3,7 @@
 On 15 January 2027, Jade pays 370 (20 + 300 for Jazz + 50 for Licence) by two cheques of 185. The second is held.
 """
 
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -258,3 +259,31 @@ def test_a_surplus_gives_way_to_an_advance_on_a_due_that_was_paid_before_the_che
     receive_advance(app, anne, 30)
 
     assert read_held_and_unpaid(app, anne) == {2026: (20, 0)}
+
+
+@pytest.mark.parametrize("is_misdated", [False, True])
+def test_a_payment_made_while_a_cheque_was_held_leaves_the_advance_on_that_cheque(
+    app: Application, club: DanceClub, jade: int, is_misdated: bool
+) -> None:
+    (cheque,) = (payment for payment in app.dues.payments() if not payment.is_received)
+    transfer = RecordPayment(
+        party_id=jade,
+        paid_on=date(2027, 2, 1),
+        amount=Decimal(50),
+        method=PaymentMethod.TRANSFER,
+        keep_credit=True,
+        is_another=True,
+    )
+    club.go_to(transfer.paid_on)
+    if not is_misdated:
+        app.dues.receive_payment(transfer)
+
+    club.go_to(KEPT_UNTIL)
+    app.dues.create_deposit_slip([cheque.id], on=KEPT_UNTIL)
+
+    if is_misdated:
+        club.go_to(date(2027, 3, 10))
+        app.dues.receive_payment(replace(transfer, paid_on=app.today))
+        app.dues.edit_payment(EditPayment(id=app.dues.payments()[0].id, paid_on=transfer.paid_on))
+
+    assert {payment.id: payment.credit for payment in app.dues.payments() if payment.credit} == {cheque.id: 50}

@@ -87,12 +87,24 @@ def load_payments_to_resplit(session: Session, party_ids: Collection[int], since
 
     Payments that do not say what they were for are left out, like those whose money a user has moved or reserved.
     """
+    return _load_splittable_payments(session, party_ids, Payment.paid_on >= since)
+
+
+def load_cheques_to_resplit(session: Session, party_ids: Collection[int], on: date) -> list[Payment]:
+    """Load the cheques that were held on a date and deposited since, chosen as by :func:`load_payments_to_resplit`."""
+    return _load_splittable_payments(session, party_ids, (Payment.paid_on < on) & (Payment.booked_on > on))
+
+
+def _load_splittable_payments(
+    session: Session, party_ids: Collection[int], condition: ColumnElement[bool]
+) -> list[Payment]:
     due_ids = select(Enrolment.due_id).where(_is_among(Enrolment.party_id, party_ids)).correlate(None)
     sharer_ids = select(Enrolment.party_id).where(Enrolment.due_id.in_(due_ids))
     moved_ids = select(Reallocation.payment_id).where(_is_set(Reallocation.payment_id), ~Reallocation.is_automatic)
     query = select(Payment).where(
         _is_among(Payment.party_id, party_ids) | Payment.party_id.in_(sharer_ids),
-        Payment.paid_on >= max(since, load_first_unlocked_date(session)),
+        condition,
+        Payment.paid_on >= load_first_unlocked_date(session),
         is_booked() | is_held(),
         Payment.is_split_automatic | Payment.season_year.is_not(None),
         Payment.reserved_on.is_(None) | (Payment.reserved_on > Payment.paid_on),

@@ -11,7 +11,11 @@ from secretariat.core.i18n import ngettext
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Due, Enrolment
-from secretariat.features.dues.queries.advances import load_advance_history, load_payments_to_resplit
+from secretariat.features.dues.queries.advances import (
+    load_advance_history,
+    load_cheques_to_resplit,
+    load_payments_to_resplit,
+)
 from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
 from secretariat.features.dues.queries.other_debts import build_charge, load_other_debts
 from secretariat.features.dues.queries.season_prices import load_season_terms
@@ -49,6 +53,9 @@ def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, e
 
     lock_due_creation(unit)
     changed = _resplit_in_order(unit, payments, edited)
+    if changed:
+        # At its deposit, an earlier held cheque pays only what these payments have left of a due.
+        changed |= _resplit_in_order(unit, load_cheques_to_resplit(unit.session, party_ids, since), edited)
 
     _follow_first_payments(unit, {_get_member_id(payment) for payment in payments})
     redo_allocations(unit, {_get_member_id(payment) for payment in changed})
