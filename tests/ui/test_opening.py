@@ -333,7 +333,9 @@ def test_copy_of_the_current_file_opens_read_only_until_the_user_switches_to_it(
     assert demo_window.settings.last_file == demo_window.context.app.store.target == str(copy)  # type: ignore[union-attr]
 
 
-def test_file_put_aside_by_a_restore_opens_in_a_viewer(window: MainWindow, demonstration: Path, home: Path) -> None:
+def test_file_put_aside_by_a_restore_opens_in_a_viewer(
+    window: MainWindow, demonstration: Path, home: Path, qtbot: QtBot
+) -> None:
     """That file holds actions that the restored one lacks, and must still count as a copy."""
     file = another_association(demonstration, home / "amis.secretariat")
     aside = restore_backup(demonstration, file, now=datetime(2027, 6, 1))
@@ -344,9 +346,12 @@ def test_file_put_aside_by_a_restore_opens_in_a_viewer(window: MainWindow, demon
     assert window.settings.last_file == str(file)
     assert len(window.backup_viewers) == 1
     window.backup_viewers[0].close()
+    qtbot.waitUntil(lambda: not window.backup_viewers)
 
 
-def test_copy_given_at_startup_opens_in_a_viewer_beside_the_original(demo_window: MainWindow, home: Path) -> None:
+def test_copy_given_at_startup_opens_in_a_viewer_beside_the_original(
+    demo_window: MainWindow, home: Path, qtbot: QtBot
+) -> None:
     copy = home / "copie.secretariat"
     demo_window.context.app.copy_to(copy)  # type: ignore[union-attr]
     demo_window.close_association()
@@ -358,6 +363,7 @@ def test_copy_given_at_startup_opens_in_a_viewer_beside_the_original(demo_window
     assert demo_window.context.app.store.target == str(home / "demo.secretariat")  # type: ignore[union-attr]
     assert len(demo_window.backup_viewers) == 1
     demo_window.backup_viewers[0].close()
+    qtbot.waitUntil(lambda: not demo_window.backup_viewers)
 
 
 def test_notice_closes_when_its_association_is_left(demo_window: MainWindow, other_file: Path) -> None:

@@ -15,6 +15,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.application import Application
+from secretariat.core.clock import SystemClock, read_system_time
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
@@ -190,12 +191,23 @@ def _wait_until_idle(window: MainWindow, qtbot: QtBot) -> None:
 
 
 @pytest.fixture
+def stopped_clock(demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Stop the time: an event that ends between two readings of a screen would make them differ."""
+    now = read_system_time()
+    monkeypatch.setattr(SystemClock, "now", lambda _clock: now)
+
+    _refresh_queries(demo_window)
+    settle(demo_window)
+
+
+@pytest.fixture
 def colleague(demo_window: MainWindow) -> Iterator[Application]:
     """Open the same association from another workstation."""
     with other_workstation(get_app(demo_window)) as other:
         yield other
 
 
+@pytest.mark.usefixtures("stopped_clock")
 @pytest.mark.parametrize("name", SCREENS)
 def test_screen_shows_the_same_after_each_change_as_after_a_reload(
     demo_window: MainWindow, colleague: Application, name: str, qtbot: QtBot

@@ -122,12 +122,16 @@ def debtor(demo_window: MainWindow) -> MemberDetail:
 
 
 @pytest.fixture
-def shown_firm(demo_window: MainWindow) -> MemberDetail:
+def shown_firm(demo_window: MainWindow, qtbot: QtBot) -> MemberDetail:
     """Show the record of a member that has contacts, and return that member."""
     app = get_app(demo_window)
     members = (app.members.member(row.id) for row in app.overview.rows())
     firm = next(member for member in members if member.contacts)
     demo_window.go_to(MemberRoute(firm.id))
+
+    # The record is loaded a moment after its row is selected.
+    page = demo_window.page("members")
+    qtbot.waitUntil(lambda: page.member is not None and page.member.detail.id == firm.id)
     settle(demo_window)
     return firm
 
