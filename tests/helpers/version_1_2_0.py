@@ -1,0 +1,59 @@
+"""Unpack the associations that version 1.2.0 wrote. ``tests/data/README.md`` describes them."""
+
+from __future__ import annotations
+
+import json
+import lzma
+import sqlite3
+import subprocess
+from contextlib import closing
+from pathlib import Path
+from typing import Any, Literal
+from uuid import uuid4
+
+from secretariat.core.resources import resource_path
+from secretariat.db.checksum import write_checksum
+from tests.helpers import postgresql
+
+Demonstration = Literal["club", "cluster"]
+
+_FOLDER = Path(__file__).parents[1] / "data" / "1.2.0"
+_ARCHIVES = {
+    "club": resource_path("self_test") / "club-1.2.0.secretariat.xz",
+    "cluster": _FOLDER / "cluster.secretariat.xz",
+}
+
+
+def unpack_file(name: Demonstration, folder: Path, *statements: str) -> Path:
+    """Write a demonstration of 1.2.0 into a folder, and run SQL statements on it, without upgrading it."""
+    file = folder / f"{name}.secretariat"
+    file.write_bytes(lzma.decompress(_ARCHIVES[name].read_bytes()))
+
+    if statements:
+        with closing(sqlite3.connect(file)) as connection, connection:
+            for statement in statements:
+                connection.execute(statement)
+        write_checksum(file)
+    return file
+
+
+def restore_dump(server: str, *statements: str) -> str:
+    """Load the cluster of 1.2.0 into a new database of the ``server`` fixture, run SQL on it, and return its URL."""
+    name = f"cluster_{uuid4().hex[:8]}"
+    postgresql.execute_on(server.format(name="postgres"), f"CREATE DATABASE {name} TEMPLATE template0")
+    url = server.format(name=name)
+
+    bin_folder = postgresql.find_bin_folder()
+    assert bin_folder is not None
+    dump = lzma.decompress((_FOLDER / "cluster.sql.xz").read_bytes())
+    command = [bin_folder / "psql", "--no-psqlrc", "--set=ON_ERROR_STOP=1", "--single-transaction", "--file=-", url]
+    subprocess.run(command, input=dump, stdout=subprocess.DEVNULL, check=True)
+
+    for statement in statements:
+        postgresql.execute_on(url, statement)
+    return url
+
+
+def load_command_outputs(name: Demonstration) -> dict[str, Any]:
+    """Load the JSON that 1.2.0 printed for a demonstration, by command."""
+    return dict(json.loads((_FOLDER / f"{name}.json").read_text("utf-8")))
