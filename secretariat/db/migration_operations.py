@@ -1,0 +1,72 @@
+"""Drop tables and columns in a migration, with what the journal holds of them.
+
+Erasure knows only the current columns, so a value left in the journal would outlive its owner's erasure.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Any
+
+import sqlalchemy as sa
+from alembic import op
+
+from secretariat.db.change_journal import pack_row_values, unpack_row_values
+
+_changes = sa.table(
+    "journal_change",
+    sa.column("id"),
+    sa.column("table_name"),
+    sa.column("operation"),
+    sa.column("before", sa.LargeBinary),
+    sa.column("after", sa.LargeBinary),
+)
+
+
+def drop_tables(*names: str) -> None:
+    """Drop tables in the order given, so name each one before those that it refers to. The history keeps its lines."""
+    op.execute(sa.delete(_changes).where(_changes.c.table_name.in_(names)))
+    for name in names:
+        op.drop_table(name)
+
+
+def drop_columns(table: str, *names: str) -> None:
+    """Drop columns of a table, with the indexes and the unique constraints that cover one of them."""
+    inspector = sa.inspect(op.get_bind())
+    constraints = [entry for entry in inspector.get_unique_constraints(table) if set(entry["column_names"]) & {*names}]
+    indexes = [entry for entry in inspector.get_indexes(table) if set(entry["column_names"]) & {*names}]
+
+    # SQLite rebuilds the table, and would otherwise reuse the ids of deleted rows.
+    with op.batch_alter_table(table, table_kwargs={"sqlite_autoincrement": True}) as batch:
+        for constraint in constraints:
+            batch.drop_constraint(str(constraint["name"]), type_="unique")
+        for index in indexes:
+            if "duplicates_constraint" not in index:  # PostgreSQL drops that index with its constraint
+                batch.drop_index(str(index["name"]))
+        for name in names:
+            batch.drop_column(name)
+
+    _drop_journal_values(table, names)
+
+
+def _drop_journal_values(table: str, columns: Collection[str]) -> None:
+    connection = op.get_bind()
+    for change in connection.execute(sa.select(_changes).where(_changes.c.table_name == table)).all():
+        before = pack_row_values(_omit_columns(unpack_row_values(change.before), change.operation, columns))
+        after = pack_row_values(_omit_columns(unpack_row_values(change.after), change.operation, columns))
+        if (before, after) != (change.before, change.after):
+            connection.execute(sa.update(_changes).where(_changes.c.id == change.id).values(before=before, after=after))
+
+
+def _omit_columns(values: Any, operation: str, columns: Collection[str]) -> Any:
+    """Return the journal's values for a row, or for a block of rows, without some columns."""
+    if values is None:
+        return None
+    if operation != "block":
+        return {name: value for name, value in values.items() if name not in columns}
+
+    kept = [index for index, name in enumerate(values["columns"]) if name not in columns]
+    return {
+        "columns": [values["columns"][index] for index in kept],
+        "rows": [[row[index] for index in kept] for row in values["rows"]],
+    }
