@@ -57,3 +57,8 @@ def restore_dump(server: str, *statements: str) -> str:
 def load_command_outputs(name: Demonstration) -> dict[str, Any]:
     """Load the JSON that 1.2.0 printed for a demonstration, by command."""
     return dict(json.loads((_FOLDER / f"{name}.json").read_text("utf-8")))
+
+
+def load_finalised_report() -> dict[str, Any]:
+    """Load the JSON that 1.2.0 printed for the cluster's finalised activity report of 2025."""
+    return dict(json.loads(lzma.decompress((_FOLDER / "cluster-report-2025.json.xz").read_bytes())))

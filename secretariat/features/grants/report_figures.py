@@ -33,8 +33,6 @@ from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Ind
 from secretariat.features.reports.text import format_bullets, format_entry
 
 _OTHER_FUNDERS_ID = 0  # in the key of the figure for the income that is tied to no grant
-_RETIRED_KEY = "budget"  # no longer counted, but reports that an earlier version froze still show it
-_RETIRED_SHARE_KEY = "funding"  # likewise
 _RECEIVED = N_("Grants received: the payments received during the period, whichever year they were granted for.")
 
 
@@ -122,18 +120,20 @@ REPORT_CONTRIBUTION = ReportContribution(
             FigureUnit.RATE,
             FigureUnit.MONEY,
         ),
-        _RETIRED_SHARE_KEY: Indicator(
+        "funding": Indicator(
             ReportCard.MONEY,
             N_("Share of grants"),
             N_("Grants received as a share of grants plus dues. Other income is not included."),
             FigureUnit.RATE,
             FigureUnit.MONEY,
+            is_retired=True,
         ),
-        _RETIRED_KEY: Indicator(
+        "budget": Indicator(
             ReportCard.MONEY,
             N_("Expenses of funded actions"),
             N_("Total of the year’s expenses linked to grants, each counted once. Other expenses are not included."),
             FigureUnit.MONEY,
+            is_retired=True,
         ),
         "funder": Indicator(ReportCard.FUNDERS, N_("Grants received"), _RECEIVED, FigureUnit.MONEY),
     },

@@ -59,6 +59,8 @@ def run_report_command(context: CommandContext, arguments: Namespace) -> None:
     _apply_version_option(context, arguments, year)
     detail = service.detail(year, compared_year=arguments.compare, number=arguments.number)
     if arguments.lines and arguments.lines not in detail.lines:
+        if detail.report.get(arguments.lines) is not None:
+            raise NotFoundError(N_("The details are no longer available"))
         raise NotFoundError(N_("No figure has the key “{key}”. Run “report” to list the keys."), key=arguments.lines)
 
     if pdf_path:

@@ -37,7 +37,8 @@ class ReportContribution(NamedTuple):
     """Describe a feature's part of the activity report.
 
     Attributes:
-        indicators: Definitions by figure key. Frozen reports store these keys: never rename one.
+        indicators: Definitions by figure key. Frozen reports store these keys: never rename or delete one, but set its
+            ``is_retired``.
         sources: Functions that count the figures of a period.
         links: For each ``lead`` of its source lines, an untranslated button label and the route to a ``lead_id``.
         chapters: Automatic chapters of the printed report.

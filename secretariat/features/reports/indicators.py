@@ -226,7 +226,12 @@ _CLUSTER_KEYS = frozenset(
 
 
 def list_indicators(features: Collection[str], member_kind: MemberKind = MemberKind.BOTH) -> dict[str, Indicator]:
-    """Return by key, in display order, the indicators that suit the members and those of these features."""
+    """Return by key, in display order, the indicators that are counted with these members and features."""
+    indicators = _collect_indicators(features, member_kind)
+    return {key: indicator for key, indicator in indicators.items() if not indicator.is_retired}
+
+
+def _collect_indicators(features: Collection[str], member_kind: MemberKind) -> dict[str, Indicator]:
     indicators = {
         key: indicator
         for key, indicator in _INDICATORS.items()
@@ -242,8 +247,8 @@ def list_indicators(features: Collection[str], member_kind: MemberKind = MemberK
 
 @cache
 def get_all_indicators() -> Mapping[str, Indicator]:
-    """Return the indicators of all features, even those switched off, whose figures frozen reports may hold."""
-    return list_indicators(get_features())
+    """Return the indicators that frozen reports may hold, even if they are retired or their feature is off."""
+    return _collect_indicators(get_features(), MemberKind.BOTH)
 
 
 def get_indicator_key(key: str) -> str:

@@ -166,8 +166,8 @@ class ReportDetail:
     """Hold a report, its recomputation as of ``today``, and the source ``lines`` by figure key.
 
     ``changed`` lists the keys whose frozen value differs from today's. ``years`` are the (starting year, label) pairs
-    of the selectable seasons, newest first. ``counted_keys`` are the indicators that are still counted: all but those
-    of features switched off.
+    of the selectable seasons, newest first. ``counted_keys`` are the indicators that are still counted: all but the
+    retired ones and those of features switched off.
     """
 
     report: AnnualReport

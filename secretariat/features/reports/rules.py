@@ -132,7 +132,8 @@ class Indicator(NamedTuple):
     """Describe a figure, or a family of figures with one per kind or area.
 
     ``of_lines`` is the unit of the amounts that a rate is computed from. On a card, a lower ``order`` comes first.
-    ``caption`` replaces the label under a printed headline figure.
+    ``caption`` replaces the label under a printed headline figure. A retired figure is no longer counted: it has no
+    source, and only the frozen reports that stored it show it.
     """
 
     card: ReportCard
@@ -142,6 +143,7 @@ class Indicator(NamedTuple):
     of_lines: FigureUnit = FigureUnit.COUNT
     order: int = 100
     caption: str = ""
+    is_retired: bool = False
 
     @property
     def line_unit(self) -> FigureUnit:
