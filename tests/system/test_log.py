@@ -23,9 +23,9 @@ from secretariat.db.sharing_links import start_sharing
 from secretariat.db.store import Store
 from secretariat.features.mail.sender import MailSender
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, SmtpBehaviour, mail_server
-from tests.helpers.revisions import create_at_revision
 from tests.helpers.services.mail_sample import account, add_recipient, build_email, queue_messages
 from tests.helpers.shared_association import create_club
+from tests.helpers.version_1_2_0 import unpack_file
 
 pytestmark = pytest.mark.gate
 
@@ -68,9 +68,7 @@ def test_the_log_lists_each_operation_without_personal_data(tmp_path: Path, monk
     folder.mkdir(parents=True)
     member_list = folder / "Kervadec.csv"
     member_list.write_text(MEMBER_LIST, encoding="utf-8")
-    old_file = folder.parent / "Chorale.secretariat"
-    with monkeypatch.context() as patch:
-        create_at_revision("0048", old_file, tmp_path, patch)
+    old_file = unpack_file("club", folder.parent).rename(folder.parent / "Chorale.secretariat")
     settings = Settings(actor="Camille")
     start_logging()
 
@@ -83,7 +81,7 @@ def test_the_log_lists_each_operation_without_personal_data(tmp_path: Path, monk
         send_refused_email(app, monkeypatch)
 
     for operation in (
-        "upgrading the schema from 48",
+        "upgrading the schema from 62",
         "opened an association",
         "add_member",
         "imported members: new=1",

@@ -4,35 +4,17 @@ from __future__ import annotations
 
 import hashlib
 import shutil
-from datetime import date, datetime, time, timedelta
 from pathlib import Path
 
 import pytest
-import sqlalchemy as sa
 from alembic.script import ScriptDirectory
 
-from secretariat.application import Application
-from secretariat.application.integrity_checks import build_integrity_report
 from secretariat.db.backup import list_backups
-from secretariat.db.change_journal import RowChange
-from secretariat.db.errors import WrongFileError
 from secretariat.db.migrate import get_head_revision, get_migrations_folder, list_revisions, needs_migration
 from secretariat.db.model_base import Base, Record
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.store import Store
-from secretariat.db.undo import NothingToUndoError
-from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.models import Committee
-from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.rules.message_states import MessageState
-from secretariat.features.meetings.models.meetings import Meeting
-from secretariat.features.members.models import Party
-from secretariat.features.members.rules.members import Channel, PartyKind
-from tests.helpers.encrypted_files import FILE_KINDS, copy_as, encrypt_file
-from tests.helpers.raw_rows import insert_raw_row
-from tests.helpers.revisions import FORMER_TABLES, close_old_store, create_at_revision, open_old_store
-from tests.helpers.services.meetings_sample import list_convocations
+from tests.helpers.encrypted_files import FILE_KINDS, copy_as
 
 pytestmark = pytest.mark.gate(postgresql=True)
 
@@ -121,26 +103,6 @@ def test_every_migration_script_but_the_newest_is_frozen() -> None:
     assert not missing, f"all but the newest script have made files: add {missing} to FROZEN"
 
 
-@pytest.mark.parametrize("revision", ["0002", get_head_revision()])
-def test_a_file_whose_tables_are_not_those_of_its_revision_is_refused_and_left_as_it_was(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, revision: str
-) -> None:
-    """Trial versions of the program created such files."""
-    file = tmp_path / "trial.secretariat"
-    create_at_revision(revision, file, tmp_path, monkeypatch)
-    monkeypatch.undo()
-    with raw_connection(file, mode="rw") as connection:
-        connection.execute("ALTER TABLE mandate DROP COLUMN signature")
-    before = _read_tables(file)
-
-    # The first attempt must not change the file in a way that lets the second one through.
-    for _again in range(2):
-        with pytest.raises(WrongFileError, match="trial"):
-            Store.open(file)
-    assert _read_tables(file) == before
-    assert [path.name for path in tmp_path.glob("*.secretariat")] == [file.name]
-
-
 def test_no_table_reuses_an_id(tmp_path: Path) -> None:
     file = tmp_path / "new.secretariat"
     Store.create(file).close()
@@ -217,201 +179,6 @@ def test_a_failed_upgrade_leaves_the_file_as_it_was(
     with pytest.raises(RuntimeError):
         Store.open(file)
     assert _read_tables(file) == before
-
-
-@pytest.mark.parametrize("kind", FILE_KINDS)
-def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
-    demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, kind: str
-) -> None:
-    file = tmp_path / "first.secretariat"
-    create_at_revision("0001", file, tmp_path, monkeypatch)
-
-    # Fill the tables of the first version with the rows of the demonstration.
-    with raw_connection(file, mode="rw") as connection:
-        connection.execute("PRAGMA foreign_keys = OFF")
-        connection.execute(f"ATTACH '{demonstration}' AS full")
-        tables = [row[0] for row in connection.execute("SELECT name FROM main.sqlite_master WHERE type = 'table'")]
-        tables.remove("convocation_issued")  # its lines are messages now
-        for table in tables:
-            if table not in ("alembic_version", "sqlite_sequence"):
-                shape = connection.execute(f'PRAGMA main.table_info("{table}")').fetchall()
-                columns = ", ".join(f'"{name}"' for _index, name, *_rest in shape)
-                # Skip the rows that the first version could not hold, such as a committee's seats in a roll.
-                required = [name for _index, name, _type, is_required, *_rest in shape if is_required]
-                condition = " AND ".join(f'"{name}" IS NOT NULL' for name in required)
-                connection.execute(f'DELETE FROM main."{table}"')
-                source = FORMER_TABLES.get(table, f'full."{table}"')
-                connection.execute(
-                    f'INSERT INTO main."{table}" ({columns}) SELECT {columns} FROM {source} WHERE {condition}'
-                )
-        # In the first version, minutes were signed after their approval, and the state named that last step (decision
-        # 050).
-        connection.execute("UPDATE main.meeting SET minutes_state = 'signed' WHERE minutes_state = 'approved'")
-        connection.execute("PRAGMA user_version = 0")  # the first version sealed nothing
-        connection.commit()
-        association_columns = [row[1] for row in connection.execute("PRAGMA main.table_info(association)")]
-
-    if kind == "encrypted":
-        encrypt_file(file)
-    before = _read_tables(file)
-    dropped = association_columns.index("letters_on_recto")  # by migration 0060
-    before["association"] = [row[:dropped] + row[dropped + 1 :] for row in before["association"]]
-    before["meeting"] = [tuple("approved" if cell == "signed" else cell for cell in row) for row in before["meeting"]]
-
-    monkeypatch.undo()
-    store = Store.open(file)
-    application = Application(store)
-    assert build_integrity_report(application)["integrity"] == "ok"
-    assert build_integrity_report(application)["members"] == 184
-    application.close()
-
-    after = _read_tables(file)
-    # Places and credits are receivables now, after the dues, and allocations are splits.
-    after["due"] = after["due"][: len(before["due"])]
-    after["counter"] = [row for row in after["counter"] if not str(row[0]).startswith("BIL-")]
-    settled = {(payment_id, due_id, amount) for _id, _version, payment_id, amount, due_id, *_rest in after["split"]}
-    assert {row[2:] for row in before.pop("allocation")} <= settled
-
-    # Every other row is unchanged, apart from the columns added since.
-    for table, rows in before.items():
-        if table not in ("alembic_version", "sqlite_sequence", "convocation_issued"):
-            column_count = len(rows[0]) if rows else 0
-            assert [row[:column_count] for row in after[table]] == rows, table
-
-
-def test_assigned_holder_of_a_proxy_becomes_its_first_transfer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    file = tmp_path / "third.secretariat"
-    create_at_revision("0003", file, tmp_path, monkeypatch)
-    with raw_connection(file, mode="rw") as connection:
-        connection.execute("PRAGMA foreign_keys = OFF")
-        for party in (1, 2, 3):
-            insert_raw_row(connection, "party", id=party, name=f"P{party}", kind="person")
-        insert_raw_row(connection, "body", id=1)
-        insert_raw_row(connection, "meeting", id=1, body_id=1, kind="board")
-        for proxy_id, assigned_id, assigned_at in ((7, 3, "2027-06-17 13:12:00.000000"), (8, None, None)):
-            insert_raw_row(
-                connection,
-                "proxy",
-                id=proxy_id,
-                meeting_id=1,
-                giver_id=1,
-                holder_id=2,
-                assigned_id=assigned_id,
-                assigned_at=assigned_at,
-            )
-        for message in ("Proxy of {name} given to {holder}", "Arrival of {name} recorded"):
-            insert_raw_row(connection, "journal_entry", message=message, is_undoable=1)
-        connection.commit()
-
-    monkeypatch.undo()
-    Store.open(file).close()
-
-    after = _read_tables(file)
-    assert after["proxy_handing"] == [(1, 1, 7, 3, "2027-06-17 13:12:00.000000")]
-    assert [row[0] for row in after["proxy"]] == [7, 8]
-    assert dict(after["sqlite_sequence"])["proxy"] == 8  # type: ignore[arg-type]
-    with raw_connection(file) as connection:
-        entries = connection.execute("SELECT message, is_undoable FROM journal_entry ORDER BY id").fetchall()
-    assert entries == [("Proxy of {name} given to {holder}", 0), ("Arrival of {name} recorded", 1)]
-
-
-@pytest.mark.parametrize("backend", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
-def test_issued_convocations_move_to_the_outbox_with_all_their_details(
-    backend: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
-) -> None:
-    target = str(tmp_path / "tenth.secretariat")
-    if backend == "postgresql":
-        target = request.getfixturevalue("server").format(name="tenth")
-        import psycopg
-
-        with psycopg.connect(target.replace("/tenth", "/postgres"), autocommit=True) as connection:
-            connection.execute("CREATE DATABASE tenth TEMPLATE template0")
-
-    create_at_revision("0010", target, tmp_path, monkeypatch)
-    store = open_old_store(target, actor="Yasmine", workstation="here")
-    with store.write("Convocations made") as unit:
-
-        def build_old_table(table: sa.Table) -> sa.Table:
-            """Leave out the model's columns that this revision lacks."""
-            names = {column["name"] for column in sa.inspect(unit.session.connection()).get_columns(table.name)}
-            return sa.Table(table.name, sa.MetaData(), *(column._copy() for column in table.c if column.name in names))
-
-        names = {"name": "Abeille", "sort_key": "abeille", "folded_name": "abeille"}
-        parties = build_old_table(Party.__table__)
-        unit.session.execute(parties.insert().values(id=1, version=1, kind=PartyKind.ORGANISATION, **names))
-        bodies = build_old_table(Committee.__table__)
-        meetings = build_old_table(Meeting.__table__)
-        unit.session.execute(bodies.insert().values(id=1, version=1, kind=CommitteeKind.ASSEMBLY, name="AG"))
-        unit.session.execute(
-            meetings.insert().values(
-                id=1,
-                version=1,
-                reference="2027-AGO-01",
-                body_id=1,
-                kind=MeetingKind.ORDINARY,
-                title="AG 2027",
-                held_on=date(2027, 6, 17),
-                starts=time(18),
-            )
-        )
-
-        created_at = unit.now
-        later = unit.now + timedelta(hours=1)
-        day = date(2027, 6, 2)
-        table = sa.Table("convocation_issued", sa.MetaData(), autoload_with=unit.session.connection())
-        shared = {
-            "version": 1,
-            "meeting_id": 1,
-            "party_id": 1,
-            "address": "rue Haute",
-            "digest": "d",
-            "issued_at": _to_stored_datetime(created_at, backend),
-            "return_reason": "",
-            "is_erratum": False,
-        }
-        for values in (
-            {"channel": "email", "sent_on": day},
-            {"channel": "paper", "sent_on": day, "returned_on": day, "return_reason": "parti"},
-            {"channel": "paper"},
-            {"channel": "email", "withdrawn_at": _to_stored_datetime(later, backend)},
-            {"channel": "hand", "sent_on": day, "is_erratum": True},
-        ):
-            unit.session.execute(table.insert().values(**shared | values))
-        unit.row_changes.append(RowChange("convocation_issued", 1, 5, "block"))
-    close_old_store(store)
-
-    monkeypatch.undo()
-    application = Application(Store.open(target, workstation="here"))
-
-    rows = sorted(list_convocations(application, 1), key=lambda row: row.id)
-    assert {(row.name, row.address, row.digest, row.issued_at) for row in rows} == {
-        ("Abeille", "rue Haute", "d", created_at)
-    }
-    assert sorted(
-        (row.channel, row.state, row.sent_on, row.returned_on, row.return_reason, row.is_erratum) for row in rows
-    ) == [
-        (Channel.EMAIL, MessageState.ACCEPTED, day, None, "", False),
-        (Channel.EMAIL, MessageState.WITHDRAWN, None, None, "", False),
-        (Channel.HAND, MessageState.HANDED, day, None, "", True),
-        (Channel.PAPER, MessageState.PRINTED, None, None, "", False),
-        (Channel.PAPER, MessageState.RETURNED, day, day, "parti", False),
-    ]
-
-    with application.store.read() as unit:
-        columns = (Mailing.title, Mailing.created_by, Mailing.is_erratum)
-        mailings = [tuple(row) for row in unit.session.execute(sa.select(*columns).order_by(Mailing.id))]
-        withdrawn = unit.session.scalars(sa.select(Message.state_at).where(Message.state == "withdrawn")).one()
-    assert mailings == [("AG 2027", "Yasmine", False), ("AG 2027", "Yasmine", True)]
-    assert withdrawn == later
-
-    with pytest.raises(NothingToUndoError):
-        application.undo()
-    application.close()
-
-
-def _to_stored_datetime(at: datetime, backend: str) -> datetime:
-    """Convert a datetime to its stored form, which is naive on SQLite."""
-    return at if backend == "postgresql" else at.replace(tzinfo=None)
 
 
 def _read_tables(file: Path) -> dict[str, list[tuple[object, ...]]]:

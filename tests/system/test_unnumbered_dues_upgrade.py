@@ -1,7 +1,6 @@
-"""Test that the upgrade numbers the incomes that were corrected into dues."""
+"""Test that an income corrected into a due gets a number, also by the upgrade of a file at revision 0061."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -16,10 +15,16 @@ from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.mutations import add_transaction
 from secretariat.features.ledger.queries.accounts import load_default_account_id
 from tests.helpers.renewing_club import RenewingClub
-from tests.helpers.revisions import copy_rows, create_at_revision
+from tests.helpers.version_1_2_0 import unpack_file
 
 DAY = date(2027, 2, 2)
 AMOUNT = Decimal(40)
+# Revision 0062 changed no table, so this makes a file of 0061 in which the club's last payment is an income.
+LAST_PAYMENT_DAY = date(2026, 12, 25)
+AT_0061 = (
+    "UPDATE alembic_version SET version_num = '0061'",
+    "UPDATE payment SET kind = 'other', number = NULL WHERE number = 'PAI-2026-0080'",
+)
 
 
 @pytest.fixture
@@ -35,39 +40,22 @@ def income(app: Application) -> SaveTransaction:
         return SaveTransaction(id=transaction.id, paid_on=DAY, splits=splits, party_id=paul, account_id=account_id)
 
 
-@contextmanager
-def open_upgraded(app: Application, tmp_path: Path) -> Iterator[Application]:
-    old_file = tmp_path / "old.secretariat"
-    with pytest.MonkeyPatch.context() as patch:
-        create_at_revision("0061", old_file, tmp_path, patch)
-    copy_rows(app, old_file, "counter")
-
-    upgraded = Application(Store.open(old_file, clock=app.clock))
-    yield upgraded
-    upgraded.close_without_backup()
+def list_last_numbers(app: Application) -> list[str]:
+    return [payment.number for payment in app.dues.payments(since=LAST_PAYMENT_DAY)]
 
 
-@pytest.mark.usefixtures("income")
-def test_the_upgrade_lists_the_income_among_the_payments(app: Application, tmp_path: Path) -> None:
-    with open_upgraded(app, tmp_path) as upgraded:
-        payments = upgraded.dues.payments(since=DAY)
-
-        assert [(payment.name, payment.number) for payment in payments] == [("Paul Fabre", "PAI-2027-0001")]
-        assert upgraded.ledger.report(2026).income == app.ledger.report(2026).income
+def test_the_upgrade_gives_the_income_the_next_number(tmp_path: Path) -> None:
+    with closing(Application(Store.open(unpack_file("club", tmp_path, *AT_0061)))) as app:
+        assert list_last_numbers(app) == ["PAI-2026-0081"]
+        with app.store.write("Sample") as unit:
+            assert unit.take_number("PAI-2026") == 82
 
 
-@pytest.mark.usefixtures("income")
-def test_the_next_payment_follows_the_number_given_by_the_upgrade(app: Application, tmp_path: Path) -> None:
-    with open_upgraded(app, tmp_path) as upgraded, upgraded.store.write("Sample") as unit:
-        assert unit.take_number("PAI-2027") == 2
+def test_the_upgrade_leaves_a_locked_income_as_it_is(tmp_path: Path) -> None:
+    lock = "INSERT INTO books_lock VALUES (1, 1, '2026-12-25', '2026-12-26', 'Anne', 'accrual', NULL, '')"
 
-
-@pytest.mark.usefixtures("income")
-def test_the_upgrade_leaves_a_locked_income_as_it_is(app: Application, tmp_path: Path) -> None:
-    app.closing.lock(DAY)
-
-    with open_upgraded(app, tmp_path) as upgraded:
-        assert not upgraded.dues.payments(since=DAY)
+    with closing(Application(Store.open(unpack_file("club", tmp_path, *AT_0061, lock)))) as app:
+        assert list_last_numbers(app) == []
 
 
 def test_the_label_of_a_locked_income_can_still_be_corrected(app: Application, income: SaveTransaction) -> None:

@@ -1,21 +1,15 @@
 """Test extending a change from one date of a series to the following dates."""
 
-import sqlite3
-from contextlib import closing
 from datetime import date, time
-from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.questions import answering
-from secretariat.db.store import Store
 from secretariat.features.events.commands.events import DuplicateEvents
 from secretariat.features.events.rows.events import EventRow
 from secretariat.features.events.rules.events import EventState
 from secretariat.features.events.rules.repetition import Frequency
-from tests.helpers.raw_rows import insert_raw_row
-from tests.helpers.revisions import create_at_revision
 from tests.helpers.services.events import draft, edited
 
 
@@ -70,24 +64,6 @@ def test_the_rest_of_a_series_is_deleted_or_cancelled_on_request(app: Applicatio
         app.events.delete_event(series[2])
         app.events.cancel_event(series[0])
     assert [row.state for row in list_events(app)] == [EventState.CANCELLED] * 2
-
-
-def test_migration_groups_the_dates_that_one_action_wrote(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    file = tmp_path / "old.secretariat"
-    differences = {"a": {}, "b": {}, "c": {"title": "U13"}, "d": {"place": "Stade"}, "e": {"changed_at": "2027-07-01"}}
-    with monkeypatch.context() as patch:
-        create_at_revision("0046", file, tmp_path, patch)
-    with closing(sqlite3.connect(file)) as connection, connection:
-        for uid, values in differences.items():
-            insert_raw_row(connection, "event", uid=uid, **values)
-        insert_raw_row(connection, "registration", event_id=2)
-
-    Store.open(file).close()
-
-    with closing(sqlite3.connect(file)) as connection:
-        series_by_uid = dict(connection.execute("SELECT uid, series_uid FROM event"))
-        assert connection.execute("SELECT event_id FROM registration").fetchall() == [(2,)]
-    assert series_by_uid == {"a": "a", "b": "a", "c": "c", "d": "d", "e": "e"}
 
 
 @pytest.mark.parametrize(

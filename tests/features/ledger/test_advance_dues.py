@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from datetime import date
 from decimal import Decimal
-from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
-from secretariat.db.store import Store
 from secretariat.features.accounts_tab.transaction_list import TransactionListService
 from secretariat.features.association.models import Association
 from secretariat.features.dues.commands import CancelPayment
@@ -21,7 +19,6 @@ from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionF
 from secretariat.features.ledger.rules.kinds import AccountingBasis, AdjustmentKind, PaymentReversal
 from tests.helpers.backdating import on_day
 from tests.helpers.club_year import settle_debt
-from tests.helpers.revisions import copy_rows, create_at_revision
 from tests.helpers.services.dues_sample import build_dues_call, prepare, save_scale
 
 CASH = AccountingBasis.CASH
@@ -119,27 +116,3 @@ def test_the_list_of_transactions_holds_an_advance_until_its_season_has_started(
         assert book.listing(TransactionFilter()).held_at_end == 300
     listing = book.listing(TransactionFilter(first_on=FIRST_DAY))
     assert (listing.held_at_start, listing.held_at_end) == (300, 0)
-
-
-@pytest.mark.parametrize(("is_locked", "incomes", "note_count"), [(True, [300, 0], 0), (False, [0, 300], 1)])
-def test_upgrading_keeps_a_locked_advance_as_income_and_moves_an_unlocked_one_with_a_note(
-    app: Application,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    is_locked: bool,
-    incomes: list[int],
-    note_count: int,
-) -> None:
-    pay_in_advance(app, CASH)
-    if is_locked:
-        app.closing.lock(date(2026, 12, 31))
-
-    old_file = tmp_path / "old.secretariat"
-    with monkeypatch.context() as patch:
-        create_at_revision("0041", old_file, tmp_path, patch)
-    copy_rows(app, old_file)
-    upgraded = Application(Store.open(old_file, clock=app.clock))
-
-    assert [upgraded.ledger.report(year).income for year in (2026, 2027)] == incomes
-    assert ["300,00" in note for note in upgraded.ledger.conversion_notes()] == [True] * note_count
-    upgraded.close_without_backup()

@@ -1,22 +1,16 @@
 """Test that extracts, Word copies and the documents for the prefecture quote the finished minutes."""
 
-import lzma
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, time
-from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
-from secretariat.db.store import Store
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.minutes.commands import CorrectOpening
 from secretariat.features.meetings.minutes.rules.fact_placeholders import format_rewording, sync_fact_references
-from secretariat.features.meetings.models.meetings import Postponement
 from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from secretariat.features.members.commands import EditMember
 from tests.helpers.services.paper_assembly import (
@@ -34,16 +28,6 @@ pytestmark = pytest.mark.gate
 @pytest.fixture
 def assembly(app: Application) -> PaperAssembly:
     return type_up_assembly(app)
-
-
-@pytest.fixture
-def old_app(request: pytest.FixtureRequest, tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
-    """Open the compressed file of an earlier version that the test names as its parameter."""
-    file = tmp_path / "old.secretariat"
-    file.write_bytes(lzma.decompress((Path(__file__).parent / request.param).read_bytes()))
-    app = Application(Store.open(file, clock=clock, workstation="old"))
-    yield app
-    app.close_without_backup()
 
 
 def rename_association_and_people(app: Application) -> None:
@@ -151,54 +135,6 @@ def test_meeting_notes_are_quoted_as_finished(app: Application, assembly: PaperA
     assert "Anne Cubert" in extract
     assert "privé" not in extract
     assert read_word_copy(app, meeting_id) == copy
-
-
-@pytest.mark.parametrize("old_app", ["minutes-1.0.0.secretariat.xz"], indirect=True)
-def test_minutes_of_an_earlier_version_are_quoted_as_finished(old_app: Application) -> None:
-    copies = (read_word_copy(old_app, 2), read_extract(old_app, 2))
-    assert "Présents (4) : " in copies[0]
-    assert "on compte 4 membres présents et un absent. Élection du bureau L’assemblée élit à" in copies[1]
-
-    rename_association_and_people(old_app)
-    old_app.minute_book.correct(2)
-    correct_date(old_app, 2, date(2025, 6, 12))
-
-    assert (read_word_copy(old_app, 2), read_extract(old_app, 2)) == copies
-
-
-@pytest.mark.parametrize("old_app", ["data/votes-between-texts-sealed.xz"], indirect=True)
-def test_one_resolution_is_cut_out_of_minutes_of_an_earlier_version(old_app: Application) -> None:
-    extract = read_extract(old_app, 1, 3)
-
-    assert "Le quorum est atteint : 17" in extract
-    assert "Autres votes Troisième résolution : Salon." in extract
-    assert "contre 4 pour A. Procès-verbal" in extract
-
-
-@pytest.mark.parametrize("old_app", ["minutes-1.0.0.secretariat.xz"], indirect=True)
-def test_correction_cannot_be_discarded_after_adding_a_fact_that_an_old_seal_does_not_cover(
-    old_app: Application,
-) -> None:
-    old_app.minute_book.correct(2)
-    with old_app.store.write("Report") as unit:
-        unit.add(Postponement(meeting_id=2, planned_on=date(2025, 1, 6)))
-
-    with pytest.raises(UserError, match="correction"):
-        old_app.minute_book.discard_correction(2)
-
-    old_app.undo()
-    old_app.minute_book.discard_correction(2)
-    assert old_app.minute_book.verify() is None
-
-
-@pytest.mark.parametrize("old_app", ["minutes-1.0.0.secretariat.xz"], indirect=True)
-def test_corrected_minutes_of_an_earlier_version_keep_the_former_name_of_the_association(old_app: Application) -> None:
-    rename_association_and_people(old_app)
-
-    old_app.minute_book.correct(2)
-    old_app.minute_book.finish(2)
-
-    assert "Les Autres" not in read_word_copy(old_app, 2)
 
 
 def test_filing_pack_warns_when_the_extract_holds_the_whole_text(app: Application, assembly: PaperAssembly) -> None:

@@ -1,8 +1,6 @@
 """Test the letters, notice and minutes of a meeting whose date changes."""
 
-import lzma
 from collections.abc import Callable
-from contextlib import closing
 from datetime import UTC, date, datetime, time, timedelta
 from pathlib import Path
 from typing import Any
@@ -14,7 +12,6 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.questions import ActionQuestion, answering
-from secretariat.db.store import Store
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.minutes.commands import CorrectSendingDates, RecordExternalConvocation
@@ -262,20 +259,6 @@ def test_convocation_channel_can_be_recorded_without_a_date_once_the_meeting_is_
     assembly.record_external_convocation(None)
     assert "envoyée par courrier." in assembly.read_minutes()
     assert "envoyée le" not in assembly.read_minutes()
-
-
-@pytest.mark.gate
-def test_upgrading_finds_the_postponements_of_an_older_file(tmp_path: Path, clock: FixedClock) -> None:
-    """The file has an assembly that was moved and corrected by letter, and a board meeting that was only moved."""
-    file = tmp_path / "old.secretariat"
-    file.write_bytes(lzma.decompress((Path(__file__).parent / "data" / "postponed.xz").read_bytes()))
-    clock.instant = datetime(2027, 6, 20, tzinfo=UTC)
-
-    with closing(Store.open(file, clock=clock)) as store:
-        app = Application(store)
-        assert HISTORY in " ".join(generate_minutes(app, 1).split())
-        assert app.meetings.detail(1).last_sent_on == june(15)
-        assert app.meetings.detail(2).has_unannounced_date
 
 
 def test_the_default_title_follows_a_postponement_to_the_next_year(assembly: Assembly) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -10,9 +9,6 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.db.model_base import Base
-from secretariat.db.raw_sqlite import raw_connection
-from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.documents.printed_record import build_minutes_document
@@ -24,7 +20,6 @@ from secretariat.features.meetings.voting.service.service_base import NoQuorumEr
 from secretariat.features.related_members.service import RelatedMembersService
 from tests.helpers.meetings import generate_minutes, read_minutes_draft
 from tests.helpers.pdf.pdf_samples import texts
-from tests.helpers.revisions import create_at_revision
 from tests.helpers.services.meetings_sample import MeetingSample, build_assembly, convoke, prepare
 from tests.helpers.services.voting_sample import VotingSample, add_resolution, set_rule
 
@@ -233,55 +228,3 @@ def test_the_convocation_of_other_members_lacks_the_sentence_for_late_payers(
 ) -> None:
     letter = read_convocation(app, sample, name, tmp_path / "letter.pdf")
     assert "vous comptez pour le quorum sans droit de vote" not in letter
-
-
-def copy_rows(source: Path, target: Path) -> None:
-    """Fill a file of an older schema with the columns that it shares with ``source``."""
-    with raw_connection(source) as new, raw_connection(target, mode="rw") as old:
-        old.execute("PRAGMA foreign_keys=OFF")
-        for table in Base.metadata.tables:
-            columns = [f'"{name}"' for _index, name, *_rest in old.execute(f'PRAGMA table_info("{table}")')]
-            if columns:
-                rows = new.execute(f'SELECT {", ".join(columns)} FROM "{table}"')
-                old.executemany(f'REPLACE INTO "{table}" VALUES ({", ".join("?" * len(columns))})', rows)
-        old.execute("PRAGMA user_version=0")  # the checksum of the empty file no longer applies
-        old.commit()
-
-
-def copy_to_older_schema(source: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Return a file at revision 0026, beside ``source``, that holds its rows."""
-    file = source.with_name("old.secretariat")
-    create_at_revision("0026", file, source.parent, monkeypatch)
-    monkeypatch.undo()
-    copy_rows(source, file)
-    return file
-
-
-def test_a_meeting_opened_before_the_upgrade_keeps_its_figures(
-    clock: FixedClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    source = tmp_path / "source.secretariat"
-    with closing(Application(Store.create(source, clock=clock))) as app:
-        sample = prepare_two_thirds(app)
-        app.meetings.freeze_roll(sample.meeting_id)
-        open_with(app, clock, sample, *VOTERS, "Brume")
-    file = copy_to_older_schema(source, monkeypatch)
-
-    with closing(Application(Store.open(file, clock=clock))) as app:
-        assert read_quorum(app, sample) == (3, 5, 4)
-        assert "3 présents ou représentés sur 5" in read_minutes(app, sample)
-
-
-def test_a_meeting_opened_after_the_upgrade_counts_a_late_payer(
-    clock: FixedClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    source = tmp_path / "source.secretariat"
-    with closing(Application(Store.create(source, clock=clock))) as app:
-        sample = prepare_two_thirds(app)
-        app.meetings.freeze_roll(sample.meeting_id)
-    file = copy_to_older_schema(source, monkeypatch)
-
-    with closing(Application(Store.open(file, clock=clock))) as app:
-        open_with(app, clock, sample, *VOTERS, "Brume")
-        assert read_quorum(app, sample) == (4, 5, 4)
-        assert "4 présents ou représentés sur 5" in read_minutes(app, sample)

@@ -4,21 +4,18 @@ from __future__ import annotations
 
 from datetime import date, datetime
 from decimal import Decimal
-from importlib import import_module
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
 import pytest
-from alembic.migration import MigrationContext
-from alembic.operations import Operations
-from sqlalchemy import delete, select
+from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.rate_matching import UnknownRatesError
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
-from secretariat.features.members.models import CustomField, Party
+from secretariat.features.members.models import Party
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.extra_fields import ExtraKind
@@ -301,18 +298,6 @@ def test_contact_cards_are_persons_even_with_an_employer(app: Application, tmp_p
 
     app.imports.import_file(path, answers=ACCEPT_ALL)
     assert load_households(app) == [["Eva Roy", "Paul Roy"]]
-
-
-@pytest.mark.both_databases
-def test_migration_turns_the_columns_of_earlier_imports_into_fields(app: Application, tmp_path: Path) -> None:
-    create_club(app)
-    import_workbook(app, tmp_path, "Nom|Prénom|Pupitre|Car|Parrain\nROY|Eva|Alto|avant|Luc")
-    migration = import_module("secretariat.db.migrations.versions.0031_associations_of_persons")
-
-    with app.store.engine.begin() as connection, Operations.context(MigrationContext.configure(connection)):
-        connection.execute(delete(CustomField).where(CustomField.name == "Car"))
-        migration._declare_imported_columns()
-    assert [field.name for field in app.members.custom_fields()] == ["Pupitre", "Car"]
 
 
 def import_lone_minor(app: Application, tmp_path: Path) -> ImportReport:

@@ -1,0 +1,44 @@
+"""Refuse the associations that only version 1.2.0 can still open. See decision 082.
+
+They are those that are older than 1.2.0, and those of 1.2.0 that hold data which only earlier versions wrote.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from secretariat.core.i18n import N_
+from secretariat.db.errors import EarlierVersionError
+
+REVISIONS_OF_1_2_0 = ("0061", "0062")
+
+# A table of 1.2.0 and an SQL condition on its rows, valid on SQLite and PostgreSQL. Version 1.2.0 itself never writes
+# a row that meets one: it can only come from the upgrade of an earlier file.
+EARLIER_DATA: tuple[tuple[str, str], ...] = (
+    # Members and mail
+    # Money
+    # Meetings
+    # Other features
+)
+
+_OLDER_MESSAGE = N_(
+    "“{name}” comes from a version of Secrétariat older than 1.2.0, and was not changed. Keep using version 1.2.0 "
+    "to open it."
+)
+_EARLIER_DATA_MESSAGE = N_(
+    "“{name}” holds data from a version of Secrétariat older than 1.2.0, and was not changed. Keep using version "
+    "1.2.0 to open it."
+)
+
+
+def check_not_earlier(revision: str, name: str, fetch_row: Callable[[str], Sequence[Any] | None]) -> None:
+    """Raise ``EarlierVersionError`` if a database cannot be upgraded. ``fetch_row`` gives a query's first row."""
+    if revision < REVISIONS_OF_1_2_0[0]:
+        raise EarlierVersionError(_OLDER_MESSAGE, name=name)
+    if revision not in REVISIONS_OF_1_2_0:
+        return
+
+    for table, condition in EARLIER_DATA:
+        if fetch_row(f'SELECT 1 FROM "{table}" WHERE {condition} LIMIT 1') is not None:
+            raise EarlierVersionError(_EARLIER_DATA_MESSAGE, name=name)
