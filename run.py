@@ -1,6 +1,6 @@
 """Open the demo club (``python run.py``) or run the tests (``python run.py test``), installing dependencies first.
 
-``python run.py test --all`` adds every other test, with PostgreSQL and Chromium. ``python run.py test dues`` runs every
+``python run.py test --all`` adds every other test, with PostgreSQL and CUPS. ``python run.py test dues`` runs every
 test about the features that it names. Other arguments go to pytest. ``--language en`` or ``--language fr`` sets the
 language of this run.
 
@@ -42,7 +42,6 @@ QT_LIBRARIES = (
     "libglib2.0-0 libgl1 libegl1 libxkbcommon0 libfontconfig1 libdbus-1-3 "
     "libxcb-cursor0 libxkbcommon-x11-0 libxcb-icccm4 libxcb-keysyms1 libxcb-shape0"
 )
-BROWSERS = ("chromium", "chromium-browser", "google-chrome")
 
 SIGTERM_EXIT_CODE = 128 + signal.SIGTERM  # as shells report it
 
@@ -78,7 +77,6 @@ def run_tests(pytest_arguments: "list[str]") -> None:
     ensure_qt_libraries("offscreen")
     if "--all" in pytest_arguments:
         ensure_postgresql()
-        ensure_browser()
         ensure_cups()
 
     exec_in_venv("-m", "pytest", *pytest_arguments)
@@ -259,18 +257,6 @@ def ensure_postgresql() -> None:
                 "PostgreSQL manque pour les essais à plusieurs postes",
             ),
             "postgresql",
-        )
-
-
-def ensure_browser() -> None:
-    """Install Chromium for the mobile check-in tests if it is missing, or print how to."""
-    if not any(shutil.which(browser) for browser in BROWSERS):
-        install_optional_packages(
-            translate(
-                "The tests of check-in by phone need Chromium",
-                "Chromium manque pour les essais de la porte sur téléphone",
-            ),
-            "chromium",
         )
 
 

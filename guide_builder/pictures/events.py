@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from datetime import time, timedelta
 from decimal import Decimal
-from unittest.mock import patch
 
 from guide_builder.scene import Scene, Subject, picture
 from secretariat.core.routes import EventRoute, NewEventRoute
 from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.events.rules.events import EventKind
-from secretariat.features.mobile_checkin.ui import qr_code_window
 
 
 def _show_meal(scene: Scene, days_ahead: int) -> int:
@@ -55,16 +53,3 @@ def attendance(scene: Scene) -> Subject:
     _show_meal(scene, 0)
     scene.click("Cocher les présents")
     return scene.click("Tout cocher")
-
-
-@picture("pointage-telephone")
-def phones(scene: Scene) -> Subject:
-    event = scene.app.events.detail(_show_meal(scene, 0)).row
-    with patch.object(qr_code_window, "list_local_networks", lambda: [("127.0.0.1", "Wi-Fi")]):
-        window = qr_code_window.MobileCheckInWindow(scene.context, event, scene.window)
-        window.show()
-        scene.wait()
-        window.code.set_link("http://192.168.1.20/exemple")  # the real link changes at each run
-        image = window.grab()
-        window.close()
-    return image

@@ -28,7 +28,7 @@ def select_reports(
 
 
 def _is_own(store: Store, action: JournalAction) -> bool:
-    if action.host_workstation == store.workstation:
+    if action.workstation == store.workstation:
         return True
     return bool(store.person) and action.actor == store.person  # she may have changed computers
 

@@ -29,7 +29,7 @@ def list_report_actions(reports: Sequence[MissingActionsReport]) -> list[Journal
 def format_headline(reports: Sequence[MissingActionsReport], workstation: str) -> str:
     """Count the missing actions, and say so if all were made on this computer."""
     actions = list_report_actions(reports)
-    if all(action.host_workstation == workstation for action in actions):
+    if all(action.workstation == workstation for action in actions):
         return ngettext(
             "{count} action made on this computer is not in this file",
             "{count} actions made on this computer are not in this file",

@@ -27,7 +27,7 @@ _PROXY = "POUV1"
 _MEMBER_MARK = "M"
 _BADGE_MARK = "B"
 _PREFIX_PATTERN = re.compile(r"(ASSO|POUV)\d*\|", re.IGNORECASE)
-UNKNOWN_CODE_MESSAGE = N_("This QR code is not recognised. Scan it again, or search for the name.")
+_UNKNOWN_CODE_MESSAGE = N_("This QR code is not recognised. Scan it again, or search for the name.")
 
 # Scanners emulate a keyboard, usually a US one. These are the characters that a French layout (Windows and Linux,
 # then macOS) produces for the same keys, without and with Caps Lock.
@@ -78,7 +78,7 @@ class PrintedCode:
     def error(self) -> CodeRejectedError | None:
         """Return the error that explains why the code is rejected, or None if it is valid."""
         if self.status is CodeStatus.UNKNOWN:
-            return CodeRejectedError(UNKNOWN_CODE_MESSAGE)
+            return CodeRejectedError(_UNKNOWN_CODE_MESSAGE)
         if self.status is CodeStatus.EXPIRED:
             assert self.valid_until is not None
             return CodeRejectedError(

@@ -36,15 +36,10 @@ class _CallResult(NamedTuple):
 
 
 class RetryableOperation:
-    """Track one user action, identified by ``number``, so that it can be retried after a failure.
+    """Track one user action, identified by ``number``, so that it can be retried after a failure."""
 
-    An action from a ``device`` (« Téléphone 2 ») supplies its own number. The device is journaled as a separate
-    workstation, so the window's Undo does not affect it.
-    """
-
-    def __init__(self, number: str = "", *, device: str = "") -> None:
-        self.number = number or uuid4().hex
-        self.device = device
+    def __init__(self) -> None:
+        self.number = uuid4().hex
         self._step = 0
         self._results: dict[int, _CallResult] = {}  # by step
         self._uncertain_steps: dict[int, InfrastructureError] = {}
@@ -75,11 +70,6 @@ class RetryableOperation:
         self._results.pop(step, None)
         self._uncertain_steps.pop(step, None)
         return number
-
-    @property
-    def first_step(self) -> str:
-        """Return the id of the operation's first write unit."""
-        return f"{self.number}-1"
 
     def mark_step_uncertain(self, fault: InfrastructureError) -> bool:
         """Record that the connection was lost while committing the current step.

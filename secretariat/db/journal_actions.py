@@ -93,11 +93,6 @@ class JournalAction(HistoryRow):
     sent_emails: int = 0  # likewise: of the mail that it queued, what has left
     sent_letters: int = 0
 
-    @property
-    def host_workstation(self) -> str:
-        """Return the workstation without the name of the device, which follows it if a device made the action."""
-        return self.workstation.partition(" ")[0]
-
     @classmethod
     def from_values(cls, values: list[Any]) -> JournalAction:
         """Build an action from an item of :func:`read_action_values`."""

@@ -1,1 +1,1 @@
-"""Talk to mail servers, web sites and phones. Knows no feature."""
+"""Talk to mail servers and web sites. Knows no feature."""

@@ -30,7 +30,7 @@ def qr_code(text: str) -> QrCode:
     """Encode a text as a UTF-8 QR code; a dark module is 1."""
     import segno  # slow to load, and most documents have no code
 
-    # The check-in page (resources/door/codes.js) reads only level M in byte mode. A fixed mask avoids trying eight.
+    # A fixed mask avoids trying eight.
     matrix = segno.make_qr(text.encode(), error="m", mode="byte", boost_error=False, mask=0).matrix
     row_bytes = (len(matrix) + 7) // 8
     rows = ("".join(map(str, row)).ljust(8 * row_bytes, "0") for row in matrix)

@@ -65,7 +65,6 @@ import secretariat.features.meetings.finished_minutes.fingerprint_log
 import secretariat.features.meetings.minute_book.service.filing_pack
 import secretariat.features.meetings.ui.attachment_actions
 import secretariat.features.members_tab.ui.notes_controller
-import secretariat.features.mobile_checkin.web_page
 import secretariat.features.privacy.access_request
 import secretariat.features.search.ui.open_document
 import secretariat.formats.eml_writer
@@ -145,7 +144,6 @@ OPENERS = {
     secretariat.db.replaced_file_detection: "a WAL, on which SQLite holds no lock",
     secretariat.db.writer_note: "the note beside the file",
     secretariat.db.verified_copy: "a file that does not exist yet",
-    secretariat.features.mobile_checkin.web_page: "the check-in page, and the colours of the program",
     secretariat.db.engines: "a file that does not exist yet",
     secretariat.db.backup_restore: "a file that nobody has open",
     secretariat.db.checksum: "a new copy; the file itself only in another process",

@@ -31,7 +31,7 @@ OUTSIDE_REFERENCE = re.compile(
 
 @pytest.fixture(scope="module")
 def texts() -> dict[str, str]:
-    files = read_project_files(".py", ".md", ".txt", ".toml", ".po", ".qss", ".html", ".js", ".spec")
+    files = read_project_files(".py", ".md", ".txt", ".toml", ".po", ".qss", ".html", ".spec")
     del files[THIS_FILE]
     return files
 

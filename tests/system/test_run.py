@@ -199,23 +199,12 @@ def test_missing_postgresql_is_installed_for_root_and_skipped_for_other_users(
     assert ("laissés de côté" in capsys.readouterr().err) != installed
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="other systems have no package of it")
-def test_missing_browser_is_installed_for_root(system_commands: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(os, "geteuid", lambda: 0)
-    run.ensure_browser()
-    assert system_commands == []  # already installed
-
-    monkeypatch.setattr(run.shutil, "which", lambda name: None if name in run.BROWSERS else f"/usr/bin/{name}")
-    run.ensure_browser()
-    assert system_commands[-1].endswith(" chromium")
-
-
-@pytest.mark.parametrize(("options", "expected"), [([], []), (["--all"], ["postgresql", "chromium", "cups"])])
-def test_only_the_full_level_installs_postgresql_chromium_and_cups(options: list[str], expected: list[str]) -> None:
+@pytest.mark.parametrize(("options", "expected"), [([], []), (["--all"], ["postgresql", "cups"])])
+def test_only_the_full_level_installs_postgresql_and_cups(options: list[str], expected: list[str]) -> None:
     script = (
         "import run, sys; run.ensure_environment = run.ensure_qt_libraries = str;"
         "run.exec_in_venv = lambda *_: sys.exit();"
-        "run.ensure_postgresql = lambda: print('postgresql'); run.ensure_browser = lambda: print('chromium');"
+        "run.ensure_postgresql = lambda: print('postgresql');"
         "run.ensure_cups = lambda: print('cups');"
         "run.main(sys.argv[1:])"
     )

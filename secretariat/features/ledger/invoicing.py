@@ -14,7 +14,6 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import RowChange
-from secretariat.db.idempotency import get_current_operation
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import add_switch_hint, load_currency, load_today
@@ -151,16 +150,10 @@ def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, *, is_conf
 def confirm_credit_notes(unit: WriteUnit) -> None:
     """Ask one question about all the credit notes of an action.
 
-    Raises ``OperationCancelledError`` on a refusal, which uses no number, and ``InvoiceImmutableError`` if the action
-    comes from a phone.
+    Raises ``OperationCancelledError`` on a refusal, which uses no number.
     """
     invoice_ids = unit.session.info.get(_UNCONFIRMED_KEY)
-    if not invoice_ids:
-        return
-
-    if get_current_operation().device:  # a phone used for check-in cannot be asked
-        raise InvoiceImmutableError(N_("This would cancel an invoice. Do it on the computer."))
-    if not _ask_to_credit(unit, invoice_ids):
+    if invoice_ids and not _ask_to_credit(unit, invoice_ids):
         raise OperationCancelledError
 
 

@@ -190,7 +190,6 @@ def test_check_in_records_attendance_for_the_current_half_day(
 
     # The next morning, Paul has to check in again.
     clock.instant = datetime(2027, 6, 2, 8, 45, tzinfo=PARIS)
-    assert app.attendance.find_pending_check_ins(training) == {paul}
     for registration_id in (paul, zoe):
         app.events.check_in(registration_id)
     luc = app.events.add_walk_in(RegisterParticipant(event_id=training, name="Luc Roy")).registration_id

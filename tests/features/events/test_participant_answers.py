@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.rules.participant_import.columns import detect_participant_columns
 from secretariat.features.events.rules.participant_import.deciding_values import (
@@ -300,21 +299,6 @@ def test_member_number_decides_between_namesakes() -> None:
     (match,) = match_participants([ParticipantLine(id="", name="Luc Roy", member_number="12")], directory)
     assert match.is_sure
     assert match.choices[0].person_id == 2
-
-
-def test_a_typed_name_that_is_certain_is_linked_to_the_directory(app: Application) -> None:
-    event_id = prepare_workshop(app)
-    known, question = app.tickets.identify_participant(RegisterParticipant(event_id=event_id, name="karim khelifi"))
-    assert app.events.add_walk_in(known).left == 45
-    assert question == ""
-
-
-def test_a_typed_company_that_is_uncertain_is_asked_about(app: Application) -> None:
-    event_id = prepare_workshop(app)
-    typed = RegisterParticipant(event_id=event_id, name="Théo Bonnet", organisation_name="Cobalt")
-    unsure, question = app.tickets.identify_participant(typed)
-    assert unsure == typed
-    assert question.split() == ["Travaille", "chez", "Cobalt", "Sécurité", "?"]
 
 
 def test_discounted_ticket_leaves_nothing_owed(app: Application) -> None:

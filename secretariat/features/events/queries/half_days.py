@@ -61,20 +61,6 @@ def find_checkin_half_day(session: Session, event: Event, at: datetime) -> HalfD
     return None
 
 
-def load_ids_to_check_in_again(session: Session, event_id: int, *, now: datetime) -> frozenset[int]:
-    """Return the ids of the present registrations not yet checked in for the current half-day."""
-    event = session.get(Event, event_id)
-    if event is None:
-        return frozenset()
-    hours = find_checkin_half_day(session, event, now)
-    if hours is None:
-        return frozenset()
-
-    detail = load_half_days_detail(session, event_id, now=now)
-    present = (row.id for row in detail.people if row.state is RegistrationState.PRESENT)
-    return frozenset(id_ for id_ in present if hours not in detail.attended[id_])
-
-
 def load_half_days_detail(session: Session, event_id: int, *, now: datetime) -> HalfDaysDetail:
     """Load an event's half-days with each participant's attendance.
 

@@ -322,8 +322,7 @@ class YearCounts:
 class EventCheckInResult:
     """Hold the result of a check-in; ``arrived_at`` is local time, or None if recorded after the event.
 
-    ``had_waited`` means that the person was on the waiting list. ``version`` is the registration's new version and
-    ``left`` the amount still to pay.
+    ``had_waited`` means that the person was on the waiting list. ``left`` is the amount still to pay.
     """
 
     registration_id: int
@@ -331,9 +330,7 @@ class EventCheckInResult:
     organisation_name: str
     arrived_at: datetime | None
     is_member: bool
-    is_walk_in: bool = False
     had_waited: bool = False
-    version: int = 0
     left: Decimal = ZERO
 
 

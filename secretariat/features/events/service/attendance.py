@@ -19,7 +19,6 @@ from secretariat.features.events.queries.events import load_event_detail
 from secretariat.features.events.queries.half_days import (
     load_half_day_attendances,
     load_half_days_detail,
-    load_ids_to_check_in_again,
 )
 from secretariat.features.events.rows.events import HalfDaysDetail
 from secretariat.features.events.rules.events import CALLED_OFF_STATES, RegistrationState
@@ -49,11 +48,6 @@ class AttendanceService(BaseService):
         """Return the half-days of an event and their attendance. Raises ``NotFoundError``."""
         with self._store.read() as unit:
             return load_half_days_detail(unit.session, event_id, now=self._store.clock.now())
-
-    def find_pending_check_ins(self, event_id: int) -> frozenset[int]:
-        """Return the ids of present registrations not yet checked in for the current half-day."""
-        with self._store.read() as unit:
-            return load_ids_to_check_in_again(unit.session, event_id, now=self._store.clock.now())
 
     def save_half_day(self, command: SaveHalfDay) -> None:
         """Add or change a half-day, keeping its attendance.

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import datetime
-
 from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
@@ -45,12 +43,12 @@ class HalfDayCheckIn:
             self._unit.delete(attendance)
 
 
-def start_half_day_check_in(unit: WriteUnit, event: Event, at: datetime | None = None) -> HalfDayCheckIn | None:
-    """Return the attendance recorder for the half-day current at ``at`` (default: now).
+def start_half_day_check_in(unit: WriteUnit, event: Event) -> HalfDayCheckIn | None:
+    """Return the attendance recorder for the current half-day.
 
     Returns None if the event has fewer than two half-days to sign for, or those of the day are over.
     """
-    if (hours := find_checkin_half_day(unit.session, event, at or unit.now)) is None:
+    if (hours := find_checkin_half_day(unit.session, event, unit.now)) is None:
         return None
     detail, rows = persist_half_days(unit, event.id)
     return HalfDayCheckIn(unit, detail, hours, rows[hours])

@@ -3,22 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 
 from secretariat.core.gc_control import pause_gc
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
 from secretariat.features.events.models import Event
 from secretariat.features.events.queries.events import load_event_row, load_event_rows, load_zone_and_currency
 from secretariat.features.events.queries.participant_import import (
     find_event_with_same_tickets,
-    load_directory_index,
     load_participant_import_context,
 )
 from secretariat.features.events.rows.events import EventRow, PromotedParticipant
@@ -35,9 +32,6 @@ from secretariat.features.events.rules.participant_import.event_hints import (
     score_event_match,
 )
 from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
-from secretariat.features.events.rules.participant_import.match_types import FIRM_QUESTIONS
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
-from secretariat.features.events.rules.participant_import.person_matching import match_participants
 from secretariat.features.events.rules.participant_import.plan_types import (
     ADDING_ACTIONS,
     ParticipantImportAction,
@@ -100,32 +94,6 @@ class ParticipantImportActions(BaseService):
             return -score_event_match(hints, row.title, row.starts_on), distance
 
         return tuple(sorted((row for row in rows if row.state is not EventState.CANCELLED), key=rank))
-
-    def identify_participant(self, typed: RegisterParticipant) -> tuple[RegisterParticipant, str]:
-        """Link a name and firm that were typed without seeing the directory, if it is certain whom they mean.
-
-        Returns the command to run, and a question such as « De chez Ondaine Systèmes ? » if there is a doubt.
-        """
-        line = ParticipantLine(id="", name=typed.name, organisation=typed.organisation_name)
-        with self._store.read() as unit:
-            (match,) = match_participants([line], load_directory_index(unit.session))
-        candidate = match.best_choice
-
-        if not match.is_sure:
-            firm = candidate.organisation_name
-            if match.reason in FIRM_QUESTIONS or (firm and candidate.name == typed.name):
-                return typed, _("From {firm}?", firm=firm)
-            return typed, _("Is this {name}?", name=candidate.name)
-
-        linked = replace(
-            typed,
-            person_id=candidate.person_id,
-            organisation_id=candidate.organisation_id,
-            name=candidate.name,
-            organisation_name=candidate.organisation_name or typed.organisation_name,
-            email=candidate.emails[0] if candidate.emails else "",
-        )
-        return linked, ""
 
     @pause_gc()
     def preview_import(self, command: ImportParticipants) -> ParticipantImportDetail:

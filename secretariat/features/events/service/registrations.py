@@ -103,7 +103,7 @@ class RegistrationActions(BaseService):
                 is_late=load_participant_price_category(unit, event, row) is ParticipantPriceCategory.LATE,
             )
 
-    def add_walk_in(self, command: RegisterParticipant, at: datetime | None = None) -> EventCheckInResult:
+    def add_walk_in(self, command: RegisterParticipant) -> EventCheckInResult:
         """Register and check in a person who came unannounced, even if the event is full.
 
         Raises ``RegistrationsClosedError`` if the event is cancelled, or ``AlreadyRegisteredError``.
@@ -113,17 +113,17 @@ class RegistrationActions(BaseService):
             _check_not_cancelled(event)
             row = prepare_registration(unit, event, command)
 
-            half_day = start_half_day_check_in(unit, event, at)
+            half_day = start_half_day_check_in(unit, event)
             row.is_walk_in = True
             row.state = RegistrationState.PRESENT
-            row.arrived_at = _get_arrival_time(unit, event, at)
+            row.arrived_at = _get_arrival_time(unit, event)
             unit.label(N_("{name} added at the door of “{title}”"), name=row.name, title=event.title)
             unit.add(row)
             if half_day:
                 half_day.mark_present(row)
             return _finish_check_in(unit, row, event)
 
-    def check_in(self, registration_id: int, at: datetime | None = None) -> EventCheckInResult:
+    def check_in(self, registration_id: int) -> EventCheckInResult:
         """Record a participant's arrival; a person on the waiting list gets a place.
 
         If the event has several half-days, only the current one is marked as attended and each needs its own check-in.
@@ -134,7 +134,7 @@ class RegistrationActions(BaseService):
             unit.label(N_("{name} checked in"), name=row.name)
             _check_not_cancelled(event)
 
-            half_day = start_half_day_check_in(unit, event, at)
+            half_day = start_half_day_check_in(unit, event)
             is_here = half_day.has_attended(row) if half_day else row.state is RegistrationState.PRESENT
             if is_here and row.arrived_at is None:
                 raise ParticipantAlreadyPresentError(N_("{name} is already marked as present."), name=row.name)
@@ -147,18 +147,18 @@ class RegistrationActions(BaseService):
 
             had_waited = row.state is RegistrationState.WAITING
             row.state = RegistrationState.PRESENT
-            row.arrived_at = _get_arrival_time(unit, event, at)
+            row.arrived_at = _get_arrival_time(unit, event)
             if half_day:
                 half_day.mark_present(row)
             return replace(_finish_check_in(unit, row, event), had_waited=had_waited)
 
-    def undo_check_in(self, registration_id: int, version: int | None = None) -> RegistrationResult:
+    def undo_check_in(self, registration_id: int) -> RegistrationResult:
         """Cancel a participant's check-in; a walk-in's registration is cancelled too.
 
         Raises ``ParticipantNotPresentError`` if she is not checked in.
         """
         with self._store.write(N_("Check-in of {name} cancelled")) as unit:
-            row, event = _load_registration_and_event(unit, registration_id, version)
+            row, event = _load_registration_and_event(unit, registration_id)
             unit.label(N_("Check-in of {name} cancelled"), name=row.name)
 
             half_day = start_half_day_check_in(unit, event)
@@ -402,9 +402,9 @@ def _build_registration_result(
     )
 
 
-def _get_arrival_time(unit: WriteUnit, event: Event, at: datetime | None) -> datetime | None:
-    """Return ``at`` or the current time; None after the event, when the real time is unknown."""
-    return at or (unit.now if unit.now < event.ends_at else None)
+def _get_arrival_time(unit: WriteUnit, event: Event) -> datetime | None:
+    """Return the current time; None after the event, when the real time is unknown."""
+    return unit.now if unit.now < event.ends_at else None
 
 
 def _finish_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventCheckInResult:
@@ -421,6 +421,4 @@ def _finish_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventC
         left=max(ZERO, left.balance - left.held),
         arrived_at=row.arrived_at.astimezone(ZoneInfo(event.time_zone)) if row.arrived_at else None,
         is_member=is_member(unit.session, row),
-        is_walk_in=row.is_walk_in,
-        version=row.version,
     )

@@ -25,10 +25,10 @@ from secretariat.features.events.rows.events import (
     RegistrationRow,
 )
 from secretariat.features.events.rules.events import RegistrationState
+from secretariat.features.events.ui import checkin_messages
 from secretariat.features.events.ui.change_date_form import is_typed_late
 from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner
 from secretariat.features.events.ui.participant_actions import ParticipantActions
-from secretariat.features.events.ui.shared import checkin_messages
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtGui import QFocusEvent, QKeyEvent
-from PySide6.QtWidgets import QApplication, QBoxLayout, QSizePolicy, QWidget
+from PySide6.QtWidgets import QApplication, QSizePolicy, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.fuzzy import find_similar_names
@@ -24,6 +24,7 @@ from secretariat.features.events.rows.events import EventCardHolder, EventDetail
 from secretariat.features.events.rules.events import EventState, EventStatus, RegistrationState
 from secretariat.features.events.rules.participant_import.match_types import ParticipantCandidateKind
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
+from secretariat.features.events.ui import checkin_messages
 from secretariat.features.events.ui.checkin_controller import EventCheckInController
 from secretariat.features.events.ui.checkin_suggestions import CheckInSuggestions, TypingSuggestions
 from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner, ScanField
@@ -34,8 +35,7 @@ from secretariat.features.events.ui.participant_columns import (
     sort_participants,
 )
 from secretariat.features.events.ui.participant_menu import build_participant_menu
-from secretariat.features.events.ui.shared import checkin_messages, event_text
-from secretariat.features.events.ui.shared.hookspecs import CHECK_IN_TOOLS
+from secretariat.features.events.ui.shared import event_text
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -81,11 +81,8 @@ class EventCheckInPanel(QWidget):
         self._directory_query = LiveQuery(self, context)
 
         box = Panel("surface", margins=(16, 10, 16, 12), spacing=8)
-        self.tools = [build(context) for build in CHECK_IN_TOOLS.enabled(context.features)]
-        self._heading = row((self.title, 1), self.status_label, spacing=0)
-        box.add(
-            row((self._heading, 1), *self.tools), self.field, self.typing_suggestions, self.namesake_hint, self.result
-        )
+        heading = row((self.title, 1), self.status_label, spacing=0)
+        box.add(heading, self.field, self.typing_suggestions, self.namesake_hint, self.result)
 
         self.model = RowTableModel(build_participant_columns(self._is_over, self._format_second_line))
         self.people = RowTableView(self.model, row_height=_TWO_LINE_HEIGHT, lead=12, name=_("People"))
@@ -114,9 +111,6 @@ class EventCheckInPanel(QWidget):
         self._suggestions.person_chosen.connect(self._add_person)
         self.typing_suggestions.chosen.connect(self._add_person)
         self._suggestions.guest_named.connect(self._add_guest)
-        for tool in self.tools:
-            tool.returned.connect(self.field.setFocus)
-            tool.scanned.connect(self.controller.identify)
 
         self.controller.done.connect(self._focus_for_next)
         self.controller.refused.connect(self._restore_input)
@@ -151,14 +145,6 @@ class EventCheckInPanel(QWidget):
         self.field.setEnabled(detail.row.state is not EventState.CANCELLED)
         self.status_label.setText(self._format_status(detail))
         self.status_label.setVisible(bool(self.status_label.text()))
-
-        # Beside a tool's button, the status goes under the title.
-        for tool in self.tools:
-            tool.set_event(detail.row)
-        has_tool = not all(tool.isHidden() for tool in self.tools)
-        self.status_label.setWordWrap(has_tool)
-        directions = QBoxLayout.Direction
-        self._heading.setDirection(directions.TopToBottom if has_tool else directions.LeftToRight)
 
         self._rank_people()
         self._show_people()

@@ -37,7 +37,6 @@ from secretariat.features.events.ui.participant_actions import (
     add_menu_entries,
 )
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
-from secretariat.features.events.ui.shared.checkin_tool import CheckInTool
 from secretariat.features.events.ui.shared.hookspecs import EventOrganiser
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -121,8 +120,6 @@ class EventActions(QObject):
                 yield _("List for the caterer…"), "printer", partial(self.participant_actions.print_for_caterer, detail)
         if event.kind not in CLUB_KINDS and (event.group is EventGroup.TRAINING or event.starts_on != event.ends_on):
             yield _("Half-days and attendance…"), "grid", lambda: open_half_days(self._page, detail)
-        for tool in self._page.findChildren(CheckInTool):
-            yield from tool.list_menu_entries()
 
     def _iter_removal_entries(self, detail: EventDetail) -> Iterator[ParticipantMenuEntry]:
         event = detail.row

@@ -214,20 +214,17 @@ def test_the_page_of_a_club_lists_its_attendees_and_events_and_creates_its_next_
     ]
 
 
-def test_switched_off_clubs_and_mobile_check_in_are_hidden_and_an_event_keeps_its_club(
+def test_switched_off_clubs_are_hidden_and_an_event_keeps_its_club(
     window: MainWindow, app: Application, user: SimulatedUser
 ) -> None:
     club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH"))
     (event_id,) = add_events(app, build_event(NOW.date(), "Paie", at=time(18), body_id=club))
-    for name in ("volunteering", "mobile_checkin"):  # clubs belong to the volunteering feature
-        app.association.set_feature_enabled(name, False)
+    app.association.set_feature_enabled("volunteering", False)  # clubs belong to this feature
     user.wait()
 
     page = open_event(window, user, event_id)
     entries = " ".join(collect_menu_actions(page.build_current_record_menu()[1]))
     assert "Club RH" not in entries
-    assert "téléphones" not in entries
-    assert page.panel.check_in.tools == []
     assert [entry.second for entry in page.model.filtered_rows()] == [""]
 
     # The form hides the club, and saving keeps it.

@@ -18,7 +18,6 @@ from secretariat import bootstrap
 from secretariat.core.questions import ActionQuestion
 from secretariat.core.routes import MemberRoute, MembersRoute
 from secretariat.core.workstation_settings import Settings
-from secretariat.db.idempotency import RetryableOperation
 from secretariat.features.dues.routes import SendDuesCertificatesRoute
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
@@ -46,6 +45,7 @@ from tests.helpers.families import add_person
 from tests.helpers.setup_cache import build_file_once
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.windows import home, open_on_blank_page, settle, window  # noqa: F401
+from tests.helpers.workstations import other_workstation
 
 COMPANY_WORDS = (
     "organis", "représent", "effectif", "emploi", "siret", "raison sociale", "salarié", "collège", "réseau", "prospect",
@@ -518,8 +518,8 @@ def test_activities_and_a_mistyped_discount_survive_in_a_draft_and_are_saved(clu
 def test_a_discount_given_elsewhere_during_an_edit_is_shown_as_a_conflict(club: MembersPage) -> None:
     editor = open_enrolment(club, "Zoé")
     editor.fields.discount.number.insert("15")
-    with RetryableOperation(device="Autre poste").activate():
-        give_discount(club.app, find_row(club, "Zoé").id, Discount(percent=50))
+    with other_workstation(club.app) as other:
+        give_discount(other, find_row(club, "Zoé").id, Discount(percent=50))
     editor.submit()
     wait(club)
     assert editor.problems.isVisible()
@@ -563,8 +563,8 @@ def submit_after_city_changed_elsewhere(page: MembersPage, key: str, typed: str)
     zoe = members.member(find_row(page, "Zoé").id)
     editor = open_form(page, "Zoé")
     editor.form.fields[key].control.setText(typed)
-    with RetryableOperation(device="Autre poste").activate():
-        members.edit_member(EditMember(party_id=zoe.id, version=zoe.version, city="Ailleurs"))
+    with other_workstation(page.app) as other:
+        other.members.edit_member(EditMember(party_id=zoe.id, version=zoe.version, city="Ailleurs"))
 
     editor.submit()
     wait(page)

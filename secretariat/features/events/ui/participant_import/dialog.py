@@ -31,11 +31,11 @@ from secretariat.features.events.rules.participant_import.plan_types import (
 )
 from secretariat.features.events.rules.participant_import.text_parser import parse_pasted_cells
 from secretariat.features.events.text import format_import_warnings
+from secretariat.features.events.ui import checkin_messages
 from secretariat.features.events.ui.participant_import.frame import ALL, FILTERS, NEW, ParticipantImportFrame
 from secretariat.features.events.ui.participant_import.preview import (
     rank_step_urgency,
 )
-from secretariat.features.events.ui.shared import checkin_messages
 from secretariat.formats.table_types import ParsedTable
 from secretariat.importing.fields import ColumnMatch
 from secretariat.importing.ui.column_review import ColumnReview

@@ -1,4 +1,4 @@
-"""Declare the hooks through which other features add to the calendar, the event form and the check-in panel."""
+"""Declare the hooks through which other features add to the calendar and the event form."""
 
 from __future__ import annotations
 
@@ -14,8 +14,6 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.events.rules.events import EventKind
     from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
-    from secretariat.features.events.ui.shared.checkin_tool import CheckInTool
-    from secretariat.ui.context import UiContext
 
 CALENDAR_ENTRIES: Hook[Callable[[Application, date, date], Iterable[EventCalendarEntry]]] = Hook()
 """Load, in a worker thread, what the calendar shows beside the events from one date to another, both included."""
@@ -33,6 +31,3 @@ class EventOrganiser:
 
 EVENT_ORGANISERS: Hook[Callable[[Application], Iterable[EventOrganiser]]] = Hook()
 """Load the groups that an event can belong to. If no feature offers any, the event form has no such field."""
-
-CHECK_IN_TOOLS: Hook[Callable[[UiContext], CheckInTool]] = Hook()
-"""Build a widget for the heading of the check-in panel."""

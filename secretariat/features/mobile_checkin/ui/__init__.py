@@ -1,1 +1,0 @@
-"""Start and follow the check-in on phones."""
