@@ -22,9 +22,7 @@ _FIELDS = add_common_fields(
             if_not=N_("the event has no description"),
         ),
         "event_price": MergeField(
-            label=N_("Price for members"),
-            if_so=N_("members pay for the event"),
-            if_not=N_("members pay nothing"),
+            label=N_("Prices per person"), if_so=N_("the event has a price"), if_not=N_("the event is free")
         ),
         "event_places": MergeField(
             label=N_("Number of places"), if_so=N_("places are limited"), if_not=N_("places are not limited")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import (
     format_long_date,
+    format_money,
     format_time,
 )
 from secretariat.features.events.rows.events import EventDetail, EventRow
@@ -36,3 +37,21 @@ def format_event_venue(detail: EventDetail) -> str:
     """Format an event's venue and address on one line."""
     town = f"{detail.postcode} {detail.row.city}".strip()
     return ", ".join(part for part in (detail.row.place, detail.address, town) if part)
+
+
+def format_event_prices(detail: EventDetail) -> str:
+    """Format the prices per person of members, guests and each tariff; empty if the event is free."""
+    member = format_money(detail.member_price, detail.currency)
+    guest = format_money(detail.guest_price, detail.currency)
+
+    prices = []
+    if detail.guest_price and member == guest:
+        prices.append(member)
+    elif detail.guest_price:
+        prices.append(_("{price} for members", price=member) if detail.member_price else _("free for members"))
+        prices.append(_("{price} for guests", price=guest))
+    elif detail.member_price:
+        prices.append(_("{price} for members", price=member))
+
+    prices += [f"{format_money(tariff.price, detail.currency)} ({tariff.name})" for tariff in detail.prices.tariffs]
+    return ", ".join(prices)

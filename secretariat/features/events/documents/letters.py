@@ -10,6 +10,7 @@ from secretariat.core.i18n import _, document_language
 from secretariat.core.locale_formatting import format_iban, format_money
 from secretariat.features.events.documents.event_phrases import (
     format_event_dates,
+    format_event_prices,
     format_event_schedule,
     format_event_venue,
 )
@@ -75,7 +76,7 @@ class EventLetters(LetterCorrespondence):
             "event_place": format_event_venue(detail),
             "event_link": bool(detail.link),
             "event_description": detail.description,
-            "event_price": format_money(detail.member_price, detail.currency) if detail.member_price else "",
+            "event_price": format_event_prices(detail),
             "event_places": str(event.capacity or ""),
             "participant": (person or reader).name,
             "price_account": self._format_price(person),

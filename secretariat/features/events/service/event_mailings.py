@@ -118,7 +118,9 @@ def _load_audience(
     people: dict[int, RegistrationRow] = {}
     exclusions: dict[int, Reason] = {}
     if template == INVITATION:
-        recipients = load_addressees(session, on, (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES))
+        members = load_event_members(session, max(on, detail.row.starts_on), with_later_arrivals=True)
+        addressees = load_addressees(session, on, (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES))
+        recipients = {party_id: addressee for party_id, addressee in addressees.items() if party_id in members}
         exclusions = _load_uninvited(session, detail, recipients.keys())
     else:
         readers = load_participant_recipients(session, event_id, on)
