@@ -705,3 +705,16 @@ def test_departures_are_compared_with_the_year_in_which_the_file_began(app: Appl
 
     assert left is not None
     assert (left.value, left.before) == (1, 1)
+
+
+def test_member_who_leaves_on_the_last_day_counts_for_that_year_and_departs_in_the_next(
+    app: Application,
+) -> None:
+    leaver, _stayer = create_with_members(app, {"headcount": 20}, {"headcount": 8})
+    keys = ("first_members", "left", "members", "jobs")
+    before = [app.reports.report(2026).value(key) for key in keys]
+
+    app.members.change_state(ChangeState(party_id=leaver, state=State.RESIGNED, since=date(2026, 12, 31)))
+
+    assert [app.reports.report(2026).value(key) for key in keys] == before == [2, 0, 2, 28]
+    assert [app.reports.report(2027).value(key) for key in keys] == [2, 1, 1, 8]

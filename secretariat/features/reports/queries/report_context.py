@@ -19,7 +19,7 @@ from secretariat.features.members.models import Party
 from secretariat.features.members.queries.consents import load_publication_withdrawals
 from secretariat.features.members.queries.former_places import FormerPlace, load_former_places
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
-from secretariat.features.members.queries.season_members import load_members_on, load_season_members
+from secretariat.features.members.queries.season_members import load_common_season, load_members_on, load_season_members
 from secretariat.features.members.rules.members import PartyKind, State, is_sole_trader
 from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.reports.queries.counted_records import MembershipDates, load_membership_dates
@@ -44,6 +44,7 @@ class ReportContext:
         self.features = load_enabled_features(session)
         self.member_kind = load_member_kind(session)
         self.coverage = load_member_coverage(session, now)
+        self._first_month = load_common_season(session, now.date()).starts_on.month
         self._records_by_day: dict[date, dict[int, SeasonMember]] = {}
         self._former_places_by_day: dict[date, dict[int, FormerPlace]] = {}
         self._enrolled_by_span: dict[AccountingPeriod, dict[int, SeasonMember] | None] = {}
@@ -122,7 +123,21 @@ class ReportContext:
         return self._records_by_day[day]
 
     def members_on(self, day: date) -> dict[int, SeasonMember]:
-        """Return the active members of a day by party id; one without a joining date counts from the day of entry."""
+        """Return the active members of a day by party id; one without a joining date counts from the day of entry.
+
+        The last day of a year still counts those who leave on it: they were members all year.
+        """
+        members = self._find_active(day)
+        if self._is_year_end(day):
+            leavers = {id_: member for id_, member in self._find_active(day - DAY).items() if member.left_on == day}
+            members = self._sort_by_name(members | leavers)
+        return members
+
+    def _is_year_end(self, day: date) -> bool:
+        next_day = day + DAY
+        return (next_day.day, next_day.month) == (1, self._first_month)
+
+    def _find_active(self, day: date) -> dict[int, SeasonMember]:
         members = {}
         for party_id, member in self.records_on(day).items():
             dates = self.membership_dates.get(member.membership_id)
@@ -135,8 +150,13 @@ class ReportContext:
         return {id_: members[id_] for id_ in sorted(members, key=lambda id_: self.parties[id_].sort_key)}
 
     def list_movements(self, span: AccountingPeriod) -> tuple[list[FigureSourceLine], list[FigureSourceLine]]:
-        """List by date the arrivals and the departures recorded in a period."""
+        """List by date the arrivals and the departures recorded in a period.
+
+        A departure on the last day of a year counts in the next year, as in ``members_on``, unless the members are
+        counted by their enrolments.
+        """
         records = self.records_on(span.last_on)
+        is_by_enrolment = self.enrolled(span) is not None
         joined = []
         left = []
         for party_id, joined_on, left_on, _entered_on in self.membership_dates.values():
@@ -144,7 +164,11 @@ class ReportContext:
                 continue  # an arrival without a departure would not add up to the members at the end
             if joined_on and span.contains(joined_on):
                 joined.append(self.build_member_line(party_id, on=joined_on))
-            if left_on and span.contains(left_on):
+            if left_on is None:
+                continue
+
+            is_deferred = not is_by_enrolment and self._is_year_end(left_on)
+            if span.contains(left_on + DAY if is_deferred else left_on):
                 left.append(self.build_member_line(party_id, on=left_on))
 
         return sorted(joined, key=attrgetter("on")), sorted(left, key=attrgetter("on"))
