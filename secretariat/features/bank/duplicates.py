@@ -15,7 +15,7 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.queries.matching_context import load_recorded_refunds
 from secretariat.features.bank.queries.reconciliation_lines import load_unmatched_lines
-from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, ParsedBankLine
+from secretariat.features.bank.rules.line_text_parsing import ParsedBankLine, is_cheque_line
 from secretariat.features.bank.rules.matchers.recorded_refunds import RecordedRefundMatcher
 from secretariat.features.bank.rules.matchers.scores import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import BankMovement
@@ -82,7 +82,7 @@ def _may_hold_refund(session: Session, line: BankMovement) -> bool:
 
 def _sum_expected_cheques(session: Session, line: BankMovement) -> Decimal:
     """Add up the unmatched cheques that a line may hold; zero if it is not a cheque deposit."""
-    if line.amount <= 0 or line.is_online or not CHEQUE_PATTERN.search(normalize(line.text)):
+    if line.amount <= 0 or line.is_online or not is_cheque_line(normalize(line.text)):
         return ZERO
 
     unmatched_slip_ids = select(DepositSlip.id).where(~DepositSlip.is_cleared).correlate(None)

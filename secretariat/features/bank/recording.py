@@ -22,7 +22,7 @@ from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.family_payers import FamilyPayer, find_family_payer
 from secretariat.features.bank.payouts import cover_payout
 from secretariat.features.bank.queries.conditions import select_bank_movements
-from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, DIRECT_DEBIT_PATTERN, extract_payer_name
+from secretariat.features.bank.rules.line_text_parsing import DIRECT_DEBIT_PATTERN, extract_payer_name, is_cheque_line
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart
 from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.dues.queries import load_open_charges
@@ -484,7 +484,7 @@ def _detect_method(line: BankMovement) -> PaymentMethod:
     text = normalize(line.text)
     if line.is_online or text.startswith(("cb ", "carte ", "paiement cb", "paiement par carte")):
         return PaymentMethod.CARD
-    if CHEQUE_PATTERN.search(text):
+    if is_cheque_line(text):
         return PaymentMethod.CHEQUE
     return PaymentMethod.DEBIT if line.amount < 0 and DIRECT_DEBIT_PATTERN.search(text) else PaymentMethod.TRANSFER
 

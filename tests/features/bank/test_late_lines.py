@@ -324,3 +324,16 @@ def test_the_report_warns_of_a_cheque_that_months_of_statements_do_not_show(
 
     warnings = {issue.lack: issue.amount for issue in app.service(FinancialReportService).detail(2027).warnings}
     assert warnings.get(ClosingIssueKind.UNSEEN_CHEQUES) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "method"),
+    [
+        ("VIREMENT EN VOTRE FAVEUR MME ANNE ROYER REMPLACEMENT CHEQUE", PaymentMethod.TRANSFER),
+        ("VIR SEPA ANNE ROYER COTISATION AVEC REMISE", PaymentMethod.TRANSFER),
+        ("REMISE CHEQUE ANNE ROYER SUITE VIREMENT REFUSE", PaymentMethod.CHEQUE),
+    ],
+)
+def test_payment_takes_the_means_that_its_line_names_first(app: Application, text: str, method: PaymentMethod) -> None:
+    accept_first_proposals(app, *import_bank_lines(app, f"15/11/2027;{text};;40,00"))
+    assert [payment.method for payment in app.dues.payments() if payment.paid_on == NOVEMBER] == [method]

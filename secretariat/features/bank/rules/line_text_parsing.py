@@ -69,6 +69,13 @@ REFUND_PATTERN = re.compile(r"\b(?:rembours|rembt|rbt|trop percu)")
 INVOICE_PATTERN = re.compile(r"\b(?:fact|devis|commande|sponsor|partenariat)")
 DIRECT_DEBIT_PATTERN = re.compile(r"\b(?:prlv|prelevement)\b")
 MEMBERSHIP_PATTERN = re.compile(r"\b(?:adhe|cotis|licence|membre|membership)")
+_TRANSFER_OR_DEBIT = re.compile(r"\b(?:vir|virt|virements?|prlv|prelevement)\b")
+
+
+def is_cheque_line(folded: str) -> bool:
+    """Return whether normalised text names a cheque before any other means. The bank's own words come first."""
+    cheque = CHEQUE_PATTERN.search(folded)
+    return cheque is not None and not _TRANSFER_OR_DEBIT.search(folded, 0, cheque.start())
 
 
 def extract_references(folded: str) -> list[str]:

@@ -6,7 +6,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, ParsedBankLine
+from secretariat.features.bank.rules.line_text_parsing import ParsedBankLine, is_cheque_line
 from secretariat.features.bank.rules.matchers.evidence import build_entry_date_clue
 from secretariat.features.bank.rules.matchers.scores import USUAL_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import BankMovement, MatchingContext
@@ -99,7 +99,7 @@ class PostdatedEntries:
                 if same_amount.get(entry.share.transaction_id) is entry and _is_postdated(entry, line):
                     yield self._build(entry, line, _SUPPORTED_SCORE, payer.clues)
 
-        is_cheques = bool(CHEQUE_PATTERN.search(parsed.folded))
+        is_cheques = is_cheque_line(parsed.folded)
         for entry in list(same_amount.values())[-_MAX_COMPARED:]:
             share = entry.share
             if (payers and entry.party_ids) or not _is_postdated(entry, line):
