@@ -15,10 +15,10 @@ from secretariat.core.signed_qr_codes import has_valid_signature
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.record_following import follow_record_changes
 from secretariat.features.members.cards_service import CardsService, build_membership_card
-from secretariat.features.members.commands import AddContact, AddMember, NewContact, SaveCustomField
+from secretariat.features.members.commands import AddContact, AddMember, ChangeState, NewContact, SaveCustomField
 from secretariat.features.members.mutations.bulk_insert import insert_members
 from secretariat.features.members.queries.dues_options import load_activity_names
-from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.members.rules.members import PartyKind, State
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import render_grey_page
@@ -64,6 +64,17 @@ def test_the_cards_of_another_year_run_until_its_end(app: Application) -> None:
     prepare(app)
     draft = CardsService(app.store).draft(year=2028)
     assert {card.valid_until for card in draft.cards} == {date(2028, 12, 31)}
+
+
+def test_card_is_valid_only_until_a_planned_departure(app: Application) -> None:
+    sample = prepare(app)
+    leaver = sample.members["Abeille"]
+    app.members.change_state(ChangeState(party_id=leaver, state=State.RESIGNED, since=date(2027, 9, 30)))
+
+    cards = CardsService(app.store).draft().cards
+
+    assert [card.valid_until for card in cards if card.party_id == leaver] == [date(2027, 9, 30)]
+    assert {card.valid_until for card in cards if card.party_id != leaver} == {date(2027, 12, 31)}
 
 
 def test_every_name_is_on_the_printed_sheets(app: Application, tmp_path: Path) -> None:

@@ -166,7 +166,7 @@ def _load_card_rows(
                 category=rates[members[membership.party_id].category_id],
                 college=college or "",
                 year_label=period.label,
-                valid_until=period.ends_on,
+                valid_until=min(period.ends_on, membership.left_on or date.max),
                 details=tuple(details.get(membership.party_id, ())),
                 photo=photos.get(membership.party_id),
             )

@@ -159,7 +159,7 @@ class MembershipCardsDialog(LabelSheetDialog):
             "{count} card, valid for {year}", "{count} cards, valid for {year}", len(draft.cards), year=draft.year_label
         )
         if draft.cards:
-            valid_until = draft.cards[0].valid_until
+            valid_until = max(card.valid_until for card in draft.cards)
             if valid_until - self.context.today() < _EXPIRY_WARNING_DELAY:
                 summary += ". " + _("They expire on {date}.", date=format_date(valid_until))
         return summary
