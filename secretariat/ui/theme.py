@@ -30,6 +30,12 @@ def load_first_font() -> None:
 
 
 @cache
+def _set_fusion_style() -> None:
+    """Replace the system's style, once per process: doing so again would restyle every widget."""
+    _application().setStyle("Fusion")
+
+
+@cache
 def load_fonts() -> None:
     """Register all bundled fonts with Qt, once per process. Without them the fallback fonts are used."""
     for file in sorted(resource_path("fonts").rglob("*.ttf")):
@@ -137,8 +143,7 @@ class Theme(QObject):
         global _current
         app = _application()
         load_fonts()
-        if _current is None:
-            app.setStyle("Fusion")
+        _set_fusion_style()
         _current = self
         self._fonts.clear()
         self.restyle()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 import subprocess
 import sys
@@ -179,3 +180,23 @@ def test_garbage_is_collected_in_the_gui_thread_between_events(home: Path) -> No
     process = subprocess.run([sys.executable, "-c", _GARBAGE_SCRIPT], capture_output=True, text=True, timeout=60)
     assert process.returncode == 0, process.stderr
     assert process.stdout == "after the work\nfreed in MainThread\n", process.stderr
+
+
+_STYLE_SCRIPT = """
+from secretariat.startup.ui.app import make_application
+from secretariat.ui.theme import Theme
+
+application = make_application()
+theme = Theme()
+theme.apply_minimal()
+theme.apply()
+application.setStyleSheet("")
+print(application.style().name())
+"""
+
+
+def test_fusion_replaces_the_style_of_the_system_after_a_first_paint(home: Path) -> None:
+    environment = {**os.environ, "QT_STYLE_OVERRIDE": "Windows"}
+    command = [sys.executable, "-c", _STYLE_SCRIPT]
+    process = subprocess.run(command, capture_output=True, text=True, timeout=60, env=environment)
+    assert process.stdout == "fusion\n", process.stderr
