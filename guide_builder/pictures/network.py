@@ -50,7 +50,7 @@ def charter(scene: Scene) -> Subject:
 
 
 @picture("presse", on="cluster", size=_WIDE)
-def press_releases(scene: Scene) -> Subject:
+def press_contacts(scene: Scene) -> Subject:
     scene.go_to(PressRoute())
     scene.select_row(0)
     return scene.crop(scene.page, height=440)

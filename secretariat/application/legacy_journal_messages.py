@@ -24,6 +24,8 @@ RETIRED_MESSAGES = (
     N_("Follow-up of {reference} saved"),
     N_("Payment {number} cancelled"),
     N_("Payment {number} unpaid"),
+    N_("Press release deleted"),
+    N_("Press release recorded"),
     N_("Payment {number} refunded"),
     N_("Payment {number} allocated to dues"),
     N_("Cheque {number} deposited"),

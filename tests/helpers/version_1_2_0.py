@@ -33,6 +33,7 @@ def unpack_file(name: Demonstration, folder: Path, *statements: str) -> Path:
         with closing(sqlite3.connect(file)) as connection, connection:
             for statement in statements:
                 connection.execute(statement)
+            connection.execute("PRAGMA user_version=0")  # otherwise the former checksum is taken to be up to date
         write_checksum(file)
     return file
 

@@ -15,7 +15,6 @@ from secretariat.db.store import Store
 from secretariat.features.charters.documents import SignatoryPoster, write_signatory_poster
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes_docx
 from secretariat.features.members.membership_card_pdf import CardIssuer, write_card
-from secretariat.features.press.documents import PressReleaseContent, write_release
 from secretariat.features.projects.attestation import Attestation, write_attestation
 from secretariat.features.related_members.service import RelatedMembersService
 from secretariat.features.reports.documents import AnnualReportDocument, write_report_pdf
@@ -38,20 +37,6 @@ from tests.helpers.pdf.pdf_samples import HEAD, card
 def _poster() -> bytes:
     poster = SignatoryPoster(title="Charte", subtitle="2027", count="1", names=[("Pixel", "1er juin", "Alice")])
     return write_to_bytes(write_signatory_poster, HEAD, poster)
-
-
-def _press_release() -> bytes:
-    release = PressReleaseContent(
-        dateline="Niort",
-        embargo="Embargo",
-        title="Forum",
-        lead=(),
-        paragraphs=(),
-        quote="Oui",
-        quoted="Alice",
-        notes=(),
-    )
-    return write_to_bytes(write_release, HEAD, release)
 
 
 def _attestation() -> bytes:
@@ -87,7 +72,6 @@ def _single_card() -> bytes:
         build_listing_pdf,
         build_sample_minutes_pdf,
         _poster,
-        _press_release,
         _attestation,
         _annual_report,
         _single_card,

@@ -34,7 +34,6 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.templates import build_template_sample, list_letter_templates
 from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.members.models import College
-from secretariat.features.press.letters import PressDocumentsService
 from secretariat.features.projects.service import ProjectsService
 from secretariat.features.related_members.service import RelatedMembersService
 from secretariat.features.volunteering.service import VolunteeringService
@@ -120,7 +119,6 @@ PAPERS: dict[str, Callable[[Application, Path], object]] = {
     "charter forms.pdf": lambda app, file: app.service(CharterDocumentsService).write_signing_forms(1, file, number=1),
     "charter poster.pdf": lambda app, file: app.service(CharterDocumentsService).write_poster(1, file),
     "signatories.html": lambda app, file: app.service(CharterDocumentsService).export_for_website(1, file),
-    "press release.pdf": lambda app, file: app.service(PressDocumentsService).write_release(1, file),
 }
 TEMPLATES = [kind.template.name for kind in list_letter_templates(get_features())]
 

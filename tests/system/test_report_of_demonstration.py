@@ -125,6 +125,8 @@ _COUNTS = {
         WHERE NOT is_person AND signed_on <= :last AND coalesce(withdrawn_on, '9') > :last AND number = (
             SELECT max(number) FROM pledge_edition WHERE pledge_id = edition.pledge_id AND dated_on <= :last)""",
     "press": "count(*) FROM press_coverage WHERE published_on BETWEEN :first AND :last",
+    "press_messages": """count(DISTINCT mailing_id) FROM mailing JOIN message ON mailing_id = mailing.id
+        WHERE kind = 'press_release' AND sent_on BETWEEN :first AND :last""",
     "sittings": "count(*) FROM sat",
     "sitting:": "body_id, count(*) FROM sat GROUP BY 1",
     "board": f"""count(*), (SELECT count(*) FROM roll_line JOIN roll ON roll.id = roll_id {_BOARDS})

@@ -36,7 +36,7 @@ EXPECTED_TENSES = {
     ),
     **dict.fromkeys(("received_on", "answered_on", "granted_on"), DateTense.PAST),
     **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), DateTense.PAST),
-    **dict.fromkeys(("embargo_on", "repeat_until", "day"), DateTense.COMING),
+    **dict.fromkeys(("repeat_until", "day"), DateTense.COMING),
     "noted_on": DateTense.PAST,
     "opened_on": DateTense.PAST,
     (ReceivableForm, "called_on"): DateTense.PAST,

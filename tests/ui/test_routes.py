@@ -34,7 +34,6 @@ from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.routes import ConveneMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members_tab.routes import MessageListedMembersRoute
-from secretariat.features.press.service import PressService
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.hookspecs import window as hookspecs
 from secretariat.startup.ui.main_window import MainWindow
@@ -73,7 +72,6 @@ def _build_route(kind: type[Route], demo_window: MainWindow) -> Route:
         "receivable_ids": lambda: tuple(due.id for due in app.dues.campaign_detail().rows if due.paid)[:1],
         "receivable_id": lambda: app.dues.debts()[0].id,
         "pledge_id": lambda: app.service(ChartersService).charters()[0].id,
-        "release_id": lambda: app.service(PressService).releases()[0].id,
         "project_id": lambda: 1,
     }
 

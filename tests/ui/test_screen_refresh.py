@@ -139,7 +139,6 @@ UNTOUCHED = {
     "gifts",
     "tax receipts",  # test_gifts_page.py
     "projects",
-    "press releases",
     "press contacts",
     "press coverage",  # test_press_page.py
     "privacy people",

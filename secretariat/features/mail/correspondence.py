@@ -41,7 +41,7 @@ class ObstacleSource(enum.Enum):
     """List what the user may have to edit before a correspondence can be sent."""
 
     TEXT = enum.auto()
-    SUBJECT = enum.auto()  # the meeting or press release that the mail is about
+    SUBJECT = enum.auto()  # the meeting that the mail is about
     SENDER = enum.auto()
 
 
@@ -112,6 +112,11 @@ class Correspondence(ABC):
     def full_text(self) -> str:
         """Return the subject and the body together, to search them for merge fields."""
         return f"{self.subject} {self.body}"
+
+    @property
+    def is_blank(self) -> bool:
+        """Return whether the body still contains the template's hint."""
+        return bool(self.template.hint) and self.template.hint in self.body
 
     def with_screen_labels(self) -> Self:
         """Return a copy in which the texts that only the composer shows are in the screens' language."""

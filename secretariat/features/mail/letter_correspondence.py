@@ -320,3 +320,15 @@ class LetterCorrespondence(Correspondence):
             for condition in conditions
             if len({evaluate_condition(condition, values) for values in all_values}) > 1
         ]
+
+
+@dataclass(frozen=True, kw_only=True)
+class FreeTextCorrespondence(LetterCorrespondence):
+    """Letters whose template may hold a hint, which the user has to replace with a text of her own."""
+
+    @document_language()
+    def with_body(self, body: str) -> Self:
+        """Return a copy with this body, blocked while it still contains the template's hint."""
+        letters = super().with_body(body)
+        obstacle = _("Your message is empty. Click “Edit the text” to write it.") if letters.is_blank else ""
+        return replace(letters, obstacle=obstacle)

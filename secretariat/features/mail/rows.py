@@ -201,6 +201,16 @@ class DeliveryResult:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class SentMailing:
+    """A mailing as a report counts it: the day on which it first left, and its number of recipients."""
+
+    id: int
+    title: str
+    sent_on: date
+    reader_count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MailingRow:
     """Hold one line of « Envois », with message counts by channel and state.
 

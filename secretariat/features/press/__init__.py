@@ -1,4 +1,4 @@
-"""Manage press and partner contacts, press releases and media coverage."""
+"""Keep the lists of journalists and of published articles."""
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
@@ -10,5 +10,5 @@ FEATURE = Feature(
     permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Press"),
-    summary=N_("Send press releases to journalists and keep the articles published."),
+    summary=N_("Write to journalists and list the articles published."),
 )

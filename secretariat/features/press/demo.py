@@ -1,4 +1,4 @@
-"""Create the demo press data: media contacts, a sent release with its coverage, and one under embargo."""
+"""Create the demo press data: media contacts, a message sent to them, and articles."""
 
 from __future__ import annotations
 
@@ -14,15 +14,19 @@ from secretariat.demo.schedule import compute_report_year, find_next_thursday
 from secretariat.features.association.rules import Territory
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.press import FEATURE
-from secretariat.features.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
-from secretariat.features.press.letters import PressDocumentsService
-from secretariat.features.press.rows import ReleaseDefaults
+from secretariat.features.press.commands import SavePressContact, SavePressCoverage
+from secretariat.features.press.letters import PressLettersService
 from secretariat.features.press.rules import ContactKind
 from secretariat.features.press.service import PressService
 from secretariat.hookspecs.demo import DEMO_STEPS
 
 _DAYS_SINCE_RELEASE = 45
-_DAYS_UNTIL_EMBARGO_ENDS = 9
+_RELEASE_SUBJECT = "Les entreprises du numérique s’engagent à faire durer leur matériel"
+_RELEASE_TEXT = """{{ greeting }}
+
+{{ association }} a adopté sa nouvelle charte. Ses signataires s’engagent à faire durer leur matériel.
+
+Nous répondrons volontiers à vos questions."""
 
 
 class _LocalOutlet(NamedTuple):
@@ -49,7 +53,6 @@ class _Contact:
     subjects: str
     rhythm: str
     kind: ContactKind = ContactKind.JOURNALIST
-    accepts_embargo: bool = False
     refuses: bool = False
     heard_days_before_release: int
 
@@ -109,7 +112,6 @@ _CONTACTS = (
         name="Noémie Varlet",
         subjects="économie, emploi",
         rhythm="Quotidien, bouclage à 18 h",
-        accepts_embargo=True,
         heard_days_before_release=0,
     ),
     _Contact(
@@ -117,7 +119,6 @@ _CONTACTS = (
         name="Gaspard Thuillier",
         subjects="entreprises, innovation",
         rhythm="Hebdomadaire, bouclage le mardi",
-        accepts_embargo=True,
         heard_days_before_release=30,
     ),
     _Contact(
@@ -142,7 +143,6 @@ _CONTACTS = (
         subjects="lettre aux entreprises",
         rhythm="Mensuelle",
         kind=ContactKind.PARTNER,
-        accepts_embargo=True,
         heard_days_before_release=150,
     ),
 )
@@ -209,7 +209,7 @@ _YEARLY_ARTICLES = (
 
 
 def create_earlier_coverage(app: Application, profile: DemoProfile, today: date) -> None:
-    """Create two calendar years of press articles that are not linked to a release."""
+    """Create two calendar years of press articles."""
     report_year = compute_report_year(today)
     for year in (report_year - 1, report_year):
         for article in _YEARLY_ARTICLES:
@@ -222,28 +222,20 @@ def create_earlier_coverage(app: Application, profile: DemoProfile, today: date)
 
 
 def create_demo_press(app: Application, profile: DemoProfile, today: date, *, is_full_demo: bool) -> None:
-    """Create press contacts, coverage and a release under embargo.
-
-    Only the full demo includes key figures and a sent release.
-    """
+    """Create press contacts and recent articles. Only the full demo has the message that led to them."""
     press = app.service(PressService)
     sent_on = today - timedelta(days=_DAYS_SINCE_RELEASE)
 
-    # The clock is set back, so that the release has the figures and the sending date of that day.
+    # The clock is set back, so that the message has the sending date of that day.
     original_clock = app.store.clock
     app.store.clock = FixedClock(datetime.combine(sent_on, time(9, 20), app.zone))
     try:
         _save_contacts(press, profile, sent_on)
-        release_id = _send_release(app, profile, sent_on) if is_full_demo else None
+        if is_full_demo:
+            _send_release(app)
     finally:
         app.store.clock = original_clock
-    _save_articles(press, profile, release_id, sent_on)
-
-    if is_full_demo:
-        defaults = app.service(PressDocumentsService).build_release_defaults()
-    else:
-        defaults = ReleaseDefaults(figures="", about=f"{profile.tagline}.", contact="")
-    press.save_release(_build_embargoed_release(defaults, profile, today))
+    _save_articles(press, profile, sent_on)
 
 
 def _save_contacts(press: PressService, profile: DemoProfile, sent_on: date) -> None:
@@ -258,19 +250,17 @@ def _save_contacts(press: PressService, profile: DemoProfile, sent_on: date) -> 
                 subjects=contact.subjects,
                 rhythm=contact.rhythm,
                 email=f"redaction@{contact.outlet.domain}",
-                accepts_embargo=contact.accepts_embargo,
                 refuses=contact.refuses,
                 heard_on=sent_on - timedelta(days=contact.heard_days_before_release),
             )
         )
 
 
-def _save_articles(press: PressService, profile: DemoProfile, release_id: int | None, sent_on: date) -> None:
+def _save_articles(press: PressService, profile: DemoProfile, sent_on: date) -> None:
     for article in _ARTICLES_ON_RELEASE:
         link = f"https://www.{article.outlet.domain}/economie/charte-du-numerique"
         press.save_coverage(
             SavePressCoverage(
-                release_id=release_id,
                 medium=article.outlet.localize(profile).name,
                 title=article.title,
                 published_on=sent_on + timedelta(days=article.days_after_release),
@@ -282,56 +272,15 @@ def _save_articles(press: PressService, profile: DemoProfile, release_id: int | 
         )
 
 
-def _send_release(app: Application, profile: DemoProfile, on: date) -> int:
-    """Create a release with the figures of its date, record it as sent, and return its id."""
-    documents = app.service(PressDocumentsService)
-    release_id = app.service(PressService).save_release(_build_release(documents.build_release_defaults(), profile, on))
-
-    letters = documents.build_letters(release_id)
+def _send_release(app: Application) -> None:
+    letters = app.service(PressLettersService).build_letters()
+    letters = replace(letters.with_body(_RELEASE_TEXT), subject=_RELEASE_SUBJECT)
     channels = {
         addressee.party_id: (addressee.channel,)
         for addressee in letters.addressees
         if addressee.exclusion_reason is None
     }
-    enclosure_keys = [enclosure.key for enclosure in letters.enclosures]
-    app.outbox.mark_sent(queue_mailing(app, letters, channels, enclosures=enclosure_keys, held_s=0))
-    return release_id
-
-
-def _build_release(defaults: ReleaseDefaults, profile: DemoProfile, on: date) -> SavePressRelease:
-    return SavePressRelease(
-        title="Les entreprises du numérique s’engagent à faire durer leur matériel",
-        dated_on=on,
-        lead=(
-            f"{profile.name} a adopté la deuxième version de sa charte. Ses signataires s’engagent désormais à "
-            "concevoir des services utilisables par tous et à faire durer le matériel."
-        ),
-        text=defaults.figures,
-        quote="Une charte ne vaut que par ce que chacun en fait le lundi matin.",
-        quoted="La coprésidente",
-        is_quote_approved=True,
-        about=defaults.about,
-        contact=f"Le secrétariat, secretariat@{profile.domain}",
-    )
-
-
-def _build_embargoed_release(defaults: ReleaseDefaults, profile: DemoProfile, today: date) -> SavePressRelease:
-    return replace(
-        _build_release(defaults, profile, today),
-        title="Quarante petites entreprises vont tester leurs défenses contre les cyberattaques",
-        lead=(
-            "Pendant quatre jours, quarante entreprises de moins de vingt salariés subiront une fausse attaque "
-            "informatique, préparée par des adhérents du réseau. Chacune repartira avec trois mesures à prendre dans "
-            "le mois."
-        ),
-        text=f"L’exercice est gratuit et ne touche à aucune donnée réelle.\n{defaults.figures}",
-        quote=(
-            "Une petite entreprise se croit trop petite pour être attaquée, jusqu’au matin où elle ne peut plus "
-            "facturer."
-        ),
-        embargo_on=today + timedelta(days=_DAYS_UNTIL_EMBARGO_ENDS),
-        embargo_time=time(6),
-    )
+    app.outbox.mark_sent(queue_mailing(app, letters, channels, enclosures=(), held_s=0))
 
 
 @DEMO_STEPS.implement(FEATURE, order=63)

@@ -1,14 +1,9 @@
-"""Add press contacts, releases and coverage to the full export."""
-
-from functools import partial
-
-from sqlalchemy import select
+"""Add press contacts and coverage to the full export."""
 
 from secretariat.core.i18n import N_, _
 from secretariat.features.association.export_archive import FULL_EXPORT, ExportArchive
 from secretariat.features.press import FEATURE
-from secretariat.features.press.letters import PressDocumentsService
-from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
+from secretariat.features.press.models import PressContact, PressCoverage
 
 
 @FULL_EXPORT.implement(FEATURE)
@@ -37,12 +32,7 @@ def _export_press(archive: ExportArchive) -> None:
             N_("Title"): PressCoverage.title,
             N_("Author"): PressCoverage.author,
             N_("Link"): PressCoverage.link,
-            N_("Press release"): PressCoverage.release_id,
+            N_("Agency story used"): PressCoverage.dispatch,
             N_("Note"): PressCoverage.note,
         },
     )
-
-    service = PressDocumentsService(archive.store)
-    for release in archive.session.scalars(select(PressRelease).order_by(PressRelease.id)):
-        name = f"{release.dated_on} {release.title}.pdf"
-        archive.add_document((folder, name), partial(service.write_release, release.id))

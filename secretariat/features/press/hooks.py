@@ -9,13 +9,7 @@ from secretariat.core.i18n import N_
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.press import FEATURE
-from secretariat.features.press.routes import (
-    CONTACTS_PART,
-    COVERAGE_PART,
-    NewPressReleaseRoute,
-    PressRoute,
-    SendPressReleaseRoute,
-)
+from secretariat.features.press.routes import COVERAGE_PART, PressRoute, WriteToPressRoute
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE, ExternalPerson
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
@@ -51,12 +45,12 @@ PAGES.add(
 
 @COMPOSER_LETTERS.implement(FEATURE)
 def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
-    if not isinstance(route, SendPressReleaseRoute):
+    if not isinstance(route, WriteToPressRoute):
         return None
 
-    from secretariat.features.press.letters import PressDocumentsService
+    from secretariat.features.press.letters import PressLettersService
 
-    return app.service(PressDocumentsService).build_letters(route.release_id)
+    return app.service(PressLettersService).build_letters(route.contact_id)
 
 
 @PALETTE_COMMANDS.implement(FEATURE, order=100)
@@ -66,13 +60,13 @@ def _list_palette_commands() -> list[PaletteCommand]:
             title=N_("Press"),
             keywords=N_("journalists media newspapers radio"),
             icon="people",
-            route=PressRoute(CONTACTS_PART),
+            route=PressRoute(),
         ),
         PaletteCommand(
-            title=N_("New press release"),
-            keywords=N_("releases journalists embargo"),
+            title=N_("Write to the press"),
+            keywords=N_("press releases send"),
             icon="send",
-            route=NewPressReleaseRoute(),
+            route=WriteToPressRoute(),
         ),
         PaletteCommand(
             title=N_("Press mentions"),

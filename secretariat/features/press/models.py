@@ -1,12 +1,11 @@
-"""Define the tables of press contacts, releases and coverage."""
+"""Define the tables of press contacts and coverage."""
 
-from datetime import date, datetime
+from datetime import date
 
-from sqlalchemy import ForeignKey, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
-from secretariat.db.column_types import EnumType, UtcDateTime
+from secretariat.db.column_types import EnumType
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
     PersonalDataSpec,
@@ -37,30 +36,8 @@ class PressContact(Record):
     subjects: Mapped[str] = mapped_column(default="")
     email: Mapped[str] = mapped_column(default="")
     phone: Mapped[str] = mapped_column(default="")
-    accepts_embargo: Mapped[bool] = mapped_column(default=False)
     heard_on: Mapped[date]
     refused_on: Mapped[date | None] = mapped_column(default=None)
-
-
-class PressRelease(Record):
-    """Store a press release (NET-72); figures in its text are frozen when it is written.
-
-    ``lead`` is the opening summary and ``quoted`` the author of the ``quote``. ``about`` presents the association, and
-    ``contact`` says whom journalists may call.
-    """
-
-    __tablename__ = "press_release"
-
-    title: Mapped[str]
-    dated_on: Mapped[date]
-    embargo_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
-    lead: Mapped[str] = mapped_column(Text)
-    text: Mapped[str] = mapped_column(Text, default="")
-    quote: Mapped[str] = mapped_column(Text, default="")
-    quoted: Mapped[str] = mapped_column(default="")
-    is_quote_approved: Mapped[bool] = mapped_column(default=False)
-    about: Mapped[str] = mapped_column(Text, default="")
-    contact: Mapped[str] = mapped_column(default="")
 
 
 class PressCoverage(Record):
@@ -71,7 +48,6 @@ class PressCoverage(Record):
 
     __tablename__ = "press_coverage"
 
-    release_id: Mapped[int | None] = mapped_column(ForeignKey("press_release.id"), index=True, default=None)
     medium: Mapped[str]
     published_on: Mapped[date]
     title: Mapped[str]
@@ -99,6 +75,6 @@ PERSONAL_DATA_SPECS = (
         known_by=(PressContact.name, PressContact.email),
         delete_on_erasure=True,
     ),
-    *ownerless_tables(N_("Press"), PressRelease, PressCoverage),
+    *ownerless_tables(N_("Press"), PressCoverage),
 )
 PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS)

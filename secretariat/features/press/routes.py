@@ -1,4 +1,4 @@
-"""Define the routes to the press page and to the mailing of a release."""
+"""Define the routes to the press page and to a message to the press."""
 
 from __future__ import annotations
 
@@ -7,28 +7,25 @@ from dataclasses import dataclass
 from secretariat.core.roles import Permission
 from secretariat.features.mail.routes import ComposerRoute, MailRoute
 
-RELEASES_PART = "releases"
 CONTACTS_PART = "contacts"
 COVERAGE_PART = "coverage"
 
 
 @dataclass(frozen=True)
 class PressRoute(MailRoute):
-    """Open « Presse » at one of the parts above; by default, at its releases."""
+    """The page « Presse », at one of the parts above."""
 
-    part: str = ""
-
-
-class NewPressReleaseRoute(PressRoute):
-    """Start a press release prefilled with today's figures."""
-
-    permission = Permission.SECRETARIAT
+    part: str = CONTACTS_PART
 
 
 @dataclass(frozen=True)
-class SendPressReleaseRoute(ComposerRoute):
-    """Compose the mailing of a press release to journalists and partners."""
+class WriteToPressRoute(ComposerRoute):
+    """The composer, with a message to one press contact or else to all."""
 
     permission = Permission.SECRETARIAT
 
-    release_id: int
+    contact_id: int | None = None
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return () if self.contact_id is None else (self.contact_id,)

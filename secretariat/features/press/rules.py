@@ -1,9 +1,9 @@
-"""Define the pure rules of the press: web addresses, duplicate articles, embargoes and stale contacts."""
+"""Define the pure rules of the press: web addresses, duplicate articles and stale contacts."""
 
 from __future__ import annotations
 
 import re
-from datetime import date, datetime
+from datetime import date
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
 from secretariat.core.errors import UserError
@@ -56,11 +56,6 @@ def article_key(link: str, medium: str, title: str, published_on: date) -> str:
     host = (parts.hostname or "").removeprefix("www.")
     query = urlencode(sorted(parse_qsl(parts.query, keep_blank_values=True)))
     return f"{host}{parts.path.rstrip('/')}?{query}"
-
-
-def is_under_embargo(embargo_at: datetime | None, now: datetime) -> bool:
-    """Return whether a release has an embargo that ends after ``now``."""
-    return embargo_at is not None and embargo_at > now
 
 
 def is_stale(last_on: date, today: date) -> bool:

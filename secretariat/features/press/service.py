@@ -1,12 +1,9 @@
-"""Provide the service that edits press contacts, releases and coverage."""
+"""Provide the service that edits press contacts and coverage."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
-from datetime import datetime
-from zoneinfo import ZoneInfo
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
@@ -14,19 +11,18 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.phone_validation import check_phone
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.queries import load_association_detail, load_time_zone
-from secretariat.features.mail.models import Mailing
+from secretariat.features.association.queries import load_association_detail
 from secretariat.features.press import queries
-from secretariat.features.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
-from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
-from secretariat.features.press.rows import CoverageRow, PressContactRow, ReleaseRow
+from secretariat.features.press.commands import SavePressContact, SavePressCoverage
+from secretariat.features.press.models import PressContact, PressCoverage
+from secretariat.features.press.rows import CoverageRow, PressContactRow
 from secretariat.features.press.rules import article_key
 
 _FUTURE_DATE_MESSAGE = N_("This date is in the future. Enter today or an earlier date.")
 
 
 class PressService(BaseService):
-    """Manage press contacts, press releases and press mentions."""
+    """Manage press contacts and press mentions."""
 
     coverage = query_method(queries.load_coverage)
 
@@ -34,11 +30,6 @@ class PressService(BaseService):
         """Return all press contacts, sorted by medium and name."""
         with self._store.read() as unit:
             return queries.load_press_contacts(unit.session, self._today(unit))
-
-    def releases(self) -> tuple[ReleaseRow, ...]:
-        """Return the press releases, newest first."""
-        with self._store.read() as unit:
-            return queries.load_releases(unit.session, self._store.clock.now())
 
     def save_contact(self, command: SavePressContact) -> int:
         """Add or update a press contact and return its id.
@@ -73,49 +64,15 @@ class PressService(BaseService):
             unit.label(N_("Press contact deleted: {name}"), name=contact.name or contact.medium)
             unit.delete(contact)
 
-    def save_release(self, command: SavePressRelease) -> int:
-        """Add or update a press release and return its id. Messages already sent do not change.
-
-        Raises ``NotFoundError`` or ``StaleRecordError`` if the release was deleted or changed meanwhile.
-        """
-        with self._store.write(N_("Press release recorded")) as unit:
-            embargo_at = None
-            if command.embargo_on is not None and command.embargo_time is not None:
-                zone = ZoneInfo(load_time_zone(unit.session))
-                embargo_at = datetime.combine(command.embargo_on, command.embargo_time, zone)
-            return unit.save(PressRelease, command.id, command, embargo_at=embargo_at).id
-
-    def remove_release(self, release_id: int) -> None:
-        """Delete a press release, keeping its press mentions.
-
-        Raises ``UserError`` if it was ever queued for sending, and ``NotFoundError`` if it is already gone.
-        """
-        with self._store.write(N_("Press release deleted")) as unit:
-            release = unit.get(PressRelease, release_id)
-            mailings = select(Mailing.id).where(
-                Mailing.about_table == PressRelease.__tablename__, Mailing.about_id == release_id
-            )
-            if unit.session.scalar(mailings.limit(1)):
-                raise UserError(N_("This release has been sent or queued and cannot be deleted."))
-
-            # The mentions are detached in the database first, because they have a foreign key to the release.
-            articles = select(PressCoverage).where(PressCoverage.release_id == release_id)
-            for article in unit.session.scalars(articles).all():
-                article.release_id = None
-            unit.session.flush()
-            unit.delete(release)
-
     def save_coverage(self, command: SavePressCoverage) -> int:
         """Add or update a press mention and return its id.
 
-        Raises ``ValidationError`` for a future date or a duplicate. Raises ``NotFoundError`` if the mention or its
-        release was deleted meanwhile, and ``StaleRecordError`` if the mention was changed.
+        Raises ``ValidationError`` for a future date or a duplicate. Raises ``NotFoundError`` if the mention was
+        deleted meanwhile, and ``StaleRecordError`` if it was changed.
         """
         with self._store.write(N_("Press mention recorded")) as unit:
             if command.published_on > self._today(unit):
                 raise ValidationError({"published_on": UserError(_FUTURE_DATE_MESSAGE)})
-            if command.release_id is not None:
-                unit.get(PressRelease, command.release_id)  # raises ``NotFoundError``
             _check_article_is_new(command, queries.load_coverage(unit.session))
 
             return unit.save(PressCoverage, command.id, command).id

@@ -11,12 +11,10 @@ from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.newsletter.service import NewsletterService
-from secretariat.features.press.letters import PressDocumentsService
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services.dues_letters_sample import addressee, create_debtors
-from tests.helpers.services.press import contact, release
 
 ACCOUNT = MailAccount(address="envoi@chorale.example", server="smtp.chorale.example")
 
@@ -44,17 +42,6 @@ def test_newsletter_gives_the_address_of_the_mail_account_for_unsubscribing(app:
     assert f"mailto:{ACCOUNT.address}?subject=" in html
     assert ACCOUNT.address in read_first_letter(letters)
     assert f"cette lettre : {ACCOUNT.address}" in read_first_letter(load_letters(), by_email=False)
-
-
-@pytest.mark.parametrize(("typed", "added"), [("Nadia Ferrand", f", {ACCOUNT.address}"), ("Nadia, 06 39 98 00 01", "")])
-def test_press_contact_without_details_is_given_the_address_of_the_mail_account(
-    app: Application, typed: str, added: str
-) -> None:
-    create_club(app)
-    app.mail_accounts.save(ACCOUNT)
-    contact(app, "Aube")
-    letters = app.service(PressDocumentsService).build_letters(release(app, contact=typed))
-    assert f"Contact presse {typed}{added} Pour ne plus" in read_first_letter(letters)
 
 
 def test_reminder_without_a_signatory_is_signed_by_its_writer(app: Application) -> None:

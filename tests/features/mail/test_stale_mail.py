@@ -7,7 +7,7 @@ delivering, or queue with ``held_s=0``.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from datetime import date, time, timedelta
+from datetime import date, timedelta
 
 import keyring
 import pytest
@@ -32,7 +32,6 @@ from secretariat.features.members.commands import ChangeState, EditMember, SetHe
 from secretariat.features.members.models import Headcount
 from secretariat.features.members.rules.members import Channel, State
 from secretariat.features.newsletter.service import NewsletterService
-from secretariat.features.press.letters import PressDocumentsService
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
 from tests.helpers.services import charters, newsletter_sample, press
 from tests.helpers.services import newsletter as letter
@@ -368,26 +367,11 @@ def test_the_certificate_of_a_withdrawn_signature_is_not_sent(app: Application) 
 
 
 @pytest.mark.usefixtures("smtp_server")
-@pytest.mark.parametrize(
-    "changes",
-    [{"refuses": True, "accepts_embargo": True}, {"accepts_embargo": False}],
-    ids=["refuses all releases", "refuses embargoes"],
-)
-def test_a_press_release_is_withdrawn_if_it_is_corrected_or_its_recipient_now_refuses_it(
-    app: Application, changes: dict[str, bool]
-) -> None:
+def test_a_message_to_the_press_is_withdrawn_if_its_recipient_opts_out(app: Application) -> None:
     newsletter_sample.add_newsletter_readers(app)
-    first, _other = (press.contact(app, name, accepts_embargo=True) for name in ("Aube", "Brise"))
-    release_id = press.release(app)
-    letters = app.service(PressDocumentsService).build_letters
-    embargo = {"embargo_on": app.today + timedelta(days=1), "embargo_time": time(6)}
-
-    # Adding an embargo corrects the release, so both e-mails are withdrawn.
-    reasons = deliver_after_change(app, letters(release_id), lambda: press.release(app, id=release_id, **embargo))
-    assert reasons == [StaleReason.TEXT] * 2
-
-    # The release, now under embargo, is queued again, and one of its recipients refuses it.
-    reasons = deliver_after_change(app, letters(release_id), lambda: press.contact(app, "Aube", id=first, **changes))
+    first, _other = (press.contact(app, name) for name in ("Aube", "Brise"))
+    text = press.write_message(app)
+    reasons = deliver_after_change(app, text, lambda: press.contact(app, "Aube", id=first, refuses=True))
     assert reasons == ["", StaleReason.RELEASE]
 
 

@@ -1,32 +1,17 @@
-"""Test the pure rules of the press: embargoes, links and retention."""
+"""Test the pure rules of the press: links and retention."""
 
 from __future__ import annotations
 
-from datetime import date, datetime, timedelta
-from zoneinfo import ZoneInfo
+from datetime import date, timedelta
 
 import pytest
 
 from secretariat.core.errors import UserError
 from secretariat.features.press.rules import article_key, clean_web_address, is_stale
-from secretariat.features.press.text import format_embargo, format_time_in_zone
 
 pytestmark = pytest.mark.quick
 
 DAY = date(2027, 6, 1)
-
-
-def collapse_spaces(text: str) -> str:
-    return " ".join(text.split())
-
-
-def test_an_embargo_at_six_in_paris_ends_at_sixteen_in_noumea() -> None:
-    in_paris = datetime(2027, 3, 9, 6, tzinfo=ZoneInfo("Europe/Paris"))
-    assert collapse_spaces(format_time_in_zone(in_paris, "Pacific/Noumea")) == "16 h à Nouméa"
-    assert collapse_spaces(format_embargo(in_paris)) == "mardi 9 mars 2027 à 6 h, heure de Paris"
-    in_noumea = in_paris.astimezone(ZoneInfo("Pacific/Noumea"))
-    assert collapse_spaces(format_embargo(in_noumea)) == "mardi 9 mars 2027 à 16 h, heure de Nouméa (6 h à Paris)"
-    assert collapse_spaces(format_embargo(in_noumea.replace(hour=6))).endswith("(lundi 8 mars 2027 à 20 h à Paris)")
 
 
 @pytest.mark.parametrize(

@@ -28,14 +28,13 @@ from secretariat.features.meetings.rules.agenda_titles import parse_report_year
 from secretariat.features.members.commands import ChangeState, NewMemberData, SaveCategory, SetHeadcount
 from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.members import Purpose, State
-from secretariat.features.press.report_figures import load_press_release_figures
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.card_sentences import has_outdated_numbers
 from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.reports.models import ReportVersion
 from secretariat.features.reports.mutations import ReportFrozenError
 from secretariat.features.reports.printing import render_frozen_report
-from secretariat.features.reports.queries.headlines import compute_current_headlines, load_frozen_headlines
+from secretariat.features.reports.queries.headlines import load_frozen_headlines
 from secretariat.features.reports.rows import AnnualReport
 from secretariat.features.reports.rules import ReportCard
 from secretariat.features.tasks.models import Note
@@ -343,7 +342,6 @@ def test_a_frozen_report_keeps_its_figures_and_lists_those_that_changed_since(
     with app.store.read() as unit:
         assert (load_frozen_headlines(unit.session, 2026) or {})["jobs"] == 12
         assert render_frozen_report(unit.session, 2025) is None
-        assert compute_current_headlines(unit.session, app.clock.now())["jobs"] == 13
 
 
 def test_a_year_that_has_not_begun_can_be_neither_read_nor_frozen(app: Application, firms: list[int]) -> None:
@@ -692,7 +690,6 @@ def test_events_entered_for_an_earlier_year_do_not_make_its_members_known(app: A
         figure.key for figure in report.get_card_figures(ReportCard.HEAD) + report.get_card_figures(ReportCard.COMERS)
     ] == ["events", "participations"]
     with app.store.read() as unit:
-        assert load_press_release_figures(unit.session, app.clock.now())[1] is None
         assert load_grant_year_figures(unit.session, 2026, app.clock.now())[1]["came"] == 1
 
 

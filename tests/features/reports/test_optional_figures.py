@@ -24,7 +24,7 @@ CONTRIBUTED = {
     "newsletter": {"letters"},
     "projects": {"presented", "labelled", "label_rate", "aids"},
     "charters": {"signatories"},
-    "press": {"press"},
+    "press": {"press", "press_messages"},
     "grants": {"subsidies", "grant_share", "funder"},
 }
 

@@ -1,11 +1,14 @@
-"""Add press contacts and press releases."""
+"""Add press contacts and write to them."""
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.features.press.commands import SavePressContact, SavePressRelease
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.press.commands import SavePressContact
+from secretariat.features.press.letters import PressLettersService
 from secretariat.features.press.service import PressService
 from tests.helpers.services.clock import NOON
 
@@ -18,6 +21,6 @@ def contact(app: Application, medium: str, **overrides: Any) -> int:
     )
 
 
-def release(app: Application, **overrides: Any) -> int:
-    usual = {"title": "Quarante entreprises testent", "lead": "Du 9 au 12 juin.", "dated_on": TODAY}
-    return app.service(PressService).save_release(SavePressRelease(**usual | overrides))
+def write_message(app: Application, contact_id: int | None = None) -> Correspondence:
+    letters = app.service(PressLettersService).build_letters(contact_id)
+    return replace(letters.with_body("{{ greeting }}\n\nLe forum a lieu le 9 juin."), subject="Notre forum")

@@ -102,7 +102,6 @@ from secretariat.features.newsletter.ui.tenders import TenderForm
 from secretariat.features.press.routes import PressRoute
 from secretariat.features.press.ui.contact_list import PressContactList
 from secretariat.features.press.ui.coverage_list import PressCoverageList
-from secretariat.features.press.ui.release_list import PressReleaseList
 from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute
 from secretariat.features.privacy.ui.data_request_dialog import open_data_request_dialog
 from secretariat.features.related_members.routes import RelatedVotersRoute
@@ -589,7 +588,6 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (build_approach_form, lambda window: click_button(open_charters_page(window, 2).card.approaches)),
     ],
     "mail, press": [
-        (PressReleaseList.open_release_dialog, new_on_page(PressRoute("releases"))),
         (PressContactList.edit, new_on_page(PressRoute("contacts"))),
         (PressCoverageList.edit, new_on_page(PressRoute("coverage"))),
     ],

@@ -148,10 +148,7 @@ SCREENS: dict[str, ScreenOpener] = {
     "gifts": lambda window: window.go_to(GiftsRoute()),
     "tax receipts": lambda window: window.go_to(TaxReceiptsRoute()),
     "pledges": lambda window: window.go_to(ChartersRoute()),
-    **{
-        f"press {part}": lambda window, part=part: window.go_to(PressRoute(part))
-        for part in ("releases", "contacts", "coverage")
-    },
+    **{f"press {part}": lambda window, part=part: window.go_to(PressRoute(part)) for part in ("contacts", "coverage")},
     "seals": lambda window: window.go_to(MinuteBookRoute()),
     "meeting notes": lambda window: window.go_to(NewShortMinutesRoute()),
     "signed minutes": _open_signed_minutes,

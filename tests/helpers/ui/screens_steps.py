@@ -156,7 +156,7 @@ def charters_and_press(window: MainWindow) -> Iterator[None]:
     for open_form in (page.open_bulk_signature_form, page.open_approach_form, lambda: page.open_signature_form(None)):
         open_form()
         yield
-    for part in ("contacts", "coverage", "releases"):
+    for part in ("contacts", "coverage"):
         shown = open_press_page(window, part)
         yield
         shown.new_record()

@@ -1,8 +1,53 @@
-"""Reserve a revision of version 2.0."""
+"""Drop press releases and embargoes. An article's note names the release that led to it, and sent releases stay."""
+
+import re
+
+import sqlalchemy as sa
+from alembic import op
+
+from secretariat.db.migration_operations import drop_columns, drop_tables
 
 revision = "0066"
 down_revision = "0065"
 
+_FORMER_FIELD = re.compile(r"\{[{%][^}]*\b(release|embargo)\b")
+_FORMER_PLACEHOLDER = re.compile(r"^[ \t]*\[communiqu[ée]\][ \t]*$", re.IGNORECASE | re.MULTILINE)
+
 
 def upgrade() -> None:
-    pass
+    _name_releases_in_notes()
+    _convert_template()
+    op.execute("UPDATE mailing SET about_table = '', about_id = NULL WHERE about_table = 'press_release'")
+
+    drop_columns("press_contact", "accepts_embargo")
+    drop_columns("press_coverage", "release_id")
+    drop_tables("press_release")
+
+
+def _name_releases_in_notes() -> None:
+    connection = op.get_bind()
+    articles = "SELECT c.id, c.note, r.title FROM press_coverage c JOIN press_release r ON r.id = c.release_id"
+    for article in connection.execute(sa.text(articles)).all():
+        note = " · ".join(filter(None, (article.note, f"Communiqué\u00a0: {article.title}")))
+        connection.execute(
+            sa.text("UPDATE press_coverage SET note = :note WHERE id = :id"), {"note": note, "id": article.id}
+        )
+
+
+def _convert_template() -> None:
+    """Keep the text that the association put around its releases, unless it needs a release's title or embargo."""
+    connection = op.get_bind()
+    template = connection.execute(sa.text("SELECT body, subject FROM wording WHERE name = 'press_release'")).first()
+    if template is None:
+        return
+
+    # An empty text stands for the default one.
+    body, subject = ("" if _FORMER_FIELD.search(text) else text for text in template)
+    if not body and not subject:
+        op.execute("DELETE FROM wording WHERE name = 'press_release'")
+        return
+
+    connection.execute(
+        sa.text("UPDATE wording SET body = :body, subject = :subject WHERE name = 'press_release'"),
+        {"body": _FORMER_PLACEHOLDER.sub("Écrivez ici votre message.", body), "subject": subject},
+    )

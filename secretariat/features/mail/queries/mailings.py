@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
+from datetime import date
 
 from sqlalchemy import ColumnElement, case, distinct, exists, func, select
 from sqlalchemy.orm import Session
@@ -12,7 +13,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import MAX_SEARCH_LENGTH, normalize
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries.messages import FAMILY_CHANNELS, is_current_message, matches_recipient
-from secretariat.features.mail.rows import MailingRow
+from secretariat.features.mail.rows import MailingRow, SentMailing
 from secretariat.features.mail.rules.message_states import (
     MessageState,
 )
@@ -21,6 +22,26 @@ from secretariat.features.members.rules.members import Channel
 
 _StateCounts = dict[int, dict[MessageState, int]]
 """Numbers of messages, by mailing id and then by state."""
+
+
+def load_sent_mailings(session: Session, kind: str, first_on: date, last_on: date) -> list[SentMailing]:
+    """Load the mailings of a kind that reached somebody between two dates inclusive, oldest first.
+
+    Sending an undelivered message again is not another mailing.
+    """
+    first_sent_on = func.min(Message.sent_on)
+    query = (
+        select(Mailing.id, Mailing.title, first_sent_on, func.count())
+        .join(Message)
+        .where(Mailing.kind == kind, Message.sent_on.between(first_on, last_on), Message.replaces_id.is_(None))
+        .group_by(Mailing.id, Mailing.title)
+        .order_by(first_sent_on, Mailing.id)
+    )
+    return [
+        SentMailing(id=id_, title=title, sent_on=sent_on, reader_count=count)
+        for id_, title, sent_on, count in session.execute(query)
+        if sent_on is not None
+    ]
 
 
 def load_mailings(session: Session, search: str = "", mailing_id: int | None = None) -> tuple[MailingRow, ...]:

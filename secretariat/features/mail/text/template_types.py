@@ -22,7 +22,6 @@ class MergeFieldOrigin(TextChoices):
     EVENT = "event", N_("Taken from the event")
     DUES = "dues", N_("Taken from the dues")
     PLEDGE = "pledge", N_("Taken from the charters")
-    PRESS = "press", N_("Taken from the press release")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

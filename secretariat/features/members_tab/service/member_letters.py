@@ -19,7 +19,7 @@ from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.mail.addressees import build_addressee, build_guest_recipient
 from secretariat.features.mail.correspondence import build_signatory
-from secretariat.features.mail.letter_correspondence import LetterCorrespondence
+from secretariat.features.mail.letter_correspondence import FreeTextCorrespondence
 from secretariat.features.mail.rows import Addressee, Enclosure, ExtraRecipient, MailAttachment
 from secretariat.features.mail.rules.recipient_ids import is_stand_in_id
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
@@ -127,7 +127,7 @@ def _build_addressees(
 
 
 @dataclass(frozen=True, kw_only=True)
-class MemberLetters(LetterCorrespondence):
+class MemberLetters(FreeTextCorrespondence):
     """Personalise a letter to members.
 
     Attributes:
@@ -193,15 +193,6 @@ class MemberLetters(LetterCorrespondence):
         if not signers and name != _NO_SIGNER and self.stationery.actor:
             signers = [build_signatory(self.stationery.actor)]
         return self.with_signers(tuple(signers))
-
-    @document_language()
-    def with_body(self, body: str) -> Self:
-        """Return a copy with this body, blocked while it still contains the template's hint."""
-        letters = super().with_body(body)
-        is_blank = bool(self.template.hint) and self.template.hint in body
-        return replace(
-            letters, obstacle=_("Your message is empty. Click “Edit the text” to write it.") if is_blank else ""
-        )
 
     def is_member(self, addressee: Addressee) -> bool:
         return addressee.party_id not in self.strangers

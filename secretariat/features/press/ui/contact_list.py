@@ -9,20 +9,20 @@ from PySide6.QtWidgets import QLineEdit
 
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
     format_date,
     format_phone,
+    format_short_date,
 )
 from secretariat.core.name_comparison import is_same_name
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import name_key
 from secretariat.features.press.commands import SavePressContact
-from secretariat.features.press.rows import PressContactRow
+from secretariat.features.press.routes import WriteToPressRoute
+from secretariat.features.press.rows import CoverageRow, PressContactRow
 from secretariat.features.press.rules import ContactKind
 from secretariat.features.press.service import PressService
-from secretariat.features.press.ui.clipboard import copy_with_notice
-from secretariat.features.press.ui.coverage_list import CoverageSummarizer
 from secretariat.ui.context import UiContext
 from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.kit.columns import Columns
@@ -43,11 +43,11 @@ class PressContactList(ListPage[PressContactRow]):
     search_hint = N_("Outlet, name, area")
     empty_icon = "people"
     empty_title = N_("No contact yet")
-    empty_hint = N_("Add the journalists and partners who will receive your releases.")
+    empty_hint = N_("Add journalists and partners. You can then write to all of them at once.")
 
-    def __init__(self, context: UiContext, summarize_coverage: CoverageSummarizer) -> None:
+    def __init__(self, context: UiContext, get_articles: Callable[[], Sequence[CoverageRow]]) -> None:
         super().__init__(context)
-        self._summarize_coverage = summarize_coverage
+        self._get_articles = get_articles
         self.loaded.connect(lambda: self.list.hide_unused_filters(["stale"]))
 
     def load(self, app: Application) -> Sequence[PressContactRow]:
@@ -84,15 +84,20 @@ class PressContactList(ListPage[PressContactRow]):
             _("Topics covered"): row.subjects,
             _("Frequency and deadline"): row.rhythm,
             _("Last exchange"): f"{format_date(row.last_on)}\n{warning}".strip(),
-            **self._summarize_coverage(lambda article: is_same_name(article.author, row.name)),
+            _("Press mentions"): self._format_articles(row),
         }
         # A newsroom's medium is already the title.
         subtitles = [_(row.kind.label), row.medium if row.name else "", row.area]
         return RecordSummary(row.display_name, subtitles, sections, _build_contact_pill(row))
 
+    def _format_articles(self, row: PressContactRow) -> str:
+        articles = [article for article in self._get_articles() if is_same_name(article.author, row.name)]
+        return "\n".join(f"{format_short_date(article.published_on)} · {article.title}" for article in articles)
+
     def list_actions(self, row: PressContactRow) -> list[MenuItem]:
-        copy = (_("Copy the address"), partial(copy_with_notice, self.context, row.email), bool(row.email))
-        return [self.get_edit_action(row), copy, self.get_delete_action(row)]
+        write = partial(self.context.go_to, WriteToPressRoute(row.id))
+        can_write = bool(row.email) and row.refused_on is None
+        return [(pgettext("mail", "Write"), write, self.permission if can_write else False), *super().list_actions(row)]
 
     def edit(self, row: PressContactRow | None) -> None:
         form = FormWidget(self.context, "press-contact", row)
@@ -112,12 +117,6 @@ class PressContactList(ListPage[PressContactRow]):
         subjects = form.add_text("subjects", _("Topics covered"), row.subjects if row else "", span=6)
         rhythm = form.add_text("rhythm", _("Frequency and deadline"), row.rhythm if row else "", span=6)
 
-        accepts_embargo = form.add_checkbox(
-            "accepts_embargo",
-            _("Embargoes"),
-            row.accepts_embargo if row else False,
-            text=_("Accepts embargoes"),
-        )
         refuses = form.add_checkbox(
             "refuses", _("Press releases"), bool(row and row.refused_on), text=_("No longer wanted")
         )
@@ -139,7 +138,6 @@ class PressContactList(ListPage[PressContactRow]):
                 area=area(),
                 subjects=subjects(),
                 rhythm=rhythm(),
-                accepts_embargo=accepts_embargo(),
                 refuses=refuses(),
                 heard_on=heard_on(),
             )
@@ -164,8 +162,7 @@ def _build_contact_pill(row: PressContactRow) -> PillSpec:
         return PillSpec(text=_("No e-mail"), tone="bad", sign="act")
     if row.is_stale:
         return PillSpec(text=_("Inactive for 3 years"), tone="warn", sign="part")
-    text = _("Accepted, with embargoes") if row.accepts_embargo else _("Receives releases")
-    return PillSpec(text=text, tone="ok", sign="done")
+    return PillSpec(text=_("Receives releases"), tone="ok", sign="done")
 
 
 def _format_contact_phone(row: PressContactRow) -> str:

@@ -6,21 +6,19 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from PySide6.QtCore import QUrl
+from PySide6.QtGui import QGuiApplication
 
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import (
-    NOTHING,
     format_date,
     format_year_containing,
 )
 from secretariat.core.roles import Permission
 from secretariat.features.press.commands import SavePressCoverage
-from secretariat.features.press.rows import CoverageRow, PressContactRow, ReleaseRow
+from secretariat.features.press.rows import CoverageRow, PressContactRow
 from secretariat.features.press.service import PressService
-from secretariat.features.press.text import format_coverage_counts
-from secretariat.features.press.ui.clipboard import copy_with_notice
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListPage
@@ -29,9 +27,6 @@ from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.open_external import open_external_url
 from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-
-CoverageSummarizer = Callable[[Callable[[CoverageRow], bool]], dict[str, str]]
-"""Builds the inspector section that lists the press mentions which pass a test."""
 
 
 class PressCoverageList(ListPage[CoverageRow]):
@@ -45,10 +40,9 @@ class PressCoverageList(ListPage[CoverageRow]):
     empty_title = N_("No press mention yet")
     empty_hint = N_("Add each article or broadcast. They are counted in the activity report.")
 
-    def __init__(self, context: UiContext, contacts: ListPage[PressContactRow], releases: ListPage[ReleaseRow]) -> None:
+    def __init__(self, context: UiContext, contacts: ListPage[PressContactRow]) -> None:
         super().__init__(context)
         self._contacts = contacts
-        self._releases = releases
 
     def load(self, app: Application) -> Sequence[CoverageRow]:
         return app.service(PressService).coverage()
@@ -61,10 +55,9 @@ class PressCoverageList(ListPage[CoverageRow]):
         columns.add_text("medium", _("Media outlet"), lambda row: row.medium, width=170, stretch=1, is_brief=True)
         columns.add_name("title", _("Title"), lambda row: row.title)
         columns.add_text("author", _("Written by"), lambda row: row.author, kind="muted", width=130, stretch=1)
-        columns.add_text("dispatch", _("Agency story used"), lambda row: row.dispatch, kind="muted", width=140)
+        columns.add_text("dispatch", _("Agency story used"), lambda row: row.dispatch, width=140, is_hidden=True)
         columns.add_text("link", _("Link"), lambda row: row.link, width=240, is_hidden=True)
-        columns.add_text("note", _("One-sentence summary"), lambda row: row.note, width=240, is_hidden=True)
-        columns.add_text("release", _("Press release"), lambda row: row.release, width=240, is_hidden=True)
+        columns.add_text("note", _("Note"), lambda row: row.note, width=240, is_hidden=True)
 
     def list_filters(self) -> list[tuple[str, str, Callable[[CoverageRow], bool]]]:
         def is_of_this_year(row: CoverageRow) -> bool:
@@ -75,28 +68,26 @@ class PressCoverageList(ListPage[CoverageRow]):
         return [("year", _("This year"), is_of_this_year)]
 
     def format_footer(self, rows: Sequence[CoverageRow]) -> str:
-        return format_coverage_counts(rows)
+        return ngettext("{count} press mention", "{count} press mentions", len(rows))
 
     def summarize(self, row: CoverageRow) -> RecordSummary:
-        sections = {
-            _("One-sentence summary"): row.note,
-            _("Agency story used"): row.dispatch,
-            _("Press release"): row.release,
-        }
+        sections = {_("Note"): row.note, _("Agency story used"): row.dispatch}
         return RecordSummary(row.title, [row.medium, format_date(row.published_on), row.author], sections)
 
     def list_actions(self, row: CoverageRow) -> list[MenuItem]:
-        open_link = partial(open_external_url, QUrl(row.link), partial(copy_with_notice, self.context, row.link))
+        open_link = partial(open_external_url, QUrl(row.link), partial(self._copy_link, row.link))
         return [(_("Read the article"), open_link, bool(row.link)), *super().list_actions(row)]
 
-    def edit(self, row: CoverageRow | None, release_id: int | None = None) -> None:
-        """Open the form of a press mention; a new one starts linked to the release ``release_id``."""
+    def _copy_link(self, link: str) -> None:
+        QGuiApplication.clipboard().setText(link)
+        self.context.notify(_("Copied: {text}", text=link))
+
+    def edit(self, row: CoverageRow | None) -> None:
         form = FormWidget(self.context, "coverage", row)
         contacts = self._contacts.rows
         media = [contact.medium for contact in contacts] + [article.medium for article in self.rows]
         authors = [contact.name for contact in contacts]
         dispatches = [article.dispatch for article in self.rows]
-        releases = [(None, NOTHING), *((release.id, release.title) for release in self._releases.rows)]
 
         title = form.add_text("title", _("Title"), row.title if row else "", required=True)
         form.add(
@@ -113,8 +104,7 @@ class PressCoverageList(ListPage[CoverageRow]):
         dispatch = form.add_text(
             "dispatch", _("Agency story used"), row.dispatch if row else "", suggestions=dispatches, span=6
         )
-        note = form.add_text("note", _("One-sentence summary"), row.note if row else "")
-        release = form.add_choice("release_id", _("Press release"), row.release_id if row else release_id, releases)
+        note = form.add_text("note", _("Note"), row.note if row else "")
 
         def build_command() -> SavePressCoverage:
             return SavePressCoverage(
@@ -127,7 +117,6 @@ class PressCoverageList(ListPage[CoverageRow]):
                 author=author(),
                 dispatch=dispatch(),
                 note=note(),
-                release_id=release(),
             )
 
         heading = _("Edit the press mention") if row else _("New press mention")

@@ -4,38 +4,42 @@ from __future__ import annotations
 
 import pytest
 
-from secretariat.features.press.routes import NewPressReleaseRoute
+from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.control_values import set_control_value
 from tests.helpers.ui.forms import find_open_form, open_press_page
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.windows import settle
 
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
 
 
-def test_a_release_is_written_with_todays_figures_and_opens_in_the_composer(
+def test_writing_to_the_press_opens_a_blank_message_to_all_the_contacts(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    demo_window.go_to(NewPressReleaseRoute())
-    settle(demo_window)
-    form = find_open_form(demo_window)
-    form.window().activateWindow()
-    assert "40 adhérents" in " ".join(form.value("text").split())
+    open_press_page(demo_window, "contacts").write_button.click()
+    user.wait()
+    composer = demo_window.current_page()
+    assert isinstance(composer, MailComposerPage)
+    assert composer.editing.is_open
 
-    user.type("Un titre")
-    user.press("Return")
-    user.type("Un chapeau")
+    user.type("Le forum a lieu le 9 juin.")
     user.press("Ctrl+Return")
-    release_view = demo_window.current_page().current_list.inspector  # type: ignore[attr-defined]
-    assert release_view.title.text() == "Un titre"
+    assert composer.correspondence is not None
+    assert composer.correspondence.body.strip() == "{{ greeting }}\n\nLe forum a lieu le 9 juin."
+    assert not composer.correspondence.obstacle
+    assert (len(composer.recipients.selected()), len(composer.recipients.exclusions())) == (5, 1)
 
-    release_view.buttons[0].click()
-    settle(demo_window)
-    letters = demo_window.current_page().correspondence  # type: ignore[attr-defined]
-    included = [recipient for recipient in letters.addressees if recipient.exclusion_reason is None]
-    assert letters.subtitle == "Un titre"
-    assert len(included) == 5
+
+def test_writing_from_a_contact_addresses_her_alone(demo_window: MainWindow, user: SimulatedUser) -> None:
+    contacts = open_press_page(demo_window, "contacts").contacts
+    journalist = next(row for row in contacts.rows if row.name == "Noémie Varlet")
+    contacts.select_row(journalist.id)
+    contacts.inspector.buttons[0].click()
+    user.wait()
+
+    composer = demo_window.current_page()
+    assert isinstance(composer, MailComposerPage)
+    assert [recipient.addressee.email for recipient in composer.recipients.selected()] == [journalist.email]
 
 
 def test_a_new_contact_takes_the_area_of_its_medium_and_the_delete_key_removes_it(

@@ -24,9 +24,6 @@ from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, W
 from secretariat.features.mail.rows import Addressee, ExtraRecipient, MailAttachment
 from secretariat.features.mail.rules.recipient_ids import find_unused_stand_in_id, has_party_record
 from secretariat.features.mail.templates import load_correspondence
-from secretariat.features.mail.text.member_templates import (
-    LETTER,
-)
 from secretariat.features.mail.ui.composer.data import (
     ComposerData,
     can_add_recipients,
@@ -302,7 +299,7 @@ class MailComposerPage(BaseComposerPage):
 
     def _start_first_step(self, text: Correspondence) -> None:
         """Lead the user to what a newly opened letter needs first: recipients, a text or the sender's details."""
-        starts_with_text = self._is_blank_message(text) and not self.context.opened.store.is_read_only
+        starts_with_text = text.is_blank and not self.context.opened.store.is_read_only
         if self.lacks_recipients and not starts_with_text:
             self.list.open_member_picker()
         else:
@@ -314,9 +311,6 @@ class MailComposerPage(BaseComposerPage):
             self.editing.open()
         elif text.remedy is ObstacleSource.SENDER:
             self.ask_sender_details()  # other letters ask when they are sent, but these cannot be
-
-    def _is_blank_message(self, text: Correspondence) -> bool:
-        return can_add_recipients(self.route) and text.kind == LETTER.name and LETTER.hint in text.body
 
     @property
     def lacks_recipients(self) -> bool:
