@@ -6,7 +6,7 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "closing", "ledger", "mail", "reports"),
+    depends_on=("association", "closing", "ledger", "mail", "members", "reports"),
     permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Press"),
