@@ -18,6 +18,13 @@ REVISIONS_OF_1_2_0 = ("0061", "0062")
 EARLIER_DATA: tuple[tuple[str, str], ...] = (
     # Members and mail
     # Money
+    ("bank_account", "shows_opening_early"),
+    ("due", "NOT is_accrued"),
+    ("due", "earned_on IS NOT NULL"),
+    ("due", "former_rules_until IS NOT NULL"),
+    ("due", "NOT allows_advance"),
+    ("payment", "kind = 'memo'"),
+    ("registration", "price_source IS NULL"),
     # Meetings
     # Other features
 )

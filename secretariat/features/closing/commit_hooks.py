@@ -85,9 +85,9 @@ class _FactExtractor:
     def iter_receivable_facts(self, row: _RowValues) -> Iterator[_Fact]:
         if row.kind in (ReceivableKind.CREDIT, ReceivableKind.VAT):  # these have no amount of their own
             return
-        subject = (row.id, row.booked_to or row.party_id, row.finance_category_id, row.event_id, row.is_accrued)
+        subject = (row.id, row.booked_to or row.party_id, row.finance_category_id, row.event_id)
         yield _Fact(row.called_on, (subject, row.reference, row.amount), "called_on")
-        yield _Fact(max(row.called_on, row.earned_on or row.starts_on), row.id)
+        yield _Fact(max(row.called_on, row.starts_on), row.id)
         yield _Fact(row.cancelled_on, (row.id, row.is_withdrawn, row.is_corrected))
 
         if row.kind == ReceivableKind.DUE:  # being late on a past date decided who could vote
@@ -95,7 +95,7 @@ class _FactExtractor:
         if row.called_on > self._until:
             yield _Fact(self._prepayment_dates.get(row.id), subject)
             if row.kind == ReceivableKind.DUE and row.id in self._prepayment_dates:  # its advance ends on that day
-                yield _Fact(row.earned_on or row.starts_on, row.id)
+                yield _Fact(row.starts_on, row.id)
 
     def iter_adjustment_facts(self, row: _RowValues) -> Iterator[_Fact]:
         yield _Fact(row.noted_on, (row.receivable_id, row.kind, row.amount, row.is_automatic, row.is_waiver))

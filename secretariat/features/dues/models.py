@@ -234,7 +234,7 @@ class OrderItem(Record):
     awaited_until: Mapped[date | None] = mapped_column(default=None)
     is_refunded: Mapped[bool] = mapped_column(default=False)
 
-    # For a membership or a class. Earlier versions kept neither its rate nor its price.
+    # For a membership or a class.
     rate: Mapped[str] = mapped_column(default="", server_default="")  # as the list writes it
     price: Mapped[Decimal | None] = mapped_column(Cents, default=None)  # without options or promotion code
     is_activity: Mapped[bool] = mapped_column(default=False, server_default=false())

@@ -102,7 +102,6 @@ class Registration(Record):
     ``price`` is the quoted total, including ``tariff`` and ``options`` (text answers by question); what is owed and
     paid is in the book, under ``receivable_id``. ``ticket`` is the number at a ticket site. ``listed_state`` is
     the last answer that an imported list gave and ``listed_at`` its time, so that an older list does not undo it.
-    ``price_source`` is None for a place from before migration 0051.
     """
 
     __tablename__ = "registration"
@@ -123,7 +122,7 @@ class Registration(Record):
     arrived_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
     is_walk_in: Mapped[bool] = mapped_column(default=False)
     price: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
-    price_source: Mapped[PriceSource | None] = mapped_column(EnumType(PriceSource), default=PriceSource.RATE)
+    price_source: Mapped[PriceSource] = mapped_column(EnumType(PriceSource), default=PriceSource.RATE)
     note: Mapped[str] = mapped_column(default="")
     channel: Mapped[RegistrationChannel] = mapped_column(
         EnumType(RegistrationChannel), default=RegistrationChannel.TYPED, server_default="typed"

@@ -85,7 +85,6 @@ def _select_gift_movements(session: Session, *conditions: ColumnElement[bool]) -
         .join(original, original.id == original_payment_id())
         .outerjoin(Party, Party.id == original.party_id)
         .where(is_booked(), category_id == load_category_id(session, CategoryKey.GIFTS), *conditions)
-        .where(Transaction.kind != TransactionKind.MEMO)
         .group_by(*keys, original.account_id)
         .order_by(Transaction.booked_on, original.id)
     )

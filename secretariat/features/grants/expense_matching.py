@@ -22,7 +22,7 @@ from secretariat.features.grants.queries.book import load_costs
 from secretariat.features.grants.rows import GrantExpenseRow, GrantRow
 from secretariat.features.grants.rules import ZERO, compute_grant_period
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
-from secretariat.features.ledger.models import FinanceCategory, MemoTransaction, Transaction
+from secretariat.features.ledger.models import FinanceCategory, Transaction
 from secretariat.features.ledger.mutations import replace_splits
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.recording import record_transaction
@@ -150,11 +150,8 @@ class ExpenseMatcher:
             raise UserError(N_("“{label}”: {why}"), label=line.label, why=str(error)) from error
 
     def _load_earlier_entry(self, line: ImportedExpense) -> Transaction | None:
-        """Load what an earlier table, or an earlier version, recorded under a line's label and year."""
-        session = self._unit.session
-        namesakes = [cost.id for cost in self._list_namesakes(line)]
-        memo = session.scalar(select(MemoTransaction).where(MemoTransaction.id.in_(namesakes)).limit(1))
-        return memo or session.scalar(select(Transaction).filter_by(operation=_build_key(line)))
+        """Load what an earlier table recorded under a line's label and year."""
+        return self._unit.session.scalar(select(Transaction).filter_by(operation=_build_key(line)))
 
     def _take(self, line: ImportedExpense, costs: list[GrantExpenseRow]) -> None:
         self._matches[line] = costs

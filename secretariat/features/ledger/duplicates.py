@@ -26,7 +26,7 @@ _TRANSFER_WINDOW = timedelta(days=10)  # delay in entering a transfer; instalmen
 _INCOME_WINDOW = timedelta(days=10)  # between the day of a payment and that of its bank line
 _GRANT_WINDOW = timedelta(days=15)
 _GRANT_NOTICE_WINDOW = timedelta(days=120)  # one entry may bear the date of the funder's notice, the other the bank's
-_RECEIVED_KINDS = (TransactionKind.PAYMENT, TransactionKind.OTHER, TransactionKind.MEMO)
+_RECEIVED_KINDS = (TransactionKind.PAYMENT, TransactionKind.OTHER)
 _SEPARATELY_PAID_KINDS = (ReceivableKind.TICKET, ReceivableKind.GRANT)
 _CHEQUE_NUMBER = func.ltrim(Transaction.cheque_number, "0")
 

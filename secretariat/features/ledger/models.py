@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import ForeignKey, Text, UniqueConstraint, false, true
+from sqlalchemy import ForeignKey, Text, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_, _
@@ -58,8 +58,6 @@ class Account(Record):
     opening_balance: Mapped[Decimal] = mapped_column(Cents, default=ZERO, server_default="0")
     opened_on: Mapped[date | None] = mapped_column(default=None)
     opening_counts_from: Mapped[date | None] = mapped_column(default=None)
-    # An upgrade sets this so that locked totals stay: the opening balance shows even before the account is in use.
-    shows_opening_early: Mapped[bool] = mapped_column(default=False, server_default=false())
     number: Mapped[str] = mapped_column(default="")
     currency: Mapped[str] = mapped_column(default="")  # empty stands for the association's
     is_closed: Mapped[bool] = mapped_column(default=False, server_default=false())
@@ -122,8 +120,7 @@ class Receivable(Record):
     ``ends_on`` give the period that it pays for, so it is earned from the later of ``called_on`` and ``starts_on``.
     ``counterparty`` names a debtor or creditor who is not in the directory. ``debited_on`` is the date of a planned
     direct debit. ``booked_to`` is the party recorded in locked accounts, if it has since been moved to another.
-    ``is_accrued`` is false for one that an upgrade found outside the accounts of a locked period: it counts only as it
-    is paid, on either basis. ``grant_id`` is no foreign key, because grants are an optional feature.
+    ``grant_id`` is no foreign key, because grants are an optional feature.
     """
 
     __tablename__ = "due"
@@ -152,17 +149,10 @@ class Receivable(Record):
     promised_on: Mapped[date | None] = mapped_column(default=None)
     debited_on: Mapped[date | None] = mapped_column(default=None)
     booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
-    is_accrued: Mapped[bool] = mapped_column(default=True, server_default=true())
     # It was cancelled by the program, not given up by a user.
     is_withdrawn: Mapped[bool] = mapped_column(default=False, server_default=false())
     # It was cancelled as a mistake, or by a credit note.
     is_corrected: Mapped[bool] = mapped_column(default=False, server_default=false())
-    # An upgrade sets these two so that locked totals stay: the date that replaces ``starts_on`` in the entries, and the
-    # last locked date, up to which a debt given up reduces its own category.
-    earned_on: Mapped[date | None] = mapped_column(default=None)
-    former_rules_until: Mapped[date | None] = mapped_column(default=None)
-    # An upgrade clears this on a due paid before its season in a locked period, so that its entries stay as they were.
-    allows_advance: Mapped[bool] = mapped_column(default=True, server_default=true())
     renewed_on: Mapped[date | None] = mapped_column(default=None)  # of a due made before its season
     bracket: Mapped[str] = mapped_column(default="")  # the headcount bracket of a due
     receipt_name: Mapped[str] = mapped_column(default="", server_default="")
@@ -375,12 +365,6 @@ class ClaimWaiver(Transaction):
     """Store that a creditor gave up a claim, which is settled by a gift. It has no account and its amount is zero."""
 
     __identity__ = TransactionKind.WAIVER
-
-
-class MemoTransaction(Transaction):
-    """Store money that an upgrade found in no account. It counts for its event or grant, but not in the accounts."""
-
-    __identity__ = TransactionKind.MEMO
 
 
 class Split(Record):

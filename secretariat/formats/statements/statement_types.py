@@ -45,14 +45,14 @@ class ParsedTransaction(NamedTuple):
     email: str = ""
     reference: str = ""
     payment_reference: str = ""
-    """The reference of one instalment of an order. Not in the fingerprint, which version 1.0.0 made without it."""
+    """The reference of one instalment of an order. Not in the fingerprint, since some exports lack it."""
     value_on: date | None = None
     details: OnlinePaymentDetails | None = None
     balance: int | None = None
     tariff: int | None = None
     """An order's price before options and promo code; used in the fingerprint, so that it does not depend on them."""
     campaign_type: str = ""
-    """HelloAsso's payment type. Not in the fingerprint, since earlier versions imported lines without it."""
+    """HelloAsso's payment type. Not in the fingerprint, since some exports lack it."""
     is_marked_credit: bool = False
     """Whether a structured file says, besides the sign of the amount, that this money was received."""
 

@@ -151,7 +151,7 @@ def test_money_booked_after_its_statement_or_year_gives_a_balance_warning(app: A
     rent_id = match_april_rent(app, last_day)
     assert describe_balance_check(app.service(BankService).detail().accounts[0])[0] == "ok"
 
-    # Earlier versions could book a matched transaction after its line.
+    # A line of a locked period is counted at a later date.
     with app.store.engine.begin() as connection:
         connection.execute(update(Transaction).filter_by(id=rent_id).values(booked_on=NOVEMBER))
 

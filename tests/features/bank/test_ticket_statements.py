@@ -117,7 +117,7 @@ def test_a_line_above_its_ticket_price_is_reported_and_does_not_overpay_the_tick
 
 
 def attach_export_to_statement(app: Application, *lines: str) -> None:
-    """Store the ticket export with the statement, as earlier versions did."""
+    """Store the ticket export with the statement, as if it had been read as a bank's file."""
     with app.store.write("Sample") as unit:
         digest = store_attachment(
             unit.session, encode_lines(HELLOASSO, *lines), file_name="billets.csv", media_type="text/csv"

@@ -292,7 +292,7 @@ UNLOCKED_COLUMNS = {
     "campaign": {"ends_on", "due_on", "closed_on", "sent_on"},
     "invoice": {"due_on"},
     "payment": {"reserved_on", "paid_on", "cancelled_on", "deposit_from"},
-    "due": {"renewed_on", "ends_on", "promised_on", "debited_on", "full_amount", "former_rules_until"},
+    "due": {"renewed_on", "ends_on", "promised_on", "debited_on", "full_amount"},
 }
 """Dates and amounts on which no figure of the accounts depends."""
 

@@ -209,14 +209,8 @@ def test_known_order_under_another_name_adds_no_money(club: Club) -> None:
     assert club.figures()["HelloAsso"] == 120
 
 
-def test_order_imported_without_its_reference_is_not_counted_again_by_the_payments_list(club: Club) -> None:
-    club.import_members_as_before(FAMILY_ORDER)
-    club.import_payments(FAMILY_ORDER)
-    assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
-
-
 def test_order_imported_without_its_reference_is_not_counted_again_by_both_lists(club: Club) -> None:
-    club.import_members_as_before(FAMILY_ORDER)
+    club.import_ordinary_list(FAMILY_ORDER)
 
     club.import_members(FAMILY_ORDER, with_gifts=False)
     assert club.figures() == {"Banque": 160, "Cotisations": 160}
@@ -258,15 +252,15 @@ def test_renewal_with_a_code_keeps_a_lasting_discount(club: Club) -> None:
         assert [(discount.percent, discount.year) for discount in load_discounts(unit.session).values()] == [(10, None)]
 
 
-def test_payout_of_a_former_import_is_in_the_bank_once_if_it_comes_before_the_new_list(club: Club) -> None:
-    club.import_members_as_before(FAMILY_ORDER)
+def test_payout_of_an_ordinary_list_is_in_the_bank_once_if_it_comes_before_the_new_list(club: Club) -> None:
+    club.import_ordinary_list(FAMILY_ORDER)
     import_payout(club.app, OCTOBER, 170)
     club.import_members(FAMILY_ORDER, with_gifts=False)
     assert club.figures() == {"Banque": 170, "HelloAsso": 160 - 170, "Cotisations": 160}
 
 
-def test_payout_of_a_former_import_is_in_the_bank_once_if_it_comes_after_the_new_list(club: Club) -> None:
-    club.import_members_as_before(FAMILY_ORDER)
+def test_payout_of_an_ordinary_list_is_in_the_bank_once_if_it_comes_after_the_new_list(club: Club) -> None:
+    club.import_ordinary_list(FAMILY_ORDER)
     club.import_members(FAMILY_ORDER, with_gifts=False)
     import_payout(club.app, OCTOBER, 170)
     assert club.figures() == {"Banque": 170, "HelloAsso": 160 - 170, "Cotisations": 160}
@@ -274,7 +268,7 @@ def test_payout_of_a_former_import_is_in_the_bank_once_if_it_comes_after_the_new
 
 def count_an_order_twice(club: Club) -> SampleOrder:
     order = FAMILY_ORDER._replace(gift=0)
-    club.import_members_as_before(order._replace(reference=0))
+    club.import_ordinary_list(order)
     club.import_payments(order)
     accept_first_proposals(club.app, *club.bank.unmatched_lines())
     assert club.figures()["credits"] == 160

@@ -93,13 +93,13 @@ def test_the_sheet_of_an_event_without_registrations_has_one_page(app: Applicati
 
 
 def test_the_sheet_is_written_when_a_stored_name_has_line_breaks(app: Application, tmp_path: Path) -> None:
-    """Test that the sheet is written whatever names an older file holds."""
+    """Test that the sheet is written whatever names the file holds."""
     event_id = app.events.create_event(draft())
     app.events.register(
         RegisterParticipant(event_id=event_id, name="Paul\nMartin", organisation_name="Quai\nLibre\nDioptrix")
     )
 
-    # Registering removes line breaks, so they are written directly, as an older file may hold them.
+    # Registering removes line breaks, so they are written directly.
     with app.store.write("Old") as unit:
         from secretariat.features.events.models import Registration
 

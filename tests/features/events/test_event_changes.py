@@ -14,7 +14,6 @@ from secretariat.core.questions import answering
 from secretariat.db.change_feed import Changes
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import EditRegistration, SetTicketTypes
-from secretariat.features.events.models import Registration
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.repetition import Frequency
@@ -121,18 +120,6 @@ def test_a_place_offered_on_the_attendance_list_stays_free(app: Application) -> 
 
     edit_meal(app, meal, member_price=Decimal(25))
     assert list_balances(app, meal) == [0]
-
-
-def test_a_place_without_a_price_source_follows_a_new_price_only_if_it_had_the_former_one(app: Application) -> None:
-    meal = create_meal(app, price=20)
-    edit_place(app, app.events.registrations(meal)[0], price=Decimal(0))
-
-    with app.store.write("Upgrade") as unit:
-        for place in unit.session.query(Registration).all():
-            place.price_source = None
-
-    edit_meal(app, meal, 30)
-    assert list_balances(app, meal) == [0, 30]
 
 
 def test_the_following_sessions_take_a_new_price_and_a_new_option(app: Application) -> None:

@@ -19,14 +19,13 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.commands import SaveTreasurerComment
-from secretariat.features.ledger.models import Receivable, ReceivableAdjustment
+from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.report_tables import build_printed_tables
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules.kinds import AccountingBasis, AdjustmentKind, CategoryKey, CategoryKind
 from secretariat.formats.table_reader import read_table
-from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club
 from tests.helpers.club_year import LATER_DAY, add_debt, enter_club_year, find_category, record, settle_debt
 from tests.helpers.proofreading import extract_pdf_text
@@ -175,15 +174,6 @@ def test_a_mistaken_sale_of_a_locked_year_lowers_the_income(cluster: Application
     for sale in sales:
         cluster.ledger.cancel_receivable(sale)
     assert read_amounts(cluster.ledger.report(2027)) == {CategoryKey.SERVICES: -130}
-
-
-def test_a_debt_given_up_in_a_period_locked_before_the_upgrade_still_reduces_its_category(cluster: Application) -> None:
-    sale = add_debt(cluster, "100", CategoryKey.SERVICES, date(2026, 11, 2))
-    with on_day(cluster, date(2027, 2, 1)):
-        cluster.ledger.cancel_receivable(sale, cluster.today)
-    with cluster.store.write("Upgrade") as unit:
-        unit.get(Receivable, sale).former_rules_until = date(2027, 3, 31)
-    assert read_amounts(cluster.ledger.report(2027)) == {CategoryKey.SERVICES: -100}
 
 
 def test_an_unpaid_bill_is_to_pay_and_is_an_expense_on_the_accrual_basis_only(cluster: Application) -> None:

@@ -47,13 +47,10 @@ class Club:
         while proposed := [row for row in self.bank.unmatched_lines() if row.proposals]:
             accept_first_proposals(self.app, proposed[0])
 
-    def import_members_as_before(self, order: SampleOrder) -> None:
-        """Leave what version 1.0.0 did: a payment per member in the bank account, and the reference in a field."""
-        former = build_members_list(order, with_gifts=False).replace("Référence commande".encode(), b"Lot")
-        import_members_list(self.app, former)
-        with self.app.store.write() as unit:
-            for party in unit.session.scalars(select(Party)):
-                party.extra = {"Référence commande": str(order.reference)}
+    def import_ordinary_list(self, order: SampleOrder) -> None:
+        """Import an order without its reference, which leaves a card payment per member in the bank account."""
+        content = build_members_list(order, with_gifts=False).replace("Référence commande".encode(), b"Lot")
+        import_members_list(self.app, content)
 
     def find(self, first_name: str) -> int:
         with self.app.store.read() as unit:

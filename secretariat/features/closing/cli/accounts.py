@@ -35,7 +35,7 @@ def add_commands(commands: Subparsers) -> None:
         "--without",
         action="append",
         default=[],
-        choices=[*(document.value for document in AccountingDocumentKind), "places"],  # older scripts name this list
+        choices=[document.value for document in AccountingDocumentKind],
         help=_("leave out this document"),
     )
 

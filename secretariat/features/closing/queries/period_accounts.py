@@ -42,9 +42,6 @@ from secretariat.features.ledger.rules.periods import (
     list_years_since,
 )
 
-_FIGURES_PREFIX = "2-"
-"""Start of the hash of entries derived from the one book; the hash of an older export cannot be compared with it."""
-
 
 def load_period_accounts(session: Session, span: AccountingPeriod | None, today: date) -> PeriodAccounts:
     """Derive a period's entries, lists, totals and issues, in a constant number of SQL statements.
@@ -69,8 +66,7 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
     figures = _hash_entries(entries)
 
     def is_outdated(export: AccountantExport) -> bool:
-        is_comparable = lock is None or export.figures.startswith(_FIGURES_PREFIX)
-        return export.is_withdrawn or (is_comparable and export.figures != figures)
+        return export.is_withdrawn or export.figures != figures
 
     accounts = PeriodAccounts(
         association=association,
@@ -146,4 +142,4 @@ def _hash_entries(entries: Sequence[AccountingEntry]) -> str:
     for entry in entries:
         for line in entry.lines:
             digest.update(f"{entry.on} {entry.piece} {line.account} {line.party_id} {line.amount:.2f}\n".encode())
-    return _FIGURES_PREFIX + digest.hexdigest()
+    return digest.hexdigest()

@@ -132,22 +132,22 @@ def _load_parts(session: Session, due_ids: Sequence[int]) -> dict[int, _DueParts
 
 
 def _split_from_enrolments(session: Session, by_due: dict[int, _DueParts]) -> None:
-    """Fill in the dues without stored lines: those that are only a rate, and those made by an earlier version."""
+    """Fill in the dues without stored lines: those that are only a rate, and those whose lines an unmerge removed."""
     for parts in by_due.values():
         parts.priced = [(ShareKey(parts.holder_id), parts.price)]
 
     has_activities = exists().where(EnrolmentActivity.enrolment_id == Enrolment.id)
     is_more_than_rate = has_activities | (Enrolment.surcharge != ZERO)
-    older_ids = set(session.scalars(select(Enrolment.due_id).where(Enrolment.due_id.in_(by_due), is_more_than_rate)))
-    if not older_ids:
+    split_ids = set(session.scalars(select(Enrolment.due_id).where(Enrolment.due_id.in_(by_due), is_more_than_rate)))
+    if not split_ids:
         return
 
-    is_older = Due.id.in_(older_ids)
+    is_split = Due.id.in_(split_ids)
     currency = load_currency(session)
-    enrollees = load_enrollees_by_due(session, LATEST, is_older)
+    enrollees = load_enrollees_by_due(session, LATEST, is_split)
     joining_dates = _load_joining_dates(session, enrollees.keys())
 
-    dues = select(Due, Campaign.prorata, Scale).select_from(Due).join(Campaign).join(Scale).where(is_older)
+    dues = select(Due, Campaign.prorata, Scale).select_from(Due).join(Campaign).join(Scale).where(is_split)
     for due, prorata, scale in session.execute(dues):
         dates = joining_dates[due.id]
         members = [replace(member, joined_on=dates.get(member.party_id)) for member in enrollees.get(due.id, ())]

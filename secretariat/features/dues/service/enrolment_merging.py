@@ -134,7 +134,7 @@ def repair_enrolments(unit: WriteUnit) -> None:
     has_holder = exists().where(Enrolment.due_id == Due.id, Enrolment.party_id == Due.party_id)
     orphans = select(Due, Campaign.year).join(Campaign).where(Due.cancelled_on.is_(None), ~has_holder)
     for due, year in session.execute(orphans).all():
-        # A merge made before enrolments existed leaves the enrolment with the kept record.
+        # The kept record may still be enrolled on this due, which only a household can share.
         if not unit.get(Category, due.category_id).is_per_household:
             for other in load_records_by(session, Enrolment.due_id, due.id):
                 delete_enrolment(unit, other)

@@ -18,10 +18,7 @@ from secretariat.features.ledger.receiving import name_payer
 
 
 def file_freed_advances(unit: WriteUnit) -> set[int]:
-    """File each such payment under the member, since an advance is its payment's party's; return those members.
-
-    This covers the advances that earlier versions left to nobody, and not only those of the current action.
-    """
+    """File each such payment under the member, since an advance is its payment's party's; return those members."""
     member_ids = set()
     for credit in load_credits(unit.session, [UNKNOWN_PAYER_ID]).get(UNKNOWN_PAYER_ID, ()):
         payment = unit.get(Transaction, credit.allocation.payment_id)

@@ -14,7 +14,7 @@ from secretariat.features.dues.queries.online_orders import (
     OnlineOrder,
     load_orders,
 )
-from secretariat.features.dues.service.former_order_imports import FormerOrderImports
+from secretariat.features.dues.service.listed_card_payments import ListedCardPayments
 from secretariat.features.dues.service.order_book import OrderBook
 from secretariat.features.dues.service.order_instalments import OrderInstalments
 from secretariat.features.dues.service.order_money import (
@@ -44,7 +44,7 @@ class OrderRecorder:
         self._book = OrderBook(unit)
         self._orders = load_orders(unit.session)
         self._instalments = OrderInstalments(unit, self._book)
-        self._former_imports = FormerOrderImports(unit, self._book, self._orders)
+        self._listed_payments = ListedCardPayments(unit, self._book, self._orders)
 
     @property
     def notes(self) -> list[str]:
@@ -74,7 +74,7 @@ class OrderRecorder:
                 raise UserError(N_("Somebody has just imported these orders. Import the file again."))
 
         recorded_ids = {item.payment_id for new in listed for item in new.items if item.payment_id}
-        self._former_imports.cover_payouts(recorded_ids)
+        self._listed_payments.cover_payouts(recorded_ids)
         self._refund_listed_items(refunded_item_ids)
 
         for order, new in zip(orders, listed, strict=True):
@@ -85,7 +85,7 @@ class OrderRecorder:
         released = self._release_for_new_items(orders)
         for order, new, payments in zip(orders, listed, released, strict=True):
             if payments:
-                self._former_imports.cancel_duplicates(new, recorded_ids)
+                self._listed_payments.cancel_duplicates(new, recorded_ids)
             for payment in payments:
                 splits = self._give_to_items(order, payment)
                 self._book.refile(order, payment, splits)
@@ -148,10 +148,7 @@ class OrderRecorder:
             if reference and (paid_on, amount) not in [(known.paid_on, known.amount) for known in order.refunds]:
                 order.refunds.append(self._unit.add(OrderRefund(reference=reference, paid_on=paid_on, amount=amount)))
 
-        self._former_imports.recognise_orders()
         for order in self._orders.values():
-            if order.place_ids:
-                self._former_imports.remove_ticket_duplicates(order)
             if order.items and (order.waiting_lines or order.refunds):
                 for part in order.split_by_ticket():
                     self._instalments.follow_payments_list(part)

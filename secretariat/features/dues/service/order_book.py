@@ -343,7 +343,7 @@ class OrderBook:
         income = self._unit.get(Transaction, match.transaction_id)
         if income.kind is not TransactionKind.OTHER or income.amount <= 0 or income.account_id is None:
             return
-        if not (drafts := self.load_plain_splits(income)):
+        if not (drafts := self._load_plain_splits(income)):
             return
 
         payment = self._receive(order, income.paid_on, self._find_debtor_id(order), drafts)
@@ -352,9 +352,9 @@ class OrderBook:
         match.transaction_id = payment.id
         self._session.flush()
 
-        self.take_back(income, drafts, _("Replaced by payment {number}", number=payment.number))
+        self._take_back(income, drafts, _("Replaced by payment {number}", number=payment.number))
 
-    def load_plain_splits(self, transaction: Transaction) -> list[SplitDraft]:
+    def _load_plain_splits(self, transaction: Transaction) -> list[SplitDraft]:
         """Load a transaction's splits if they all go to categories and nothing was refunded; else none."""
         splits = load_records_by(self._session, Split.transaction_id, transaction.id)
         is_refunded = find_record_by(self._session, Transaction.payment_id, transaction.id) is not None
@@ -362,7 +362,7 @@ class OrderBook:
             return []
         return [SplitDraft(split.amount, category_id=split.category_id, event_id=split.event_id) for split in splits]
 
-    def take_back(self, transaction: Transaction, splits: Sequence[SplitDraft], description: str) -> None:
+    def _take_back(self, transaction: Transaction, splits: Sequence[SplitDraft], description: str) -> None:
         """Delete a transaction or, if it is locked, offset it on the first open day."""
         if transaction.paid_on >= self.open_on:
             delete_transaction(self._unit, transaction)

@@ -44,7 +44,7 @@ def load_event_kinds(session: Session) -> tuple[EventKindRow, ...]:
     member_kind = load_member_kind(session)
     has_commissions = "volunteering" in load_enabled_features(session)
     renamed = {record.delivered: record for record in records}
-    taken_names = {group_key(record.name) for record in records}  # an older file may have its own « Stage »
+    taken_names = {group_key(record.name) for record in records}  # a name is free while its kind is not offered
     for kind in EventKind:
         is_used = build_kind_key(kind, None) in counts
         is_suited = has_commissions if kind is EventKind.COMMISSION else is_kind_suited(kind, member_kind)

@@ -205,8 +205,8 @@ def _is_at_rate(place: Registration, prices: EventPrices, rate: Decimal) -> bool
     if place.price_source in (PriceSource.HAND, PriceSource.ORDER):
         return False
 
-    # In an older file, or with a tariff or an option that is gone, only the amount can tell.
-    if place.price_source is None or not prices.lists_choices(place.tariff, place.options or {}):
+    # With a tariff or an option that is gone, only the amount can tell.
+    if not prices.lists_choices(place.tariff, place.options or {}):
         return place.price == rate
     return True
 

@@ -29,7 +29,6 @@ from secretariat.features.grants.rules import ZERO, compute_overclaimed_amount, 
 from secretariat.features.ledger.models import (
     FinanceCategory,
     GrantReceivable,
-    MemoTransaction,
     Receivable,
     ReceivableAdjustment,
     Split,
@@ -39,7 +38,7 @@ from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.conditions import is_booked, select_splits
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.rows.book import TransactionFilter, TransactionRow
-from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind, TransactionKind
+from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Task
 
@@ -202,7 +201,7 @@ def _build_expense_row(
         number=number,
         label=expense.description or expense.destinations,
         year=year,
-        on=None if expense.kind is TransactionKind.MEMO else expense.booked_on,
+        on=expense.booked_on,
         category=expense.destinations,
         paid=paid,
         parts=parts,
@@ -213,13 +212,12 @@ def _build_expense_row(
 
 
 def _load_expenses(session: Session, first_on: date, closed_on: date, shared_ids: set[int]) -> list[TransactionRow]:
-    """Load, oldest first, the expenses paid during a grant or soon after, its memos, and those with these ids."""
+    """Load, oldest first, the expenses paid during a grant or soon after, and those with these ids."""
     last_on = add_months(closed_on, _LATE_PAYMENT_MONTHS)
     chosen = TransactionFilter(category_kind=CategoryKind.EXPENSE)
     rows = load_transaction_rows(session, replace(chosen, first_on=first_on, last_on=last_on))
 
-    memos = select(MemoTransaction.id).where(MemoTransaction.booked_on.between(first_on, closed_on))
-    if ids := shared_ids.union(session.scalars(memos)).difference(row.id for row in rows):
+    if ids := shared_ids.difference(row.id for row in rows):
         rows += load_transaction_rows(session, replace(chosen, ids=tuple(ids)))
     return sorted((row for row in rows if row.share), key=lambda row: (row.booked_on, row.id))
 

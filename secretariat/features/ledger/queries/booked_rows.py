@@ -208,8 +208,6 @@ def _build_conditions(
         conditions.append(Transaction.id.in_(settling.where(*split_conditions)))
     elif chosen.figure not in FIGURE_TARGETS:
         conditions.append(Transaction.kind != TransactionKind.REALLOCATION)
-    if not (chosen.event_id or chosen.grant_id or chosen.receivable_id):
-        conditions.append(Transaction.kind != TransactionKind.MEMO)
 
     if chosen.account_id is not None:
         transfers = of_splits.where(Split.account_id == chosen.account_id)

@@ -48,7 +48,6 @@ from secretariat.features.ledger.rules.kinds import (
     BookFigure,
     CategoryKey,
     ReceivableKind,
-    TransactionKind,
 )
 
 
@@ -105,9 +104,7 @@ def load_entries(
 
 def load_money_held(session: Session, on: date) -> Decimal:
     """Load the credits and advance dues on a date: money that came in, but is no income yet even on the cash basis."""
-    is_concerned = (Receivable.kind == ReceivableKind.CREDIT) | (
-        func.coalesce(Receivable.earned_on, Receivable.starts_on) > on
-    )
+    is_concerned = (Receivable.kind == ReceivableKind.CREDIT) | (Receivable.starts_on > on)
     is_paid = Receivable.id.in_(select_splits(Split.receivable_id).where(Transaction.booked_on <= on))
     receivables = _load_receivables(session, is_concerned, is_paid)
     splits = _load_splits(session, on, Split.receivable_id.in_(select(Receivable.id).where(is_concerned)))
@@ -134,7 +131,7 @@ def _derive_entries(
 
 def _is_active_between(first_on: date, last_on: date) -> ColumnElement[bool]:
     """Build the SQL condition that something happens to a receivable between two dates."""
-    days = (Receivable.called_on, Receivable.starts_on, Receivable.earned_on, Receivable.cancelled_on)
+    days = (Receivable.called_on, Receivable.starts_on, Receivable.cancelled_on)
     sources = (
         select_splits(Split.receivable_id).where(Transaction.booked_on.between(first_on, last_on)),
         select(ReceivableAdjustment.receivable_id).where(ReceivableAdjustment.noted_on.between(first_on, last_on)),
@@ -163,12 +160,9 @@ def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dic
             receivable.grant_id,
             receivable.amount,
             receivable.called_on,
-            func.coalesce(receivable.earned_on, receivable.starts_on),
+            receivable.starts_on,
             receivable.cancelled_on,
             receivable.is_withdrawn | receivable.is_corrected,
-            receivable.is_accrued,
-            receivable.former_rules_until,
-            receivable.allows_advance,
         )
         .outerjoin_from(Receivable.__table__, Transaction.__table__, payment.id == receivable.payment_id)
         .where(*conditions)
@@ -235,7 +229,7 @@ def _load_splits(session: Session, last_on: date, *conditions: ColumnElement[boo
         )
         .join_from(Split.__table__, Transaction.__table__, transaction.id == split.transaction_id)
         .outerjoin(original_table, original.id == transaction.payment_id)
-        .where(transaction.booked_on <= last_on, transaction.kind != TransactionKind.MEMO, *conditions)
+        .where(transaction.booked_on <= last_on, *conditions)
         .order_by(transaction.booked_on, transaction.id, split.id)
     )
     return list(map(BookedSplit._make, session.execute(query).all()))

@@ -54,8 +54,8 @@ _CAUSE_LABELS = {
 def load_transaction_rows(session: Session, chosen: TransactionFilter) -> tuple[TransactionRow, ...]:
     """Load the transactions that count and match a filter, latest first.
 
-    A reallocation moves no money, so it is listed only under what it concerns. A memo is listed only for its event,
-    its grant or its receivable. The shares of a figure of the financial report add up to it, with expenses negative.
+    A reallocation moves no money, so it is listed only under what it concerns. The shares of a figure of the
+    financial report add up to it, with expenses negative.
     """
     if not chosen.is_report_figure:
         return load_booked_rows(session, chosen)

@@ -33,7 +33,7 @@ class InvoiceRow:
     cancelled_issue_on: date | None  # issue date of the invoice that this credit note cancels
     cancelled_by: str
     traders: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)  # seller and buyer, where VAT is charged
-    received: tuple[Decimal, date | None] | None = None  # (paid at issue, last payment date); None on older invoices
+    received: tuple[Decimal, date | None] | None = None  # (paid at issue, last payment date); None after an erasure
     held: Decimal = Decimal(0)  # what cheques kept for later covered at issue
 
     @property

@@ -161,9 +161,6 @@ class ReceivableHistory:
     earned_on: date
     cancelled_on: date | None
     is_withdrawn: bool  # cancelled without being given up
-    is_accrued: bool
-    former_rules_until: date | None
-    allows_advance: bool
     changes: list[AmountChange] = field(default_factory=list)
     invoices: list[InvoiceIssue] = field(default_factory=list)
     splits: list[BookedSplit] = field(default_factory=list)
@@ -186,7 +183,7 @@ class ReceivableHistory:
     def is_advance(self, on: date) -> bool:
         """Return whether the money held on a date pays a due whose season has not started."""
         # Otherwise a club's result would depend on whether its members renew in June or in September (decision 070).
-        return on < self.earned_on and self.kind is ReceivableKind.DUE and self.allows_advance
+        return on < self.earned_on and self.kind is ReceivableKind.DUE
 
     def compute_amount(self, on: date) -> Decimal:
         """Return the adjusted amount on a date, whether or not it is called or cancelled."""

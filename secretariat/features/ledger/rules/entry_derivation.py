@@ -95,9 +95,8 @@ def build_entries(
     advances: list[BookEntry] = []
     postings_by_split: dict[int, list[Posting]] = {}
     for receivable in receivables.values():
-        is_accrued = settings.basis is AccountingBasis.ACCRUAL and receivable.is_accrued
         if receivable.kind not in _WITHOUT_CATEGORY:
-            if not is_accrued:
+            if settings.basis is AccountingBasis.CASH:
                 entries += _post_as_paid(receivable, settings.currency, postings_by_split)
                 continue
             entries += _iter_accrual_entries(receivable, settings)
@@ -205,7 +204,7 @@ def _list_accrual_steps(
         net_before = before.debt + before.vat
         lost += max(ZERO, net_before - (owed - tax))
 
-    issued = [invoice for invoice in receivable.invoices if invoice.on == on and _has_new_rules(receivable, on)]
+    issued = [invoice for invoice in receivable.invoices if invoice.on == on]
     steps = []
     for invoice in issued[:-1]:
         if invoice.tax is None:  # a credit note cancels everything
@@ -230,16 +229,11 @@ def _list_differences(
     return [(target, after - former) for target, former, after in zip(targets, before, now, strict=True)]
 
 
-def _has_new_rules(receivable: ReceivableHistory, on: date) -> bool:
-    """Return whether a date is after the locked period whose entries an upgrade kept as they were."""
-    return receivable.former_rules_until is None or on > receivable.former_rules_until
-
-
 def _is_given_up_late(receivable: ReceivableHistory, on: date, years: FinancialYears) -> bool:
     """Return whether a user gave up some of a debt on a date, in a later financial year than the one that earned it."""
     earned_on = max(receivable.earned_on, receivable.called_on)
     is_later = on > earned_on and years.find_start(on) > earned_on
-    if not is_later or receivable.amount < 0 or not _has_new_rules(receivable, on):
+    if not is_later or receivable.amount < 0:
         return False
     if on == receivable.cancelled_on:
         return not receivable.is_withdrawn

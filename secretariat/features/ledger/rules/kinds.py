@@ -104,10 +104,9 @@ class TransactionKind(enum.StrEnum):
     REVERSAL = "reversal"
     REALLOCATION = "reallocation"
     WAIVER = "waiver"
-    MEMO = "memo"
 
 
-EDITABLE_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT, TransactionKind.MEMO)
+EDITABLE_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT)
 """Kinds of transaction that a user may correct or delete directly; the others follow from payments."""
 
 

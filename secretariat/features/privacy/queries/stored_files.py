@@ -73,9 +73,9 @@ def load_digests_in_use(session: Session) -> set[str]:
 
 
 def load_online_statements_with_files(scan: PersonalDataScan) -> dict[int, Values]:
-    """Load the payment-site statements whose source file an earlier version stored.
+    """Load the payment-site statements whose source file was stored, because it was read as a bank's.
 
-    These files contain form answers, and no law requires keeping them.
+    These files may contain form answers, and no law requires keeping them.
     """
     query = (
         select(BankStatement.id)

@@ -234,9 +234,7 @@ def test_the_form_requires_the_start_and_end_times(screen: Screen) -> None:
 
 
 @pytest.mark.parametrize("year", [2, 9999])
-def test_an_event_that_an_older_file_dates_absurdly_is_shown_and_corrected(
-    screen: Screen, app: Application, year: int
-) -> None:
+def test_an_event_with_an_absurd_date_is_shown_and_corrected(screen: Screen, app: Application, year: int) -> None:
     from secretariat.features.events.models import Event
 
     page = screen.page

@@ -77,7 +77,7 @@ class PlannedRegistration:
     is_payers_email: bool = False
     state: RegistrationState
     price: Decimal = ZERO
-    price_source: PriceSource | None = PriceSource.RATE
+    price_source: PriceSource = PriceSource.RATE
     paid: Decimal = ZERO
     at_bank: Decimal = ZERO
     by_ticket: Mapping[str, Decimal] = field(default_factory=dict)

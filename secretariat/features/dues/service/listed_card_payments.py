@@ -1,0 +1,94 @@
+"""Make an online order count once when an ordinary list of members, without references, recorded it first."""
+
+from collections.abc import Collection, Mapping
+from datetime import date
+from functools import cached_property
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
+from secretariat.db.statement_cache import find_record_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.dues.models import LIST_OPERATION_PREFIX
+from secretariat.features.dues.queries.online_orders import (
+    OnlineOrder,
+    UnlinkedPayment,
+    load_unlinked_payments,
+)
+from secretariat.features.dues.service.order_book import OrderBook
+from secretariat.features.dues.service.order_money import (
+    sum_row_amounts,
+)
+from secretariat.features.ledger.bank_models import BankMatch
+from secretariat.features.ledger.models import Account, Payment, Transaction
+from secretariat.features.ledger.queries.accounts import load_account_balances
+from secretariat.features.ledger.reversals import reverse_payment
+from secretariat.features.ledger.rules.kinds import (
+    AccountKind,
+    PaymentMethod,
+)
+
+
+class ListedCardPayments:
+    """The card payments that ordinary lists recorded. ``orders`` are all the known ones, by reference."""
+
+    def __init__(self, unit: WriteUnit, book: OrderBook, orders: Mapping[str, OnlineOrder]) -> None:
+        self._unit = unit
+        self._session = unit.session
+        self._book = book
+        self._orders = orders
+
+    @cached_property
+    def _unlinked(self) -> dict[int, list[UnlinkedPayment]]:
+        return load_unlinked_payments(self._session, self._orders.values())
+
+    def cover_payouts(self, payment_ids: Collection[int]) -> None:
+        """Take out of the bank account the orders that an ordinary list put there, if their payout is there too."""
+        payments = [self._unit.get(Payment, payment_id) for payment_id in sorted(payment_ids)]
+        payments = [payment for payment in payments if _is_from_ordinary_list(payment) and self._is_untouched(payment)]
+        online = find_record_by(self._session, Account.kind, AccountKind.ONLINE) if payments else None
+        if online is None or load_account_balances(self._session)[online.id] >= 0:
+            return
+
+        first_on = online.opened_on or date.min
+        moved = [payment for payment in payments if payment.account_id != online.id and payment.paid_on >= first_on]
+        for payment in moved:
+            payment.account_id = online.id
+        if moved:
+            note = _(
+                "Online payments of {amount} were moved from the bank to the account “{name}”, so that their payout "
+                "does not count them again.",
+                amount=format_money(sum_row_amounts(moved), self._book.currency),
+                name=online.display_name,
+            )
+            self._book.notes.append(note)
+
+    def cancel_duplicates(self, order: OnlineOrder, recorded_ids: Collection[int]) -> None:
+        """Cancel what an ordinary list recorded for an order that the list of payments paid again."""
+        unlinked = self._unlinked
+        for item in order.items:
+            if item.party_id is None:  # a gift
+                continue
+            for payment, _year, _amount in unlinked.get(item.party_id, ()):
+                is_same = (payment.paid_on, payment.amount) == (item.ordered_on, item.amount)
+                if not (is_same and _is_from_ordinary_list(payment)) or payment.id in recorded_ids:
+                    continue
+                if self._is_untouched(payment):
+                    reverse_payment(self._unit, payment, _("Counted twice"), self._book.today)
+                    note = _("Order {order} was counted twice. Payment {number} was cancelled.")
+                else:
+                    note = _("Order {order} seems to be counted twice. Check payment {number}.")
+                self._book.notes.append(note.format(order=order.reference, number=payment.number))
+                break
+
+    def _is_untouched(self, payment: Payment) -> bool:
+        """Return whether no lock, statement or later transaction depends on a payment."""
+        if payment.paid_on < self._book.open_on or payment.is_cleared:
+            return False
+        links = (Transaction.payment_id, BankMatch.transaction_id)
+        return not any(find_record_by(self._session, link, payment.id) for link in links)
+
+
+def _is_from_ordinary_list(payment: Payment) -> bool:
+    """Return whether a card payment that still counts came from a list that was read without its orders."""
+    is_listed = (payment.operation or "").startswith(LIST_OPERATION_PREFIX)
+    return is_listed and payment.method is PaymentMethod.CARD and payment.cancelled_on is None
