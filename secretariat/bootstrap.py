@@ -15,8 +15,10 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import find_other_database_files, is_backup
 from secretariat.db.engines import is_server
 from secretariat.db.errors import ReadOnlyError
+from secretariat.db.file_checks import check_file_not_earlier, read_file_revision
 from secretariat.db.file_encryption import confirm_file_protection
 from secretariat.db.key_history import remember_file_key
+from secretariat.db.migrate import list_revisions
 from secretariat.db.shared_folder import SharedFolder
 from secretariat.db.sharing_links import STRAY_COPY_MESSAGE, find_link, find_shared_original, list_links
 from secretariat.db.store import Store
@@ -51,7 +53,9 @@ def open_association(
     read_only = read_only or is_backup(Path(target))
     shared = None
     refusal = None
-    if not (read_only or is_server(target)):
+    if read_only and not is_server(target):
+        refusal = _find_older_file_refusal(Path(target))
+    elif not is_server(target):
         shared = _prepare_file(Path(target), settings, clock, takes_over)
         if shared is None:
             refusal = _find_stray_copy_refusal(Path(target), settings)
@@ -123,12 +127,19 @@ def _prepare_file(file: Path, settings: Settings, clock: Clock | None, takes_ove
     """Check that a file has kept its protection; if it is shared, bring it up to date and return its folder."""
     now = (clock or SystemClock()).now
     if (link := find_link(file)) is None:
+        check_file_not_earlier(file)
         confirm_file_protection(file, now=now(), actor=get_actor_name(settings), workstation=settings.seat)
         return None
 
     shared = SharedFolder(link, workstation=settings.seat, name=get_actor_name(settings), now=now)
     shared.open(takes_over=takes_over)
     return shared
+
+
+def _find_older_file_refusal(file: Path) -> ReadOnlyError | None:
+    """Return a refusal for a file with an older schema, so that it is read through an upgraded private copy."""
+    check_file_not_earlier(file)
+    return ReadOnlyError() if read_file_revision(file) in list_revisions()[:-1] else None
 
 
 def _find_stray_copy_refusal(file: Path, settings: Settings) -> ReadOnlyError | None:

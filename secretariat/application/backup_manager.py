@@ -42,7 +42,6 @@ from secretariat.db.seen_actions import drop_backed_up_actions
 from secretariat.db.server_lineage import ServerDatabase, identify_server, read_last_server_entry
 from secretariat.db.sharing_links import find_local_link
 from secretariat.db.store import Store
-from secretariat.db.upgrade_backup import collect_upgrade_copies
 from secretariat.db.verified_copy import translate_copy_error
 
 if TYPE_CHECKING:
@@ -243,7 +242,6 @@ class BackupManager:
             return
 
         self._store.check_file_exists()  # the drive holding the file may have been unplugged
-        collect_upgrade_copies(file, self._store.clock.now())
         try:
             if self._exists() and self._is_due(file):
                 self.create_backup()

@@ -399,12 +399,6 @@ class Application:
         """Return today's date in the association's time zone."""
         return self.clock.today(str(self.zone))
 
-    def take_upgrade_notice(self) -> list[str]:
-        """Return the sentences that say what an upgrade changed. Only the first call after it returns any."""
-        from secretariat.features.ledger.conversion_notes import take_upgrade_notice
-
-        return take_upgrade_notice(self.store)
-
     def undo(self, entry_id: int | None = None) -> str:
         """Undo the given journal entry, or this workstation's last action, and return its label."""
         label = self.undo_log.undo(entry_id)

@@ -85,8 +85,6 @@ class CommandContext:
 
         if self.user:
             app.users.identify(self.user, remember=False)
-        for sentence in app.take_upgrade_notice():
-            echo_error(sentence)  # standard output may be JSON
 
     def _follow_new_key(self) -> None:
         """Convert this computer's older copies at the first opening under a key that a colleague made."""

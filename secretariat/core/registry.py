@@ -35,7 +35,6 @@ class Feature:
         is_off_by_default: Whether it starts off even for an association of organisations.
         title: Untranslated name of an optional feature, shown beside its switch.
         summary: Untranslated sentence shown below that name.
-        former_name: Its folder's name in earlier versions, if that differs.
     """
 
     package: str
@@ -47,17 +46,11 @@ class Feature:
     is_off_by_default: bool = False
     title: str = ""
     summary: str = ""
-    former_name: str = ""
 
     @property
     def name(self) -> str:
-        """Return the folder's name."""
+        """Return the folder's name, which also names its switch in association files and on the command line."""
         return self.package.rpartition(".")[2]
-
-    @property
-    def switch_name(self) -> str:
-        """Return the name of its switch in association files and on the command line, which never changes."""
-        return self.former_name or self.name
 
 
 @cache

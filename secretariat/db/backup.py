@@ -47,7 +47,6 @@ _UPGRADE_BACKUP_LIFETIME = timedelta(days=365)
 BACKUP_TIME_FORMAT = "%Y-%m-%d_%H-%M-%S"
 BEFORE_RESTORING = "avant-restauration"
 BEFORE_REPAIR = "abîmé"
-_LEGACY_FOLDER_NAME = re.compile(r"(?P<stem>.+)-[0-9a-f]{8}")  # named after the path of the file
 _FOLDER_INFO_FILE = "about.json"  # cannot collide with a backup's name
 
 BackupSource = Path | ServerDatabase
@@ -61,8 +60,7 @@ class Backup:
         size: Size in bytes.
         is_manual: Requested by the user, and so never pruned.
         is_before_upgrade: Made before an upgrade, and kept for a year. Its members were not counted.
-        collected_at: When the copy of an earlier upgrade was moved to the backups; its year starts then.
-        is_verified: Read back and compared with the original, which early versions did not do.
+        is_verified: Read back and compared with the original; false if its description is lost.
         is_damaged: Found to have changed since it was written.
         last: Its last journal entry.
         original: Path of the file that was backed up, if known.
@@ -77,7 +75,6 @@ class Backup:
     member_count: int
     is_manual: bool = False
     is_before_upgrade: bool = False
-    collected_at: datetime | None = None
     is_verified: bool = True
     is_damaged: bool = False
     last: JournalEntryKey | None = None
@@ -93,12 +90,11 @@ def is_backup(file: Path) -> bool:
 
 
 def find_backup_folder(file: BackupSource) -> Path:
-    """Return the backup folder of a database, after moving legacy backups into their folders.
+    """Return the backup folder of a database.
 
     A file too damaged to identify is matched by its remaining bytes, or else by its path.
     """
     home = backups_root()
-    _migrate_legacy_folders(home)
     try:
         return find_source_folder(home, file)
     except sqlite3.Error:
@@ -170,30 +166,6 @@ def _write_json(file: Path, content: dict[str, Any]) -> None:
         partial.write_text(json.dumps(content, ensure_ascii=False), encoding="utf-8")
 
 
-def _migrate_legacy_folders(home: Path) -> None:
-    """Move backups from the per-path folders of early versions into per-association folders."""
-    for folder in home.glob("*"):
-        if (match := _LEGACY_FOLDER_NAME.fullmatch(folder.name)) is None:
-            continue
-        for path in list(_iter_backup_files(folder)):
-            # Damaged backups are not moved.
-            with suppress_and_log("an old backup was not moved", OSError, sqlite3.Error, KeyRequiredError):
-                target = find_association_folder(home, read_association_identity(path), match["stem"])
-                _move_backup(path, target)
-        with contextlib.suppress(OSError):
-            folder.rmdir()
-
-
-def _move_backup(path: Path, folder: Path) -> None:
-    """Move a backup and its metadata file into a folder, unless it already has a backup of that name."""
-    folder.mkdir(exist_ok=True)
-    if (folder / path.name).exists():
-        return
-    for source in (path.with_suffix(".json"), path):
-        if source.exists():
-            source.replace(folder / source.name)
-
-
 def make_backup(
     file: Path,
     *,
@@ -224,28 +196,22 @@ def make_backup(
     return write_backup(file, new_backup, read_file_key(file))
 
 
-def store_upgrade_backup(
-    file: Path, source: Path, made_at: datetime, *, is_altered: bool = False, collected_at: datetime | None = None
-) -> Path:
-    """Add ``source``, which is ``file`` as it was before an upgrade, to the backups; return the copy's path.
+def store_upgrade_backup(file: Path, made_at: datetime, *, is_altered: bool) -> None:
+    """Back up a file that is about to be upgraded.
 
     Unlike :func:`make_backup`, it works under the write lock, accepts a damaged file and prunes nothing.
     """
     folder = ensure_folder(find_backup_folder(file))
     previous = next(iter(list_folder_backups(folder)), None)
     target = _choose_backup_path(folder, made_at, may_replace=False)
-    copy_database_under_key(source, target, read_file_key(file) or read_file_key(source), is_checked=False)
+    copy_database_under_key(file, target, read_file_key(file), is_checked=False)
 
     # No original is named: a file copied from elsewhere must still be recognised as new to this computer.
-    backup = Backup(
-        path=target, created_at=made_at, size=0, member_count=0, is_before_upgrade=True, collected_at=collected_at
-    )
+    backup = Backup(path=target, created_at=made_at, size=0, member_count=0, is_before_upgrade=True)
     with raw_connection(target) as connection:
-        # The copy of an earlier upgrade must not start a generation, which would sort it first.
-        _write_backup_metadata(backup, previous if source == file else None, connection)
+        _write_backup_metadata(backup, previous, connection)
     if is_altered or not is_intact(target):
         _mark_damaged(target)
-    return target
 
 
 def _choose_backup_path(folder: Path, made_at: datetime, *, may_replace: bool) -> Path:
@@ -270,8 +236,6 @@ def _write_backup_metadata(backup: Backup, previous: Backup | None, content: sql
         "last": read_last_entry_key(content),
         "file": backup.original,
     }
-    if backup.collected_at is not None:
-        notes["collected_at"] = backup.collected_at.isoformat()
     if previous is not None:
         is_continuation = has_journal_entry(content, previous.last)
         notes["generation"] = previous.generation if is_continuation else previous.generation + 1
@@ -391,9 +355,7 @@ def read_backup(path: Path) -> Backup:
     if "at" in notes:
         created_at = datetime.fromisoformat(notes["at"])
     else:
-        created_at = datetime.strptime(path.stem, BACKUP_TIME_FORMAT)
-    if created_at.tzinfo is None:  # old backups used local time
-        created_at = created_at.astimezone()
+        created_at = datetime.strptime(path.stem, BACKUP_TIME_FORMAT).astimezone()
 
     return Backup(
         path=path,
@@ -402,7 +364,6 @@ def read_backup(path: Path) -> Backup:
         member_count=int(notes.get("members", 0)),
         is_manual=bool(notes.get("is_by_hand")),
         is_before_upgrade=bool(notes.get("is_before_upgrade")),
-        collected_at=datetime.fromisoformat(notes["collected_at"]) if "collected_at" in notes else None,
         is_verified="last" in notes and not notes.get("is_damaged"),
         is_damaged=bool(notes.get("is_damaged")),
         last=JournalEntryKey.from_json(notes.get("last")),
@@ -451,7 +412,7 @@ def _prune(folder: Path, new_backup: Backup, content: sqlite3.Connection) -> Non
     retained.update(first_by_hour.values())
 
     for backup in earlier:
-        age = new_backup.created_at - (backup.collected_at or backup.created_at)
+        age = new_backup.created_at - backup.created_at
         if backup.is_before_upgrade and age < _UPGRADE_BACKUP_LIFETIME:
             continue
         if backup.created_at not in retained:

@@ -18,7 +18,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.db.backup import BACKUP_TIME_FORMAT, BEFORE_RESTORING, mark_backup_on_damage
 from secretariat.db.errors import WrongFileError
-from secretariat.db.file_checks import check_database_file, check_file_not_open
+from secretariat.db.file_checks import check_database_file, check_file_not_earlier, check_file_not_open
 from secretariat.db.file_lineage_check import are_different_associations
 from secretariat.db.private_copy import readable_file
 from secretariat.db.raw_sqlite import read_file_key
@@ -40,11 +40,12 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
 
     An interruption leaves either the old file or the restored one. A protected file keeps its key.
 
-    Raises ``WrongFileError`` if the backup is damaged or is the target itself, or if the target holds another
+    Raises ``WrongFileError`` if the backup is damaged, too old or the target itself, or if the target holds another
     association; ``InfrastructureError`` if the target is open or cannot be written; and ``KeyRequiredError``.
     """
     check_different_files(source, target)
     check_no_other_writer(target)
+    check_file_not_earlier(source)
     # A file too damaged to identify may be replaced.
     with suppress_and_log("the file to replace cannot be identified", sqlite3.Error), readable_file(source) as readable:
         if target.exists() and are_different_associations(readable, target):

@@ -16,7 +16,6 @@ from secretariat.db.undo import revert_entry
 from secretariat.db.unit_of_work import WriteUnit
 
 _VALUES = {"follows_date": True}
-_FORMER_MESSAGES = ("States recorded ahead take effect", "The {year} dues are now owed")
 _CLOCK_TOLERANCE = timedelta(days=1)  # two computers never agree exactly
 _RECENT_COUNT = 1000  # the journal has no index on its times, and every opening comes here
 
@@ -47,7 +46,7 @@ def _load_premature_ids(store: Store) -> list[int]:
     """Return the ids of the calendar entries to undo, newest first."""
     entry = journal_entry.c
     latest = store.clock.now() + _CLOCK_TOLERANCE
-    follows_date = (entry.message_values == json.dumps(_VALUES)) | entry.message.in_(_FORMER_MESSAGES)
+    follows_date = entry.message_values == json.dumps(_VALUES)
     is_recent = entry.id > select(func.max(entry.id) - _RECENT_COUNT).scalar_subquery()
     query = select(entry.id).where(is_recent, entry.at > latest, entry.kind == "do", entry.undone_by.is_(None))
 

@@ -17,6 +17,12 @@ REVISIONS_OF_1_2_0 = ("0061", "0062")
 # a row that meets one: it can only come from the upgrade of an earlier file.
 EARLIER_DATA: tuple[tuple[str, str], ...] = (
     # Members and mail
+    # A merge that moved payments before the single book, and so cannot be reverted with them.
+    (
+        "journal_change",
+        "table_name = 'allocation'"
+        " AND entry_id IN (SELECT entry_id FROM journal_change WHERE table_name = 'party_merge')",
+    ),
     # Money
     ("bank_account", "shows_opening_early"),
     ("due", "NOT is_accrued"),
@@ -41,7 +47,7 @@ _EARLIER_DATA_MESSAGE = N_(
 
 def check_not_earlier(revision: str, name: str, fetch_row: Callable[[str], Sequence[Any] | None]) -> None:
     """Raise ``EarlierVersionError`` if a database cannot be upgraded. ``fetch_row`` gives a query's first row."""
-    if revision < REVISIONS_OF_1_2_0[0]:
+    if revision.isdecimal() and revision < REVISIONS_OF_1_2_0[0]:
         raise EarlierVersionError(_OLDER_MESSAGE, name=name)
     if revision not in REVISIONS_OF_1_2_0:
         return

@@ -10,7 +10,7 @@ from secretariat.core.roles import Role
 
 
 class WrongFileError(UserError):
-    """Raised when a file is not an association's database, is damaged, or comes from a newer version."""
+    """Raised when a file is not an association's database, is damaged, or comes from another version."""
 
 
 class EarlierVersionError(WrongFileError):

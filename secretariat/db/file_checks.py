@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import os
 import sqlite3
-from contextlib import suppress
+from contextlib import AbstractContextManager, suppress
 from pathlib import Path
 
+from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
+from secretariat.db.earlier_versions import check_not_earlier
 from secretariat.db.engines import APPLICATION_ID, URL_PATTERN
 from secretariat.db.error_translation import translate_access_error
 from secretariat.db.errors import DamagedFileError, WrongFileError
@@ -18,7 +20,7 @@ from secretariat.db.writer_note import check_no_other_writer
 
 
 def check_database_file(file: Path) -> None:
-    """Raise ``WrongFileError`` if a file is missing, is not our database, or has a trigger or view.
+    """Raise ``WrongFileError`` if a file is missing, is not our database, is too old, or has a trigger or view.
 
     Files of other programs are never modified. Raises ``KeyRequiredError`` for a file whose key is unknown, and
     ``InfrastructureError`` for one that cannot be read.
@@ -49,8 +51,39 @@ def check_database_file(file: Path) -> None:
             N_("“{name}” belongs to another program. Choose the file of an association."), name=file.name
         )
 
+    check_file_not_earlier(file)
     _roll_back_hot_journal(file)
     _check_no_triggers_or_views(file)
+
+
+def check_file_not_earlier(file: Path, name: str = "") -> None:
+    """Raise ``EarlierVersionError`` for a file that only version 1.2.0 can open, without writing in it or beside it.
+
+    A file that cannot be read passes, for other checks to report. ``name`` replaces the file's own in the message.
+    """
+    with suppress(sqlite3.Error, KeyRequiredError), read_without_trace(file) as connection:
+        revision = _read_revision(connection)
+        check_not_earlier(revision, name or file.name, lambda query: connection.execute(query).fetchone())
+
+
+def read_file_revision(file: Path) -> str:
+    """Return the schema revision of a file, or "" if it cannot be read as an association."""
+    with suppress(sqlite3.Error, KeyRequiredError), read_without_trace(file) as connection:
+        return _read_revision(connection)
+    return ""
+
+
+def read_without_trace(file: Path) -> AbstractContextManager[sqlite3.Connection]:
+    """Open a file to read. If it has no write-ahead log, create none: a reader would leave it there."""
+    has_log = os.path.exists(f"{file.resolve()}-wal")
+    return raw_connection(file, mode="ro" if has_log else "ro&immutable=1")
+
+
+def _read_revision(connection: sqlite3.Connection) -> str:
+    if _read_pragma(connection, "application_id") != APPLICATION_ID:
+        return ""
+    row = connection.execute("SELECT version_num FROM alembic_version").fetchone()
+    return str(row[0]) if row else ""
 
 
 def _check_no_triggers_or_views(file: Path) -> None:

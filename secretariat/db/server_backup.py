@@ -44,10 +44,10 @@ def upgrade_server(engine: Engine, url: str, now: datetime) -> None:
     migrate(engine, lambda: _back_up_before_upgrade(url, now))
 
 
-def _back_up_before_upgrade(url: str, now: datetime) -> Path:
+def _back_up_before_upgrade(url: str, now: datetime) -> None:
     try:
         with stage_server_copy(url) as staged:
-            return make_backup(staged, now=now.astimezone(), member_count=0, original=url, is_before_upgrade=True).path
+            make_backup(staged, now=now.astimezone(), member_count=0, original=url, is_before_upgrade=True)
     except InfrastructureError as error:
         raise InfrastructureError(
             N_("The association was not upgraded, because it could not be backed up first. {reason}"), reason=error

@@ -25,7 +25,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.error_translation import DAMAGED_FILE_MESSAGE
 from secretariat.db.errors import DamagedFileError, ReadOnlyError
-from secretariat.db.file_checks import check_file_not_open
+from secretariat.db.file_checks import check_file_not_earlier, check_file_not_open
 from secretariat.db.file_encryption import (
     KEY_MESSAGES,
     confirm_file_protection,
@@ -177,7 +177,7 @@ class SharedFolder:
 
         A local version that has diverged is kept, for ``list_missing_actions``. With ``takes_over``, starts working
         whatever the obstacle. Asks before it takes a copy that is less protected than the local file.
-        Raises ``KeyRequiredError``, ``DamagedFileError`` and ``InfrastructureError``.
+        Raises ``KeyRequiredError``, ``WrongFileError`` and ``InfrastructureError``.
         """
         with self._lock:
             notes: dict[Path, WorkNote | None] = {}
@@ -193,6 +193,7 @@ class SharedFolder:
 
             if not self.local_file.exists():
                 raise InfrastructureError(NOT_ARRIVED_MESSAGE)
+            check_file_not_earlier(self.local_file)
             with suppress(sqlite3.Error):  # the store reports a damaged file
                 reencrypt_kept_versions(self.local_file)
 
@@ -473,6 +474,7 @@ class SharedFolder:
             self.is_outdated = True
             return
 
+        check_file_not_earlier(copy, self.shared_file.name)
         logger.info("taking the shared copy: %s", relation)
         if self.local_file.exists():
             check_file_not_open(self.local_file)

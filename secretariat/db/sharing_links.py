@@ -21,7 +21,7 @@ from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import shared_root
 from secretariat.db.engines import SUFFIX
 from secretariat.db.errors import WrongFileError
-from secretariat.db.file_checks import check_file_not_open
+from secretariat.db.file_checks import check_file_not_earlier, check_file_not_open
 from secretariat.db.file_lineage_check import read_association_identity
 from secretariat.db.kept_versions import keep_version, list_conflicted_copies
 from secretariat.db.key_history import read_expected_identifier
@@ -108,7 +108,10 @@ def _join_shared_copy(file: Path) -> SharingLink:
     known = next((link for link in list_links() if _is_same_path(link.shared_file, file)), None)
     try:
         with download_copy(file) as copy:
-            identity = read_association_identity(copy) if copy else None
+            identity = None
+            if copy is not None:
+                check_file_not_earlier(copy, file.name)
+                identity = read_association_identity(copy)
     except OSError:
         identity = None
 

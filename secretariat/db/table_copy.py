@@ -41,7 +41,9 @@ from secretariat.db.error_translation import DAMAGED_FILE_MESSAGE, translating_d
 from secretariat.db.errors import DamagedFileError, WrongFileError
 from secretariat.db.file_checks import check_database_file, passes_integrity_check
 from secretariat.db.model_base import Base
+from secretariat.db.new_schema import create_revision_table, create_tables, load_declared_tables
 from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, read_file_key
+from secretariat.db.schema_reflection import build_portable_schema
 from secretariat.db.server_lineage import mark_server_as_copy
 from secretariat.db.verified_copy import is_intact, move_database_into_place, translate_copy_error
 
@@ -103,7 +105,7 @@ class CopyReport:
 def copy_tables(source: str, destination: str, progress: Progress | None = None) -> CopyReport:
     """Copy one snapshot of an association to a new file or an empty database, and verify it by reading it back.
 
-    The source may be in use, and is not changed. The copy has the source's schema revision, and a file its key.
+    The source may be in use, and is not changed. The copy has the source's tables and revision, and a file its key.
     A missing database is created. After an error, a cancellation or a crash, the destination is absent or empty.
     Raises ``DestinationNotEmptyError`` if it holds data, ``UserError`` if the source is damaged or holds a value that
     cannot be copied, and ``InfrastructureError`` if the copy cannot be written or differs from the source.
@@ -114,16 +116,18 @@ def copy_tables(source: str, destination: str, progress: Progress | None = None)
     with _read_snapshot(source) as origin:
         revision = migrate.read_revision(origin) or ""
         key = None if is_server(source) else read_file_key(Path(source))
-        originals = _reflect_tables(origin)
+        originals = _select_originals(origin, revision)
+        schema = build_portable_schema(originals.values(), origin.dialect)
         last_ids = _read_last_ids(origin)
 
         if is_server(destination):
-            filling = _fill_server(destination, revision)
+            filling = _fill_server(destination, schema, revision)
         else:
-            filling = _fill_file(Path(destination), revision, key)
+            filling = _fill_file(Path(destination), schema, revision, key)
 
         with translating_database_errors(destination), filling as copy:
-            tables = _reflect_tables(copy)
+            reflected = _reflect_tables(copy)
+            tables = {name: reflected[name] for name in originals}
             summaries = _copy_rows(origin, originals, source, copy, tables, progress)
             _write_last_ids(copy, {name: last_ids.get(name, 0) for name in tables if "id" in tables[name].c})
 
@@ -140,6 +144,21 @@ def copy_tables(source: str, destination: str, progress: Progress | None = None)
     )
 
 
+def _select_originals(origin: Connection, revision: str) -> dict[str, Table]:
+    """Return the tables to copy. Raises ``UserError`` if a current schema lacks a column or has one too many."""
+    declared = load_declared_tables()
+    tables = _reflect_tables(origin)
+    if revision != migrate.get_head_revision():  # the models do not describe it
+        return tables
+
+    for name, table in declared.items():
+        if name not in tables or set(tables[name].c.keys()) != set(table.c.keys()):
+            raise UserError(
+                N_("Nothing was copied: another program changed the columns of the table “{table}”."), table=name
+            )
+    return {name: table for name, table in tables.items() if name in declared}
+
+
 def _copy_rows(
     origin: Connection,
     originals: Mapping[str, Table],
@@ -151,13 +170,8 @@ def _copy_rows(
     """Fill the copy's ``tables`` from the ``originals``, as the first half of the progress; summarise what was read."""
     summaries = {}
     for done, (name, table) in enumerate(tables.items()):
-        if name not in originals or set(originals[name].c.keys()) != set(table.c.keys()):
-            raise UserError(
-                N_("Nothing was copied: another program changed the columns of the table “{table}”."), table=name
-            )
-
         summaries[name] = _start_summary(table)
-        copy.execute(table.delete())  # the rows that migrations put in a new database
+        copy.execute(table.delete())  # the first rows of a database that was created but never used
         with _naming_table(name), closing(_iter_batches(origin, originals[name], source)) as batches:
             for rows in batches:
                 progress.update(done, 2 * len(tables), _("Copying"))
@@ -186,7 +200,7 @@ def _verify_rows(
 
 @contextmanager
 def _read_snapshot(source: str) -> Iterator[Connection]:
-    """Yield a read-only transaction on an association. A damaged file or a newer schema is refused."""
+    """Yield a read-only transaction on an association. One that is damaged, too old or newer is refused."""
     if is_server(source):
         engine = create_server_engine(source)
         options: dict[str, Any] = {"isolation_level": "REPEATABLE READ", "postgresql_readonly": True}
@@ -219,7 +233,7 @@ def _check_encrypted_pages(origin: Connection, file: Path) -> None:
 
 
 @contextmanager
-def _fill_file(file: Path, revision: str, key: EncryptionKey | None) -> Iterator[Connection]:
+def _fill_file(file: Path, schema: MetaData, revision: str, key: EncryptionKey | None) -> Iterator[Connection]:
     """Yield a transaction on a new database with foreign keys off, and name it ``file`` once it is complete."""
     if os.path.exists(file):
         raise DestinationNotEmptyError(_EXISTS, name=file.name)
@@ -237,7 +251,8 @@ def _fill_file(file: Path, revision: str, key: EncryptionKey | None) -> Iterator
             raw.execute("PRAGMA foreign_keys=OFF")
             raw.execute("PRAGMA journal_mode=DELETE")  # marks an unused copy, whose queued mail is held
             with connection.begin():
-                migrate.run_migrations(connection, revision)
+                create_tables(connection, schema)
+                create_revision_table(connection, revision)
                 yield connection
                 if (orphan := connection.exec_driver_sql("PRAGMA foreign_key_check").first()) is not None:
                     raise UserError(_UNCOPYABLE, table=orphan.table)
@@ -266,7 +281,7 @@ def _fill_file(file: Path, revision: str, key: EncryptionKey | None) -> Iterator
 
 
 @contextmanager
-def _fill_server(url: str, revision: str) -> Iterator[Connection]:
+def _fill_server(url: str, schema: MetaData, revision: str) -> Iterator[Connection]:
     """Yield the one transaction that creates the tables and fills them; foreign keys are checked at its end."""
     engine = create_server_engine(url)
     try:
@@ -274,13 +289,15 @@ def _fill_server(url: str, revision: str) -> Iterator[Connection]:
         with engine.begin() as connection:
             migrate.lock_server_schema(connection)
             connection.exec_driver_sql("SET LOCAL TIME ZONE 'UTC'")  # instants are passed without their zone
-            if inspect(connection).get_table_names() and not _is_blank(connection, revision):
+            if not inspect(connection).get_table_names():
+                create_tables(connection, schema)
+                create_revision_table(connection, revision)
+            elif not _is_blank(connection, revision):
                 raise DestinationNotEmptyError(
                     N_("The database “{name}” is not empty, and a copy never replaces data. Choose a new database."),
                     name=get_database_name(url),
                 )
 
-            migrate.run_migrations(connection, revision)
             # Tables refer to each other in cycles, and only a superuser may switch the checks off.
             foreign_keys = connection.exec_driver_sql(_FOREIGN_KEYS).all()
             for table, name, _definition in foreign_keys:

@@ -26,6 +26,3 @@ UNDO_HANDLERS: Hook[Callable[[], Mapping[str, UndoHandler]]] = Hook()
 
 UNDO_GUARDS: Hook[ReplayGuard] = Hook()
 """Inspect the row changes that an undo or a redo is about to replay, and raise ``UserError`` to refuse it."""
-
-UPGRADE_NOTICES: Hook[Callable[[WriteUnit, str], Iterable[str]]] = Hook()
-"""Return translated sentences for a code of ``db/upgrade_notes.py`` whose effects only the feature can work out."""

@@ -258,28 +258,26 @@ def _check_libraries(_state: SelfTestState) -> str:
 
 
 def _check_migration(state: SelfTestState) -> str:
-    """Check that a file with the first schema is upgraded on opening."""
-    from secretariat.db import migrate
-    from secretariat.db.engines import create_database_file, create_sqlite_engine
+    """Check that a file of version 1.2.0 is upgraded on opening."""
+    import lzma
+
+    from secretariat.core.resources import resource_path
+    from secretariat.db.file_checks import read_file_revision
+    from secretariat.db.migrate import get_head_revision
     from secretariat.db.store import Store
 
     file = state["folder"] / "ancien.secretariat"
-    revisions = migrate.list_revisions()
-
-    create_database_file(file)
-    engine = create_sqlite_engine(file)
-    try:
-        with engine.begin() as connection:
-            migrate.run_migrations(connection, revisions[0])
-    finally:
-        engine.dispose()
+    file.write_bytes(lzma.decompress(resource_path("self_test", "club-1.2.0.secretariat.xz").read_bytes()))
+    revision = read_file_revision(file)
 
     store = Store.open(file)
     try:
-        assert migrate.read_current_revision(store.engine) == revisions[-1]
+        assert store.check_integrity() == "ok"
     finally:
         store.close()
-    return f"{revisions[0]} to {revisions[-1]}"
+
+    assert read_file_revision(file) == get_head_revision()
+    return f"{revision} to {get_head_revision()}"
 
 
 def _check_encryption(state: SelfTestState) -> str:

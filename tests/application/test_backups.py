@@ -19,7 +19,6 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError, SecretariatError
-from secretariat.core.user_dirs import backups_root
 from secretariat.db.backup import find_intact_backup, list_backups
 from secretariat.db.backup_restore import restore_backup
 from secretariat.db.store import Store
@@ -305,18 +304,6 @@ def test_a_damaged_file_that_was_moved_finds_its_own_backups_and_never_those_of_
         damage(moved)
         moved.replace(destination)  # where the other one was
         assert [found.path for found in list_backups(destination)] == [backup.path]
-
-
-def test_backups_in_a_folder_of_the_old_layout_are_found_and_moved(app: Application, tmp_path: Path) -> None:
-    """Test the folders of the first versions, which were named after the path of the file."""
-    backup = app.backup_now()
-    assert backup is not None
-    former = backups_root() / "ancien nom-0a1b2c3d"
-    backup.path.parent.rename(former)
-    (former / "about.json").unlink()
-
-    assert [backup.created_at for backup in app.backups()] == [backup.created_at]
-    assert not former.exists()
 
 
 def test_backup_that_fails_on_closing_gives_the_reason_and_is_retried_at_the_next_closing(

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import os
 import shutil
 from collections.abc import Callable
-from datetime import date, timedelta
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -19,7 +18,6 @@ from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import EncryptionKey, register_key
 from secretariat.core.i18n import set_language
 from secretariat.core.workstation_settings import Settings
-from secretariat.db.backup import list_backups, make_backup
 from secretariat.db.earlier_copies import find_original_database
 from secretariat.db.errors import ReadOnlyError, WrongFileError
 from secretariat.db.file_encryption import change_file_key
@@ -27,7 +25,6 @@ from secretariat.db.kept_versions import list_version_files
 from secretariat.db.missing_actions import acknowledge_reports
 from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.sharing_links import start_sharing
-from secretariat.db.verified_copy import copy_database_under_key
 from secretariat.db.work_notes import get_notes_folder
 from secretariat.features.members.commands import NewMemberData, SaveCategory
 from secretariat.features.members.rules.members import PartyKind, State
@@ -179,20 +176,6 @@ def test_an_erasure_names_every_place_that_keeps_a_copy(
     assert [place for place in places if place not in output] == [], output
 
 
-def test_old_upgrade_copy_beside_the_file_moves_to_the_backups_unless_it_is_of_another_association(
-    tmp_path: Path,
-) -> None:
-    file = create_club(tmp_path / "Club.secretariat", Settings())
-    copy = shutil.copy(file, file.with_stem("Club-avant-0048"))
-    foreign = create_club(tmp_path / "Autre.secretariat", Settings()).rename(file.with_stem("Club-avant-0047"))
-    app = bootstrap.open_association(file, Settings())
-    app.close()
-
-    assert not copy.exists()
-    assert foreign.exists()
-    assert sum(backup.is_before_upgrade for backup in list_backups(file)) == 1
-
-
 def test_a_backup_put_in_the_shared_folder_on_purpose_stays(marie: Volunteer, shared_file: Path) -> None:
     backup = shared_file.with_stem("Club-2026-09-21")
     marie.open().copy_to(backup)
@@ -208,25 +191,3 @@ def test_a_conflicted_copy_of_an_unshared_file_is_recognised_as_a_copy(tmp_path:
 
     assert find_original_database(conflicted, []) == file
     assert find_original_database(file, []) is None
-
-
-def test_an_old_upgrade_copy_is_kept_for_a_year_after_it_was_moved(tmp_path: Path) -> None:
-    file = create_club(tmp_path / "Club.secretariat", Settings())
-    now = read_system_time()
-    long_ago = (now - timedelta(days=800)).replace(hour=12).timestamp()
-    for rank in (1, 2):  # of one day, so that the usual retention keeps only one
-        os.utime(shutil.copy(file, file.with_stem(f"Club-avant-004{rank}")), (long_ago, long_ago + rank))
-    bootstrap.open_association(file, Settings()).close()
-
-    for days, count in ((300, 2), (400, 1)):
-        make_backup(file, now=now + timedelta(days=days), member_count=0)
-        assert sum(backup.is_before_upgrade for backup in list_backups(file)) == count
-
-
-@needs_sqlcipher
-def test_a_protected_upgrade_copy_of_a_plain_file_stays_protected(tmp_path: Path) -> None:
-    file = create_club(tmp_path / "Club.secretariat", Settings())
-    key = EncryptionKey.generate()
-    copy_database_under_key(file, file.with_stem("Club-avant-0048"), key=key)
-    bootstrap.open_association(file, Settings()).close()
-    assert [read_file_key(backup.path) for backup in list_backups(file) if backup.is_before_upgrade] == [key]

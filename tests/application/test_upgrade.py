@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import shutil
 import threading
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 from sqlalchemy import text
 
+from secretariat.core.clock import FixedClock
 from secretariat.db import migrate
-from secretariat.db.backup import list_backups
+from secretariat.db.backup import list_backups, make_backup
 from secretariat.db.file_checks import passes_integrity_check
 from secretariat.db.store import Store
 
@@ -103,6 +105,19 @@ def test_a_second_upgrade_never_overwrites_the_copy_of_the_first(old_file: Path,
     shutil.copy(original, old_file)
     Store.open(old_file).close()
     assert len(list_upgrade_backups(old_file)) == 2
+
+
+def test_the_backup_before_an_upgrade_is_kept_for_a_year(
+    old_file: Path, newer_program: None, clock: FixedClock
+) -> None:
+    Store.open(old_file, clock=clock).close()
+    make_backup(
+        old_file, now=clock.now() + timedelta(minutes=1), member_count=0
+    )  # the usual retention prefers this one
+
+    for days, count in ((300, 1), (400, 0)):
+        make_backup(old_file, now=clock.now() + timedelta(days=days), member_count=0)
+        assert len(list_upgrade_backups(old_file)) == count
 
 
 @pytest.mark.postgresql

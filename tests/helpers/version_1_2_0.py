@@ -21,11 +21,12 @@ _FOLDER = Path(__file__).parents[1] / "data" / "1.2.0"
 _ARCHIVES = {
     "club": resource_path("self_test") / "club-1.2.0.secretariat.xz",
     "cluster": _FOLDER / "cluster.secretariat.xz",
+    "empty": _FOLDER / "empty.secretariat.xz",
 }
 
 
-def unpack_file(name: Demonstration, folder: Path, *statements: str) -> Path:
-    """Write a demonstration of 1.2.0 into a folder, and run SQL statements on it, without upgrading it."""
+def unpack_file(name: Demonstration | Literal["empty"], folder: Path, *statements: str) -> Path:
+    """Write a file of 1.2.0 into a folder, and run SQL statements on it, without upgrading it."""
     file = folder / f"{name}.secretariat"
     file.write_bytes(lzma.decompress(_ARCHIVES[name].read_bytes()))
 
@@ -35,6 +36,13 @@ def unpack_file(name: Demonstration, folder: Path, *statements: str) -> Path:
                 connection.execute(statement)
             connection.execute("PRAGMA user_version=0")  # otherwise the former checksum is taken to be up to date
         write_checksum(file)
+    return file
+
+
+def unpack_file_of_1_1_0(folder: Path) -> Path:
+    """Write into a folder a real association that is too old to open."""
+    file = folder / "choir.secretariat"
+    file.write_bytes(lzma.decompress((_FOLDER.with_name("1.1.0") / "choir.secretariat.xz").read_bytes()))
     return file
 
 

@@ -35,7 +35,6 @@ from secretariat.features.ledger.commands import (
     SplitDraft,
     WaiveClaim,
 )
-from secretariat.features.ledger.models import ConversionNote
 from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import HoldReason, MessageState
@@ -126,13 +125,11 @@ def test_accounts_bank_and_budgets(app: Application) -> None:
     ledger = app.ledger
 
     import_bank_lines(app, "03/05/2027;VIR DUPONT;;40,00")
-    with app.store.write("Upgraded") as unit:
-        unit.add(ConversionNote(code="test", amount=Decimal(1)))
+    with app.store.read() as unit:
         statement_id = unit.session.scalars(select(BankStatement.id)).one()
     app.service(BankService).set_balance(statement_id, Decimal(140))
 
     ledger.save_report_comment(SaveTreasurerComment(year=2026, text="Bonne année."))
-    ledger.mark_conversion_notes_read()
     vat = SaveTransaction(paid_on=app.today, splits=(SplitDraft(Decimal(-20), VAT_ROW_ID),), method=PaymentMethod.CASH)
     ledger.delete_transactions([app.service(TransactionListService).save(vat)])
 

@@ -18,69 +18,10 @@ from tests.helpers.encrypted_files import FILE_KINDS, copy_as
 
 pytestmark = pytest.mark.gate(postgresql=True)
 
-# A script that has created files is never edited: a change needs a new script. List each such script here.
+# A released script is never edited: a change needs a new script. List the scripts here at each release.
 FROZEN = {
-    "0001_initial_schema.py": "c8c00c331e989f32",
-    "0002_votes_proxies_and_minute_book.py": "eaa3f1e52f1bfdfb",
-    "0003_drop_unused_indexes.py": "db9ac1982d2574e9",
-    "0004_proxy_and_officer_history.py": "b1675b4d22695d36",
-    "0005_journal_idempotency_key.py": "f07dbe9880f2fa76",
-    "0006_normalize_name_punctuation.py": "7f65e75cde26f18b",
-    "0007_deceased_membership_state.py": "1ae6475bdf0a7405",
-    "0008_convocation_sent_date.py": "e4a026f0aa18fbc8",
-    "0009_custom_fields.py": "e2770642d81ebb22",
-    "0010_mailing_outbox.py": "7840a4717dd93a98",
-    "0011_move_convocations_to_outbox.py": "832e21d410eb5aaa",
-    "0012_bank_account_holder.py": "dcbbfcf1912a396c",
-    "0013_template_subject_line.py": "e176a1948be06340",
-    "0014_messages_to_guests.py": "b2bc4633cbff5343",
-    "0015_newsletter.py": "f17983c97e2b1e31",
-    "0016_bank_statements.py": "59063a87db22d853",
-    "0017_dated_allocations_and_adjustments.py": "621d667ecedfae2c",
-    "0018_payers_held_cheques_instalments.py": "d21c47f318db83cd",
-    "0019_invoices.py": "ba803c9a3dd3f710",
-    "0020_message_recipient_contact.py": "68b05767c2f198a9",
-    "0021_deposits_reconciliation_period_lock.py": "b3bb7bd6b998eccc",
-    "0022_refunds_and_statement_overlap.py": "520242ad850f042d",
-    "0023_reminder_cycle.py": "3e8c1620c83ea9f1",
-    "0024_statutes_evoting_signed_minutes.py": "ef5e3988878a3124",
-    "0025_notes_tickets_privacy.py": "a464f0c4b75fc44a",
-    "0026_reports_grants_projects_press.py": "e4b7ae8c62fe67d2",
-    "0027_quorum_members.py": "82dfa771f1288de9",
-    "0028_enabled_features.py": "8d777113c5410d93",
-    "0029_actions_become_tasks.py": "00722b8e19aaf195",
-    "0030_charter_dates_to_signatures.py": "9d0a53c8f60ade54",
-    "0031_associations_of_persons.py": "6af95886f5b5e6a8",
-    "0032_minutes_typed_afterwards.py": "496a3a27371f9a40",
-    "0033_one_book.py": "0f194efcba19dd45",
-    "0034_tickets_in_the_book.py": "2a23c57f1098fb36",
-    "0035_grants_in_the_book.py": "ef8555d6d47642d7",
-    "0036_bank_lines_confirm_transactions.py": "694eb68291649d2a",
-    "0037_tax_receipts.py": "6553560b03d2b4bf",
-    "0038_user_accounts.py": "640a01082fa636d7",
-    "0039_mail_accounts.py": "b9708997b91653b5",
-    "0040_listed_answers.py": "da948a8d1c17f2a6",
-    "0041_projects_without_call.py": "72c455d2e1dc5fa8",
-    "0042_enrolments.py": "3edeedb4ca787197",
-    "0043_money_received.py": "21fdf9b55bbd483a",
-    "0044_one_meeting_record.py": "07d6dfc31216cc81",
-    "0045_mail_sent_once.py": "adc9d524c40e3bcc",
-    "0046_member_photos.py": "693ff624bc43a186",
-    "0047_event_series.py": "6f49bd0bde54311b",
-    "0048_drop_office_closing.py": "baba77f637669727",
-    "0049_due_shares.py": "b2cb032011433404",
-    "0050_record_history.py": "c808817a1942d99f",
-    "0051_place_price_source.py": "f7f8db151e3e3841",
-    "0052_financial_years.py": "ee4693bc217a18ad",
-    "0053_online_payment_details.py": "1772d4904c8e3e28",
-    "0054_advances.py": "5c1781a8eb4180cd",
-    "0055_payer_name.py": "a7ffebe398c732f8",
-    "0056_ordered_items.py": "7654850e178fbfb2",
-    "0057_renewal_dates.py": "d6ab00ef8c27a2d3",
-    "0058_corrections.py": "3603be21e940b4d0",
-    "0059_payment_purpose.py": "39ca5e907eca29e4",
-    "0060_meeting_facts.py": "3fe20995c4233af9",
-    "0061_enrolment.py": "9bc5101e1afa8764",
+    "0061_base.py": "8b1e7f58e25fcb44",
+    "0062_unnumbered_dues.py": "0563cfd72360e0d9",
 }
 
 
@@ -95,12 +36,6 @@ def test_frozen_migration_scripts_are_unchanged() -> None:
     """A file created by an earlier state of an edited script would open, then fail on a missing column."""
     digests = _hash_migration_scripts()
     assert {name: digests.get(name) for name in FROZEN} == FROZEN
-
-
-def test_every_migration_script_but_the_newest_is_frozen() -> None:
-    digests = _hash_migration_scripts()
-    missing = {name: digest for name, digest in list(digests.items())[:-1] if name not in FROZEN}
-    assert not missing, f"all but the newest script have made files: add {missing} to FROZEN"
 
 
 def test_no_table_reuses_an_id(tmp_path: Path) -> None:
@@ -148,16 +83,14 @@ def test_an_upgrade_keeps_the_data_of_every_table_and_a_copy_of_the_file(
     store.close()
     after = _read_tables(file)
 
-    # Only the revision, the new column and the note about the copy differ.
-    assert dict(after.pop("sqlite_sequence")) == dict(before.pop("sqlite_sequence")) | {"conversion_note": 1}
+    # Only the revision and the new column differ.
+    assert dict(after.pop("sqlite_sequence")) == dict(before.pop("sqlite_sequence"))
     assert after.pop("alembic_version") == [("9999",)]
     monkeypatch.undo()
     assert before.pop("alembic_version") == [(get_head_revision(),)]
     assert [column[-1] for column in after.pop("category")] == [""] * len(before.pop("category"))
 
     (copy,) = (backup.path for backup in list_backups(file) if backup.is_before_upgrade)
-    assert before.pop("conversion_note") == []
-    assert [str(copy) in note for note in after.pop("conversion_note")] == [True]
     assert after == before
     assert _read_tables(copy)["alembic_version"] == [(get_head_revision(),)]
     assert read_file_key(copy) == store.key

@@ -6,12 +6,13 @@ import re
 import subprocess
 import sys
 
+import secretariat.db.upgrade_backup
+
 import secretariat.application.backup_manager
 import secretariat.core.clock
 import secretariat.db.backup
 import secretariat.db.backup_mirror
 import secretariat.db.server_backup
-import secretariat.db.upgrade_backup
 import secretariat.startup.cli.database_commands
 from tests.helpers.discovery import (
     find_modules,
@@ -45,7 +46,6 @@ def test_only_the_clock_reads_the_real_date() -> None:
 
     assert readers == {
         "secretariat/core/clock.py",
-        "secretariat/db/migrations/versions/0034_tickets_in_the_book.py",  # a released migration never changes
         "tests/helpers/shifted_clock.py",
     }
 

@@ -20,7 +20,7 @@ from secretariat.core.errors import InfrastructureError, OperationCancelledError
 from secretariat.core.progress import Progress
 from secretariat.core.user_dirs import backups_root
 from secretariat.db import migrate, table_copy
-from secretariat.db.backup import find_backup_folder, read_backup
+from secretariat.db.backup import find_backup_folder
 from secretariat.db.engines import create_server_engine
 from secretariat.db.errors import DamagedFileError
 from secretariat.db.file_encryption import change_file_key
@@ -30,6 +30,8 @@ from secretariat.db.store import Store
 from secretariat.db.table_copy import DestinationNotEmptyError, copy_tables
 from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.postgresql import execute_on
+from tests.helpers.schemas import describe_file, describe_server, list_differences
+from tests.helpers.version_1_2_0 import restore_dump
 
 pytestmark = pytest.mark.postgresql
 
@@ -55,7 +57,6 @@ def dump_file(file: Path) -> dict[str, list[Any]]:
         names = [name for (name,) in connection.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
         tables = {}
         for name in names:
-            # A created file and its copy, which the migrations build, have their columns in different orders.
             columns = sorted(
                 f'"{column}"' for _index, column, *_rest in connection.execute(f'PRAGMA table_info("{name}")')
             )
@@ -300,28 +301,35 @@ def test_a_server_is_backed_up_once_a_day_if_it_changed(
     app.close()
 
 
-def test_an_older_server_is_upgraded_only_after_a_backup(server: str, url: str) -> None:
+def test_an_older_server_is_upgraded_only_after_a_backup(server: str) -> None:
+    url = restore_dump(server)
     engine = create_server_engine(url)
-    execute_on(server.format(name="postgres"), f"CREATE DATABASE {engine.url.database} TEMPLATE template0")
-    with engine.begin() as connection:
-        migrate.run_migrations(connection, "0030")
-        connection.exec_driver_sql("INSERT INTO counter VALUES ('PAI-2027', 12)")
 
-    # No backup can be written, so the upgrade is refused.
+    # No backup can be written, so the upgrade is refused, also to somebody who creates an association there.
     backups_root().parent.mkdir(parents=True, exist_ok=True)
     backups_root().write_text("not a folder")
-    with pytest.raises(InfrastructureError, match="pas pu passer à la nouvelle version"):
-        Store.open(url)
-    assert migrate.read_current_revision(engine) == "0030"
+    for open_store in (Store.open, Store.create):
+        with pytest.raises(InfrastructureError, match="pas pu passer à la nouvelle version"):
+            open_store(url)
+    assert migrate.read_current_revision(engine) == "0062"
 
     backups_root().unlink()
     Store.open(url).close()
     assert migrate.read_current_revision(engine) == migrate.get_head_revision()
     engine.dispose()
-    (file,) = backups_root().glob("*/*.secretariat")
-    assert read_backup(file).is_before_upgrade
-    tables = dump_file(file)
-    assert (tables["alembic_version"], tables["counter"]) == ([("0030",)], [(12, "PAI-2027")])
+
+
+def test_a_copy_has_the_schema_that_the_models_create(server: str, small_file: Path, url: str) -> None:
+    created = server.format(name="created_from_models")
+    execute_on(server.format(name="postgres"), "CREATE DATABASE created_from_models TEMPLATE template0")
+    Store.create(created).close()
+    returned_file = small_file.with_stem("back")
+
+    copy_tables(str(small_file), url)
+    copy_tables(url, str(returned_file))
+
+    assert not list_differences(describe_server(created), describe_server(url))
+    assert not list_differences(describe_file(small_file), describe_file(returned_file))
 
 
 def test_check_of_a_server_states_its_limits_and_finds_a_missing_column(run: Any, small_file: Path, url: str) -> None:

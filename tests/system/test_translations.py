@@ -106,7 +106,10 @@ def test_no_message_stands_inside_an_f_string_where_the_catalogue_would_not_find
     assert not hidden
 
 
-def test_former_wording_of_a_stored_message_is_still_translated() -> None:
+def test_former_wording_of_a_stored_message_is_still_translated(monkeypatch: pytest.MonkeyPatch) -> None:
+    reworded = {"Model “{title}” kept": "Template “{title}” saved"}
+    monkeypatch.setattr("secretariat.core.i18n.load_reworded_messages", lambda: reworded)
+
     assert _("Model “{title}” kept", title="Relance") == "Modèle «\u00a0Relance\u00a0» enregistré"
 
 

@@ -3,11 +3,20 @@
 from __future__ import annotations
 
 import json
+from contextlib import closing
 from pathlib import Path
 
 import pytest
 
+from secretariat.application import Application
+from secretariat.core.user_dirs import backups_root
+from secretariat.db.backup import list_backups, read_backup
+from secretariat.db.file_checks import read_file_revision
+from secretariat.db.store import Store
+from secretariat.db.undo import NothingToUndoError
+from secretariat.features.association.queries import load_association, load_enabled_features
 from tests.helpers.cli.runner import Run
+from tests.helpers.schemas import describe_file, describe_server, list_differences
 from tests.helpers.version_1_2_0 import Demonstration, load_command_outputs, restore_dump, unpack_file
 
 pytestmark = pytest.mark.gate(postgresql=True)
@@ -32,3 +41,65 @@ def test_upgraded_file_keeps_its_reports_debts_and_minute_book(run: Run, tmp_pat
 @pytest.mark.postgresql
 def test_upgraded_server_keeps_its_reports_debts_and_minute_book(run: Run, server: str) -> None:
     check_same_outputs(run, restore_dump(server), "cluster")
+
+
+@pytest.mark.postgresql
+def test_backup_before_the_upgrade_of_a_server_is_a_file_of_1_2_0(run: Run, server: str, tmp_path: Path) -> None:
+    Store.open(restore_dump(server)).close()
+
+    (backup,) = backups_root().glob("*/*.secretariat")
+    assert read_backup(backup).is_before_upgrade
+    assert read_file_revision(backup) == "0062"
+    assert not list_differences(describe_file(unpack_file("cluster", tmp_path)), describe_file(backup))
+
+    restored = tmp_path / "restored.secretariat"
+    assert run("restore", backup, restored).code == 0
+    check_same_outputs(run, restored, "cluster")
+
+
+@pytest.mark.postgresql
+def test_file_of_1_2_0_is_copied_to_a_server_as_it_is(run: Run, server: str, tmp_path: Path) -> None:
+    url = server.format(name="copied_from_1_2_0")
+    assert run("copy", unpack_file("cluster", tmp_path), url).code == 0
+
+    assert not list_differences(describe_server(restore_dump(server)), describe_server(url))
+    check_same_outputs(run, url, "cluster")
+
+
+def test_backup_before_the_upgrade_of_a_file_can_be_read_and_stays_as_it_is(run: Run, tmp_path: Path) -> None:
+    file = unpack_file("club", tmp_path)
+    Store.open(file).close()
+    (backup,) = list_backups(file)
+    before = backup.path.read_bytes()
+
+    check_same_outputs(run, backup.path, "club")
+    assert read_file_revision(backup.path) == "0062"
+    assert backup.path.read_bytes() == before
+
+
+def test_features_stay_switched_on_under_their_own_names(tmp_path: Path) -> None:
+    switches = """UPDATE association SET enabled_features = '["bank", "bookkeeping", "mobile_checkin"]'"""
+
+    with closing(Store.open(unpack_file("club", tmp_path, switches))) as store, store.read() as unit:
+        assert load_association(unit.session).enabled_features == ["accounts_tab", "bank"]
+        assert "accounts_tab" in load_enabled_features(unit.session)
+
+
+def test_actions_of_1_2_0_can_be_neither_undone_nor_redone(tmp_path: Path) -> None:
+    last_id = "(SELECT max(id) FROM journal_entry WHERE is_undoable)"
+    file = unpack_file(
+        "club",
+        tmp_path,
+        "UPDATE journal_entry SET seat = 'office' WHERE is_undoable",
+        f"UPDATE journal_entry SET undone_by = id WHERE id = {last_id}",
+    )
+
+    with closing(Application(Store.open(file, workstation="office"))) as app:
+        with pytest.raises(NothingToUndoError, match="ne peut plus"):
+            app.undo()
+        with pytest.raises(NothingToUndoError, match="rien à"):
+            app.redo()
+
+        app.association.set_feature_enabled("bank", False)
+        app.undo()
+        assert "bank" in app.enabled_features

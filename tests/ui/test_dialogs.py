@@ -15,7 +15,6 @@ from secretariat.core.questions import ActionQuestion
 from secretariat.core.routes import HandoverRoute, MembersImportRoute, StatutesRoute
 from secretariat.db.journal_actions import JournalAction
 from secretariat.db.missing_actions import MissingActionsReport
-from secretariat.features.accounts_tab.ui.conversion_notes_dialog import ConversionNotesDialog
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute
@@ -277,7 +276,6 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     RelatedVotersDialog: on_meeting(lambda page, _detail: page.record_actions.open_step_tool(MeetingStep.ROLL)),
     FormDialog: on_members(lambda actions, _rows: actions.change_state()),
     MemberConflictDialog: open_conflict_dialog,
-    ConversionNotesDialog: lambda window: ConversionNotesDialog(window.current_page(), ("Une note.",)).open(),
     GrantDossierDialog: lambda window: grants(window, 5).open_dossier(),
     GrantFilesDialog: lambda window: grants(window, 1).open_files(),
     TimelineEntryDialog: on_members(

@@ -6,7 +6,6 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    former_name="bookkeeping",
     depends_on=("association", "closing", "dues", "events", "ledger", "meetings", "members", "reports"),
     permission=Permission.MONEY,
     is_optional=True,

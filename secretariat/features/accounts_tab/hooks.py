@@ -9,7 +9,6 @@ from secretariat.core.i18n import N_
 from secretariat.features.accounts_tab import FEATURE
 from secretariat.features.accounts_tab.transaction_routes import (
     AccountListRoute,
-    ConversionNotesRoute,
     FinanceCategoriesRoute,
     NewReceivableRoute,
     ReceivablesRoute,
@@ -41,7 +40,7 @@ PAGES.add(
         key="transactions",
         tab=Tab.ACCOUNTS,
         label=N_("Transactions"),
-        routes=(TransactionsRoute, ReceivablesRoute, AccountListRoute, FinanceCategoriesRoute, ConversionNotesRoute),
+        routes=(TransactionsRoute, ReceivablesRoute, AccountListRoute, FinanceCategoriesRoute),
         load=_load_transactions_page,
     ),
     order=10,

@@ -44,7 +44,6 @@ from secretariat.features.ledger.queries.accounts import (
     load_category_rows,
     load_default_account_id,
 )
-from secretariat.features.ledger.queries.conversion_notes import load_conversion_notes
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.recording import record_typed_transaction
 from secretariat.features.ledger.rows.book import (
@@ -79,7 +78,6 @@ class TransactionListService(BaseService):
                 categories=load_category_rows(session),
                 owed=(*load_receivable_rows(session, ReceivableFilter()), *iter_vat_rows(session, self._today(unit))),
                 first_on=session.scalar(select(func.min(Transaction.booked_on))),
-                conversion_notes=tuple(load_conversion_notes(session)),
                 cleared_balance=load_cleared_balance(session, load_default_account_id(session)),
             )
 

@@ -33,7 +33,3 @@ class AccountListRoute(Route):
 
 class FinanceCategoriesRoute(Route):
     """List the categories of income and expenses."""
-
-
-class ConversionNotesRoute(Route):
-    """Show what the upgrade did with the earlier books."""

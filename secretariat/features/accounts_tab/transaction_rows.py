@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.i18n import ngettext
 from secretariat.core.money import Currency
 from secretariat.core.name_matching import NameChoice
 from secretariat.features.association.rules.financial_years import FinancialYears
@@ -55,7 +54,6 @@ class BookOverview:
     owed: tuple[ReceivableRow, ...]
     first_on: date | None
     financial_years: FinancialYears
-    conversion_notes: tuple[str, ...]
     cleared_balance: Decimal = ZERO  # of the main bank account
 
     def find_account(self, kind: AccountKind) -> AccountRow | None:
@@ -71,11 +69,3 @@ class BookChoices:
     events: tuple[tuple[int, str], ...]
     contacts: tuple[NameChoice[int], ...] = ()
     first_unlocked_on: date = date.min
-
-
-def format_conversion_notice(count: int) -> str:
-    return ngettext(
-        "Your accounts were converted by the update: {count} point needs checking.",
-        "Your accounts were converted by the update: {count} points need checking.",
-        count,
-    )

@@ -8,7 +8,7 @@ from dataclasses import replace
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_json, echo_table
 from secretariat.core.i18n import _
-from secretariat.core.registry import list_optional_features
+from secretariat.core.registry import get_features, list_optional_features
 from secretariat.core.roles import Role
 from secretariat.hookspecs.cli import Subparsers
 
@@ -23,7 +23,7 @@ def _add_features_commands(commands: Subparsers) -> None:
     features = add_command_group(commands, "features", _("list the optional features, switch one on or off"))
     add_command(features, "list", list_features, _("list the optional features and their state"), has_json=True)
 
-    names = [feature.switch_name for feature in list_optional_features()]
+    names = [feature.name for feature in list_optional_features()]
     for action, help_text in (("on", _("switch a feature on")), ("off", _("switch a feature off; its data is kept"))):
         parser = add_command(features, action, switch_feature, help_text)
         parser.add_argument("name", choices=names, metavar=_("NAME"), help=", ".join(names))
@@ -94,7 +94,7 @@ def list_features(context: CommandContext, arguments: Namespace) -> None:
     if arguments.json:
         echo_json(
             [
-                {"name": feature.switch_name, "title": _(feature.title), "enabled": feature.name in enabled}
+                {"name": feature.name, "title": _(feature.title), "enabled": feature.name in enabled}
                 for feature in features
             ]
         )
@@ -102,17 +102,14 @@ def list_features(context: CommandContext, arguments: Namespace) -> None:
 
     echo_table(
         (_("Name"), _("Feature"), _("Switched on")),
-        [
-            (feature.switch_name, _(feature.title), _("yes") if feature.name in enabled else _("no"))
-            for feature in features
-        ],
+        [(feature.name, _(feature.title), _("yes") if feature.name in enabled else _("no")) for feature in features],
     )
 
 
 def switch_feature(context: CommandContext, arguments: Namespace) -> None:
     """Switch a feature on or off, and print its new state."""
     is_enabled = arguments.action == "on"
-    feature = next(feature for feature in list_optional_features() if feature.switch_name == arguments.name)
+    feature = get_features()[arguments.name]
     context.app.association.set_feature_enabled(feature.name, is_enabled)
     title = _(feature.title)
     if is_enabled:

@@ -126,9 +126,9 @@ class AssociationService(BaseService):
             association = queries.load_association(unit.session)
             enabled = set(association.enabled_features)
             if is_enabled:
-                enabled.add(feature.switch_name)
+                enabled.add(name)
             else:
-                enabled.discard(feature.switch_name)
+                enabled.discard(name)
             association.enabled_features = sorted(enabled)
 
     def update_association(self, command: UpdateAssociation) -> None:
@@ -281,7 +281,7 @@ def _check_template_unchanged(unit: WriteUnit, command: SetTemplate) -> None:
 
 def _list_initial_features(member_kind: MemberKind) -> list[str]:
     return [
-        feature.switch_name
+        feature.name
         for feature in list_optional_features()
         if feature.is_on_by_default or (member_kind.has_organisations and not feature.is_off_by_default)
     ]

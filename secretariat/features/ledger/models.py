@@ -385,18 +385,6 @@ class Split(Record):
     is_cleared: Mapped[bool] = mapped_column(default=False)
 
 
-class ConversionNote(Record):
-    """Store what an upgrade changed, for example in the books; ``code`` selects the sentence shown to the user."""
-
-    __tablename__ = "conversion_note"
-
-    code: Mapped[str]
-    subject: Mapped[str] = mapped_column(default="")
-    dated_on: Mapped[date | None] = mapped_column(default=None)
-    amount: Mapped[Decimal] = mapped_column(Cents)
-    is_read: Mapped[bool] = mapped_column(default=False)
-
-
 PERSONAL_DATA_SPECS = (
     PersonalDataSpec(
         Receivable,
@@ -484,6 +472,6 @@ PERSONAL_DATA_SPECS = (
         file_named_by=(Transaction.receipt_name,),
         dated=Transaction.paid_on,
     ),
-    *ownerless_tables(N_("Accounts"), Account, FinanceCategory, Budget, TreasurerComment, Split, ConversionNote),
+    *ownerless_tables(N_("Accounts"), Account, FinanceCategory, Budget, TreasurerComment, Split),
 )
 PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=45)

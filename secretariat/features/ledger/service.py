@@ -52,7 +52,6 @@ from secretariat.features.ledger.models import (
     Account,
     Budget,
     ClaimWaiver,
-    ConversionNote,
     Credit,
     FinanceCategory,
     Payment,
@@ -73,7 +72,6 @@ from secretariat.features.ledger.queries.accounts import (
     load_category_rows,
 )
 from secretariat.features.ledger.queries.consistency import count_unbalanced_transactions
-from secretariat.features.ledger.queries.conversion_notes import load_conversion_notes
 from secretariat.features.ledger.queries.entries import load_accounting_basis
 from secretariat.features.ledger.queries.financial_report import load_book_years, load_financial_report
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
@@ -113,7 +111,6 @@ class LedgerService(BaseService):
     transactions = query_method(load_transaction_rows)
     receivables = query_method(load_receivable_rows)
     count_unbalanced = query_method(count_unbalanced_transactions)
-    conversion_notes = query_method(load_conversion_notes)
 
     def save_account(self, command: SaveAccount) -> int:
         """Add or update an account and return its id. Raises ``ValidationError``."""
@@ -397,12 +394,6 @@ class LedgerService(BaseService):
         message = N_("The report counts only what is paid") if is_cash else N_("The report counts unpaid amounts too")
         with self._store.write(message) as unit:
             load_association(unit.session).accounting_basis = basis.value
-
-    def mark_conversion_notes_read(self) -> None:
-        """Stop showing what the upgrade did."""
-        with self._store.write(N_("Notes on the upgrade read")) as unit:
-            for note in unit.session.scalars(select(ConversionNote)):
-                note.is_read = True
 
 
 def _label_cancelled_payment(unit: WriteUnit, transaction: Transaction) -> None:

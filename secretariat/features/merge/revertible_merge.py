@@ -30,8 +30,6 @@ from secretariat.features.merge.queries import find_anonymised_name, find_merge_
 from secretariat.features.merge.rows import MergeRow
 from secretariat.features.merge.rules import CannotUnmergeError
 
-_FORMER_ALLOCATIONS_TABLE = "allocation"  # named by the merges made before migration 0033
-
 _NO_ENTRY_ID = 0  # has no row change, for a merge that the history no longer holds
 
 
@@ -60,7 +58,6 @@ class RevertibleMerge:
         is_locked = min([merge.merged_on, *_iter_booking_dates(all_changes)]) < load_first_unlocked_date(session)
         can_revert_money = not (
             is_locked
-            or any(change.table == _FORMER_ALLOCATIONS_TABLE for change in journaled)
             or self._has_money_moved(session, money_changes)
             or any(self._is_called_again(session, due) for due in dues)
         )

@@ -211,7 +211,7 @@ def _check_feature_enabled(context: CommandContext, handler: Callable[..., objec
         raise UserError(
             N_("The feature “{title}” is switched off. To switch it on: secretariat --db FILE features on {name}"),
             title=_(feature.title),
-            name=feature.switch_name,
+            name=feature.name,
         )
 
 

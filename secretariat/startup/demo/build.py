@@ -5,6 +5,8 @@ The database modules are imported inside functions, so that the window shows bef
 
 from __future__ import annotations
 
+import sqlite3
+from contextlib import suppress
 from datetime import date
 from pathlib import Path
 from random import Random
@@ -12,6 +14,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, document_language
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, PROFILES, DemoProfile
 from secretariat.demo.context import DemoContext
@@ -66,11 +69,27 @@ def check_demo_member_count(profile: str, members: int | None) -> None:
 
 
 def is_demo_reusable(file: Path, today: date) -> bool:
-    """Return whether the file holds a finished demonstration with a meeting still to come."""
+    """Return whether the file holds a finished demonstration of this version, with a meeting still to come."""
+    from secretariat.db.file_checks import read_file_revision
+    from secretariat.db.migrate import get_head_revision
+
     if not file.exists():
         return False
     facts = _inspect_file(file)
-    return facts.is_replaceable and facts.last_meeting_day >= today.isoformat()
+    is_current = read_file_revision(file) == get_head_revision()
+    return facts.is_replaceable and is_current and facts.last_meeting_day >= today.isoformat()
+
+
+def find_demo_profile(file: Path) -> str | None:
+    """Return the profile that builds a demonstration of any version again; None if the file holds none."""
+    from secretariat.db.file_checks import read_without_trace
+
+    with suppress(sqlite3.Error), read_without_trace(file) as connection:
+        rows = connection.execute("SELECT * FROM association WHERE is_demonstration")
+        for values in rows.fetchall():
+            association = dict(zip((column[0] for column in rows.description), values, strict=True))
+            return CLUB_PROFILE if association.get("member_kind") == MemberKind.PERSONS else CLUSTER_PROFILE
+    return None
 
 
 def _inspect_file(file: Path) -> _FileFacts:
@@ -78,11 +97,12 @@ def _inspect_file(file: Path) -> _FileFacts:
 
     A file without an association is the remnant of an interrupted build, and may be replaced.
     """
-    from secretariat.db.file_checks import check_database_file
-    from secretariat.db.raw_sqlite import raw_connection
+    from secretariat.db.errors import EarlierVersionError
+    from secretariat.db.file_checks import check_database_file, read_without_trace
 
-    check_database_file(file)
-    with raw_connection(file) as connection:
+    with suppress(EarlierVersionError):  # every version has the columns that are read here
+        check_database_file(file)
+    with read_without_trace(file) as connection:
         if connection.execute("SELECT 1 FROM sqlite_schema WHERE name = 'association'").fetchone() is None:
             return _FileFacts(is_replaceable=True, last_meeting_day="")
         association = connection.execute("SELECT is_demonstration FROM association").fetchone()

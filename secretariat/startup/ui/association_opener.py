@@ -29,6 +29,7 @@ from secretariat.startup.ui.association_summary_loader import OpenedAssociation,
 from secretariat.startup.ui.missing_actions import hide_missing_actions, show_missing_actions
 from secretariat.startup.ui.opening_refusals import (
     FileIsCopyError,
+    OldDemonstrationError,
     PasswordRequiredError,
     RepairableFileError,
     SharedFileAlreadyOpenError,
@@ -66,7 +67,6 @@ class AssociationOpener(QObject):
         self.new_with = new_association
         self._main: AssociationOpener | None = None
         self._left_demonstrations: dict[str, Path] = {}  # by profile; the command line may put one in any folder
-        self._upgrade_banner: QObject | None = None
         self._file_warning: (
             UnsafeLocationBanner | AlteredFileBanner | ReadOnlyBanner | MovedFileBanner | CloudBackupBanner | None
         ) = None
@@ -143,6 +143,11 @@ class AssociationOpener(QObject):
             from secretariat.startup.ui.database_recovery import offer_repair
 
             offer_repair(self._window, Path(target))
+        elif isinstance(error, OldDemonstrationError):
+            from secretariat.startup.demo.build import build_demo
+
+            job = self._create_demonstration(Path(target), partial(build_demo, profile=error.profile))
+            job.ended.connect(lambda: self._show_welcome_if_failed())
         elif isinstance(error, SharedFileAlreadyOpenError):
             self.reopen()
         elif isinstance(error, StrayCopyError):
@@ -457,7 +462,6 @@ class AssociationOpener(QObject):
         def on_done(opened: OpenedAssociation) -> None:
             if window.context.app is app:
                 window.show_summary(opened)
-                self._show_upgrade_notice(opened)  # it waits until a user who may write is known
 
         act(window.context, lambda _progress: load_association_summary(app), on_done=on_done, owner=self)
 
@@ -527,7 +531,6 @@ class AssociationOpener(QObject):
             act(window.context, lambda _progress: _close_previous(previous), owner=self)
         window.show_opened(opened)
         self._show_file_warning(opened)
-        self._show_upgrade_notice(opened)
 
         if opened.app.store.key is not None:
             from secretariat.startup.ui.key_change import follow_opened_key
@@ -564,16 +567,8 @@ class AssociationOpener(QObject):
 
             self._file_warning = CloudBackupBanner(self._window, opened.cloud_offer)
 
-    def _show_upgrade_notice(self, opened: OpenedAssociation) -> None:
-        if opened.upgrade_notice:
-            from secretariat.startup.ui.upgrade_banner import show_upgrade_banner
-
-            self._upgrade_banner = show_upgrade_banner(self._window, opened.upgrade_notice)
-
     def _clear_file_warning(self) -> None:
         hide_missing_actions(self._window)
-        if self._upgrade_banner is not None and isValid(self._upgrade_banner):
-            self._upgrade_banner.deleteLater()
         warning = self._file_warning
         self._file_warning = None
         if warning is not None and isValid(warning):

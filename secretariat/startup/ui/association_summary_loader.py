@@ -29,7 +29,6 @@ class OpenedAssociation:
     is_demonstration: bool
     location_warning: str = ""
     cloud_offer: CloudDestination | None = None
-    upgrade_notice: tuple[str, ...] = ()  # only in the first summary after an upgrade
 
 
 def load_association_summary(app: Application) -> OpenedAssociation:
@@ -48,7 +47,6 @@ def load_association_summary(app: Application) -> OpenedAssociation:
         is_demonstration=detail.is_demonstration,
         location_warning=format_file_location_warning(app.store.file),
         cloud_offer=None if detail.is_demonstration else app.backup_manager.find_cloud_offer(),
-        upgrade_notice=tuple(app.take_upgrade_notice()),
     )
 
 

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import json
-import sqlite3
-from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -57,11 +55,3 @@ def test_a_command_of_a_feature_that_is_off_says_how_to_switch_it_on(
 
 def test_a_feature_that_is_always_on_has_no_switch(run: Run, file: Path) -> None:
     assert run("--db", file, "features", "off", "members").code == 2
-
-
-def test_the_accounts_tab_keeps_its_stored_name(run: Run, file: Path) -> None:
-    for switch, expected in (("off", set()), ("on", {"bookkeeping"})):
-        assert run("--db", file, "features", switch, "bookkeeping").code == 0
-        with closing(sqlite3.connect(file)) as connection:
-            (stored,) = connection.execute("SELECT enabled_features FROM association").fetchone()
-        assert {"bookkeeping", "accounts_tab"} & set(json.loads(stored)) == expected

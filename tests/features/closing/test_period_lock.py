@@ -73,7 +73,6 @@ TABLES_OUTSIDE_THE_ACCOUNTS = {
     "bank_line",
     "refused_payment",
     "budget",
-    "conversion_note",
     "event",
     "event_option",
     "registration",

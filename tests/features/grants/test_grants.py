@@ -63,7 +63,7 @@ def _association(app: Application) -> None:
             Association(
                 id=1,
                 name="Arvenne Numérique",
-                enabled_features=[feature.switch_name for feature in list_optional_features()],
+                enabled_features=[feature.name for feature in list_optional_features()],
                 city="Niort",
                 siret="91234567500017",
                 iban="FR7699999000010001234567809",

@@ -30,7 +30,7 @@ YEAR_END = date(2026, 12, 31)
 @pytest.fixture(autouse=True)
 def _association(app: Application) -> None:
     with app.store.write("Sample") as unit:
-        features = [feature.switch_name for feature in list_optional_features()]
+        features = [feature.name for feature in list_optional_features()]
         unit.add(Association(id=1, name="Arvenne Numérique", enabled_features=features))
 
 

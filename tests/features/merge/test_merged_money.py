@@ -6,13 +6,11 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
-from sqlalchemy import select, update
 
 from secretariat.application import Application
-from secretariat.db.change_journal import journal_change
 from secretariat.features.association.models import PeriodLock
 from secretariat.features.events.commands.events import RegisterParticipant
-from secretariat.features.ledger.models import Payment, Receivable, Transaction
+from secretariat.features.ledger.models import Receivable, Transaction
 from secretariat.features.ledger.reversals import refund_credit
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rules.kinds import PaymentMethod, ReceivableKind
@@ -90,21 +88,6 @@ def test_a_duplicate_due_stays_cancelled_once_its_money_was_refunded(app: Applic
     assert "reste annulé" in app.merge.preview_unmerge(merge_id).stays[-1].title
     app.merge.unmerge(merge_id)
     assert [(due.is_cancelled, due.paid) for due in app.dues.member_dues(duplicates.new)] == [(True, 0)]
-    assert app.ledger.count_unbalanced() == 0
-
-
-def test_a_merge_journaled_with_allocations_is_separated_without_moving_money(app: Application) -> None:
-    duplicates = prepare_duplicates(app)
-    payment_id = pay(app, duplicates.new, 100)
-    merge_id = merge(app, duplicates.old, duplicates.new)
-    with app.store.write("Upgraded") as unit:
-        unit.session.execute(update(journal_change).filter_by(table_name="split").values(table_name="allocation"))
-        unit.mark_table_changed(Transaction)
-
-    assert "reste annulé" in app.merge.preview_unmerge(merge_id).stays[-1].title
-    app.merge.unmerge(merge_id)
-    with app.store.read() as unit:
-        assert unit.session.scalar(select(Payment.party_id).filter_by(id=payment_id)) == duplicates.new
     assert app.ledger.count_unbalanced() == 0
 
 

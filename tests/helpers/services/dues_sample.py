@@ -68,7 +68,7 @@ def prepare(app: Application, *, currency: str = "EUR") -> dict[str, int]:
             Association(
                 id=1,
                 name="Arvenne Numérique",
-                enabled_features=[feature.switch_name for feature in list_optional_features()],
+                enabled_features=[feature.name for feature in list_optional_features()],
                 currency=currency,
             )
         )

@@ -19,17 +19,15 @@ from secretariat.core.routes import Route
 from secretariat.features.accounts_tab.transaction_list import TransactionListService
 from secretariat.features.accounts_tab.transaction_routes import (
     AccountListRoute,
-    ConversionNotesRoute,
     FinanceCategoriesRoute,
     NewReceivableRoute,
     ReceivablesRoute,
 )
-from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview, format_conversion_notice
+from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview
 from secretariat.features.accounts_tab.ui.accounts_list import AccountsList
 from secretariat.features.accounts_tab.ui.book_form import FormSetting
 from secretariat.features.accounts_tab.ui.book_list import BookList
 from secretariat.features.accounts_tab.ui.categories_list import FinanceCategoriesList
-from secretariat.features.accounts_tab.ui.conversion_notes_dialog import ConversionNotesDialog
 from secretariat.features.accounts_tab.ui.opening_balances_form import open_opening_balances_form
 from secretariat.features.accounts_tab.ui.receivables_list import ReceivablesList
 from secretariat.features.accounts_tab.ui.transactions_list import TransactionsList
@@ -73,7 +71,6 @@ _UNLOADED_BOOK = BookOverview(
     owed=(),
     first_on=None,
     financial_years=FinancialYears.from_month(1),
-    conversion_notes=(),
 )
 
 
@@ -163,17 +160,14 @@ class TransactionsPage(Page):
             "categories": [self._build_button(_("Add a category"), self.new_record)],
         }
 
-        self.notes_strip = ResultStrip("warn")
         self.opening_strip = ResultStrip("info")
-        self.notes_strip.add_action(button(_("Read"), compact=True, on=self.show_conversion_notes))
         self.opening_button = button(_("Enter the opening balances"), compact=True, on=self.ask_opening_balances)
         self.opening_strip.add_action(self.opening_button)
 
         summary = Panel("window", margins=(16, 8, 16, 0))
         buttons = (new_button for group in self._list_buttons.values() for new_button in group)
-        summary.add(self.notes_strip, row((self.balances, 1), self.opening_strip, self.cleared_balance, *buttons))
-        for strip in (self.notes_strip, self.opening_strip):
-            strip.hide()
+        summary.add(row((self.balances, 1), self.opening_strip, self.cleared_balance, *buttons))
+        self.opening_strip.hide()
         return summary
 
     @property
@@ -212,9 +206,6 @@ class TransactionsPage(Page):
 
         for shown in self._built_lists:
             shown.show_book()
-
-        count = len(book.conversion_notes)
-        self.notes_strip.set_result("warn", format_conversion_notice(count) if count else "")
 
         has_opening = any(account.opened_on is not None for account in book.accounts)
         needs_opening = self.context.can_write(Permission.MONEY) and not has_opening
@@ -327,10 +318,6 @@ class TransactionsPage(Page):
         open_form = partial(open_opening_balances_form, self.transactions)
         act(self.context, lambda _progress: service.propose_opening_date(), on_done=open_form, owner=self)
 
-    def show_conversion_notes(self) -> None:
-        if self.book.conversion_notes:
-            ConversionNotesDialog(self, self.book.conversion_notes).open()
-
     # Page interface
 
     def hideEvent(self, event: QHideEvent) -> None:
@@ -373,8 +360,6 @@ class TransactionsPage(Page):
                 self.choice.choose("accounts")
             case FinanceCategoriesRoute():
                 self.choice.choose("categories")
-            case ConversionNotesRoute():
-                self.live.call_when_loaded(self.show_conversion_notes)
 
     def activate(self) -> None:
         self.current_list.activate()

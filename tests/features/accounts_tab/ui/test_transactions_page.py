@@ -13,19 +13,16 @@ from PySide6.QtGui import QDesktopServices
 from PySide6.QtWidgets import QAbstractButton
 
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import HomeRoute
 from secretariat.features.accounts_tab.transaction_routes import (
     AccountListRoute,
-    ConversionNotesRoute,
     FinanceCategoriesRoute,
     NewReceivableRoute,
     ReceivablesRoute,
 )
-from secretariat.features.accounts_tab.ui.conversion_notes_dialog import ConversionNotesDialog
 from secretariat.features.dues.commands import StartSeason
 from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.ledger.commands import SaveReceivable, SaveTransaction, SplitDraft
-from secretariat.features.ledger.models import ConversionNote, ReceivableAdjustment
+from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.routes import NewTransactionRoute, TransactionsRoute
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rules.kinds import (
@@ -348,23 +345,6 @@ def test_an_account_is_closed_only_when_empty_and_the_form_omits_closed_accounts
     show_book(book.window, NewTransactionRoute(kind=CategoryKind.EXPENSE))
     assert book.form.fields["category_id"].control.findText("Assurance") == -1
     assert book.form.fields["account_id"].control.findText("Livret B") == -1
-
-
-def test_conversion_notes_show_on_the_home_page_and_above_the_list_until_read(book: BookDriver) -> None:
-    with book.app.store.write("Note") as unit:
-        unit.add(ConversionNote(code="cash_deposit", subject="VERSEMENT", dated_on=TODAY, amount=Decimal(80)))
-
-    book.window.go_to(HomeRoute())
-    settle(book.window)
-    assert "Vérifier la conversion" in labels(book.window.current_page())
-
-    show_book(book.window, ConversionNotesRoute())
-    dialog = book.window.findChild(ConversionNotesDialog)
-    assert "VERSEMENT" in dialog.text.toPlainText()
-    assert book.page.notes_strip.isVisible()
-
-    book.click(dialog.read_button)
-    assert not book.page.notes_strip.isVisible()
 
 
 def test_the_search_finds_the_forms_the_balances_and_a_transaction_by_its_label(book: BookDriver) -> None:

@@ -49,7 +49,7 @@ def treasurer(window: MainWindow, user: SimulatedUser, home: Path) -> Treasurer:
             Association(
                 id=1,
                 name="Arvenne Numérique",
-                enabled_features=[feature.switch_name for feature in list_optional_features()],
+                enabled_features=[feature.name for feature in list_optional_features()],
                 currency="EUR",
                 siret="12345678200010",
             )
