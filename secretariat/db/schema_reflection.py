@@ -9,6 +9,7 @@ from typing import Any
 from sqlalchemy import (
     Boolean,
     Column,
+    Constraint,
     DateTime,
     DefaultClause,
     Dialect,
@@ -92,22 +93,26 @@ def _convert_default(column: Column[Any]) -> str | ColumnElement[bool] | None:
 def _list_constraints(table: Table) -> list[PrimaryKeyConstraint | UniqueConstraint | ForeignKeyConstraint]:
     unique = [constraint for constraint in table.constraints if isinstance(constraint, UniqueConstraint)]
     return [
-        PrimaryKeyConstraint(*table.primary_key.columns.keys(), name=table.primary_key.name),
-        *(UniqueConstraint(*key.columns.keys(), name=key.name) for key in sorted(unique, key=_get_name)),
+        PrimaryKeyConstraint(*table.primary_key.columns.keys(), name=_get_name(table.primary_key)),
+        *(
+            UniqueConstraint(*key.columns.keys(), name=_get_name(key))
+            for key in sorted(unique, key=lambda key: str(key.name))
+        ),
         *(
             ForeignKeyConstraint(
                 key.column_keys,
                 [element.target_fullname for element in key.elements],
-                name=key.name,
+                name=_get_name(key),
                 ondelete=key.ondelete,
             )
-            for key in sorted(table.foreign_key_constraints, key=_get_name)
+            for key in sorted(table.foreign_key_constraints, key=lambda key: str(key.name))
         ),
     ]
 
 
-def _get_name(constraint: UniqueConstraint | ForeignKeyConstraint) -> str:
-    return str(constraint.name)
+def _get_name(constraint: Constraint) -> str | None:
+    """Return a constraint's name; None for one that a file leaves unnamed, which gets the conventional name."""
+    return constraint.name if isinstance(constraint.name, str) else None
 
 
 def _convert_index(index: Index, dialect: Dialect) -> Index:

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from secretariat import bootstrap
+from secretariat.core.encryption import EncryptionKey
 from secretariat.core.user_dirs import backups_root
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.earlier_versions import EARLIER_DATA
@@ -19,9 +20,10 @@ from secretariat.db.file_checks import read_file_revision
 from secretariat.db.migrate import get_head_revision, read_current_revision
 from secretariat.db.sharing_links import list_links, start_sharing
 from secretariat.db.store import Store
+from secretariat.db.verified_copy import copy_database_under_key
 from secretariat.db.work_notes import get_notes_folder
 from tests.helpers.cli.runner import Run
-from tests.helpers.encrypted_files import encrypt_file, needs_sqlcipher
+from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.version_1_2_0 import restore_dump, unpack_file, unpack_file_of_1_1_0
 
 pytestmark = pytest.mark.gate(postgresql=True)
@@ -75,9 +77,9 @@ def test_commands_refuse_the_file_and_write_nothing(run: Run, old_file: Path, co
 
 
 @needs_sqlcipher
-def test_protected_file_is_refused_too(folder: Path) -> None:
-    file = unpack_file_of_1_1_0(folder)
-    encrypt_file(file)
+def test_protected_file_is_refused_too(folder: Path, tmp_path: Path) -> None:
+    file = folder / "protected.secretariat"
+    copy_database_under_key(unpack_file_of_1_1_0(tmp_path), file, EncryptionKey.generate())
     before = read_folder(folder)
 
     with pytest.raises(EarlierVersionError):
