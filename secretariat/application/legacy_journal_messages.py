@@ -5,7 +5,20 @@ from __future__ import annotations
 from secretariat.core.i18n import N_
 
 RETIRED_MESSAGES = (
+    N_("Certificate {number} issued"),
+    N_("Certificates {first} to {last} issued"),
+    N_("Label rules changed"),
     N_("Notes on the upgrade read"),
+    N_("Opinion on “{title}” written"),
     N_("Press release deleted"),
     N_("Press release recorded"),
+    N_("Project “{title}” is admissible"),
+    N_("Project “{title}” put on the agenda"),
+    N_("Project “{title}” resumed"),
+    N_("Project “{title}” stopped"),
+    N_("Project “{title}” taken off the agenda"),
+    N_("Rapporteurs appointed for “{title}”"),
+    N_("Scores for “{title}” saved"),
+    N_("Update on “{title}” deleted"),
+    N_("Update on “{title}” saved"),
 )

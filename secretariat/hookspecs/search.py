@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from datetime import date, datetime
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -148,6 +148,3 @@ Sources are indexed by ``order``: those needed during a phone call first, slow o
 
 STORED_FILES: Hook[Callable[[Session], Iterable[StoredFile]]] = Hook("search")
 """List the documents whose title and text are searched."""
-
-RESOLUTION_OUTCOMES: Hook[Callable[[Session], Mapping[tuple[int, str], str]]] = Hook("search")
-"""Load, by id and text of a resolution, what to show in place of « Adoptée », since it may be a refusal."""

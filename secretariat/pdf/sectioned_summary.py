@@ -24,12 +24,11 @@ _PHOTO_HEIGHT = 36.0
 class SummarySection:
     """Hold one titled section of a summary.
 
-    Each row has one formatted text per column. ``leads`` and ``prose`` (in larger type) are printed above the table,
+    Each row has one formatted text per column. ``prose`` (in larger type) is printed above the table,
     ``photos`` and ``texts`` below.
     """
 
     title: str
-    leads: tuple[str, ...] = ()
     columns: tuple[PdfColumn, ...] = ()
     rows: Sequence[Sequence[str]] = ()
     texts: tuple[str, ...] = ()
@@ -76,7 +75,7 @@ def write_summaries(
 def _build_blocks(document: PdfWriter, summary: SectionedSummaryContent) -> list[Block]:
     blocks = [Block(tuple(build_heading_strips(summary.title, summary.notes, wide=TEXT_WIDTH)))]
     for part in summary.parts:
-        if part.rows or part.texts or part.leads or part.prose:
+        if part.rows or part.texts or part.prose:
             blocks += _build_section_blocks(document, part)
 
     ending: list[Strip] = []
@@ -89,9 +88,6 @@ def _build_blocks(document: PdfWriter, summary: SectionedSummaryContent) -> list
 def _build_section_blocks(document: PdfWriter, part: SummarySection) -> list[Block]:
     title = paragraph(part.title, size=10.5, face=Face.SEMIBOLD, keeps_with_next=True, mark=CHAPTER)
     blocks = [Block((gap(3.0), *title, gap(1.0)))]
-    for text in part.leads:
-        lead = paragraph(text, size=8.5, pitch=4.0, keeps_with_next=bool(part.rows))
-        blocks.append(Block((*lead, gap(1.0))))
     blocks += (Block((*paragraph(text), gap(2.0))) for text in part.prose)
 
     if part.rows:

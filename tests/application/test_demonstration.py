@@ -297,10 +297,8 @@ def test_last_years_minutes_lack_at_most_how_the_convocation_was_sent(june_demo:
 def test_all_past_minutes_but_the_last_are_sealed_in_the_minute_book(june_demo: Application) -> None:
     states = {row.reference: row.minutes_state for row in june_demo.meetings.meetings() if row.is_past}
     assert states.pop("2026-AGO-01") is MinutesState.SEALED
-    commissions = [states.pop(reference) for reference in [*states] if "-COM-" in reference]
-    assert set(commissions) == {MinutesState.SEALED}
     assert [states[reference] for reference in sorted(states)] == [*[MinutesState.SEALED] * 11, MinutesState.DRAFT]
-    assert len(june_demo.minute_book.entries()) == 12 + len(commissions)
+    assert len(june_demo.minute_book.entries()) == 12
     assert june_demo.minute_book.verify() is None
 
 

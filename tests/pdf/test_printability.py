@@ -15,7 +15,7 @@ from secretariat.db.store import Store
 from secretariat.features.charters.documents import SignatoryPoster, write_signatory_poster
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes_docx
 from secretariat.features.members.membership_card_pdf import CardIssuer, write_card
-from secretariat.features.projects.attestation import Attestation, write_attestation
+from secretariat.features.projects.certificate import LabelCertificate, write_label_certificate
 from secretariat.features.related_members.service import RelatedMembersService
 from secretariat.features.reports.documents import AnnualReportDocument, write_report_pdf
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
@@ -40,7 +40,7 @@ def _poster() -> bytes:
 
 
 def _attestation() -> bytes:
-    attestation = Attestation(
+    certificate = LabelCertificate(
         letterhead=HEAD,
         title="Label",
         number="1",
@@ -50,7 +50,7 @@ def _attestation() -> bytes:
         place_and_date="Niort",
         signatories=SIGNATORIES,
     )
-    return write_to_bytes(write_attestation, attestation)
+    return write_to_bytes(write_label_certificate, certificate)
 
 
 def _annual_report() -> bytes:

@@ -14,12 +14,10 @@ from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.merge.commands import MergeRecords
-from secretariat.features.projects.commands import SaveReviewScores
-from secretariat.features.projects.service import ProjectsService
 from secretariat.features.related_members.service import RelatedMembersService
+from tests.helpers.services.committee_sample import CommitteeSample
 from tests.helpers.services.import_files import counts, create_association, csv_file
 from tests.helpers.services.meetings_sample import build_assembly
-from tests.helpers.services.projects_sample import GOOD_MARKS, CommitteeSample
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.tables import assert_undoable
 
@@ -182,32 +180,6 @@ def test_the_seat_limit_of_a_group_follows_the_whole_chain(app: Application, com
 
     with pytest.raises(UserError, match="Eurus"):
         app.committees.save_mandate(second)
-
-
-def test_a_sister_company_cannot_report_on_a_project(committee: CommitteeSample) -> None:
-    set_parents(committee, Joran="Mistral", Alizé="Mistral")
-
-    with pytest.raises(UserError, match="Joran"):
-        committee.add_reviewed_project(carrier="Joran", marks=())
-
-
-def test_a_rapporteur_found_to_be_in_the_group_gives_no_marks(app: Application, committee: CommitteeSample) -> None:
-    service = app.service(ProjectsService)
-    review = service.project(committee.add_reviewed_project(carrier="Joran", marks=())).reviews[0]
-    set_parents(committee, Joran="Alizé")
-
-    with pytest.raises(UserError, match="Joran"):
-        service.give_marks(SaveReviewScores(review_id=review.id, marks=GOOD_MARKS[0]))
-
-
-def test_a_group_declared_before_or_after_scheduling_does_not_vote(committee: CommitteeSample) -> None:
-    set_parents(committee, Joran="Duna")
-    project_id = committee.schedule(committee.add_reviewed_project(carrier="Joran"))
-    assert len(committee.current_opinion(project_id).recused) == 1
-
-    set_parents(committee, Duna="Eurus")
-
-    assert len(committee.current_opinion(project_id).recused) == 2
 
 
 def test_representatives_with_one_name_are_an_uncertain_link(app: Application, tmp_path: Path) -> None:

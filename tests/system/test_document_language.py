@@ -64,7 +64,7 @@ def find_event(app: Application) -> int:
 
 
 def find_project(app: Application) -> int:
-    return select_highest(app, "project_id FROM project_examination WHERE number <> ''")
+    return select_highest(app, "id FROM project WHERE granted_on IS NOT NULL")
 
 
 def write_deposit_slip(app: Application, file: Path) -> None:
@@ -114,8 +114,7 @@ PAPERS: dict[str, Callable[[Application, Path], object]] = {
     "hours.pdf": lambda app, file: app.service(VolunteeringService).print_hours(file, YEAR),
     "hours annex.pdf": lambda app, file: app.service(VolunteeringService).print_hours_annex(file, YEAR),
     "grant.zip": lambda app, file: app.service(GrantsService).save_dossier(1, file),
-    "label.pdf": lambda app, file: app.service(ProjectsService).print_attestation(find_project(app), file),
-    "project grid.pdf": lambda app, file: app.service(ProjectsService).print_grid(find_project(app), file),
+    "label.pdf": lambda app, file: app.service(ProjectsService).print_certificate(find_project(app), file),
     "charter forms.pdf": lambda app, file: app.service(CharterDocumentsService).write_signing_forms(1, file, number=1),
     "charter poster.pdf": lambda app, file: app.service(CharterDocumentsService).write_poster(1, file),
     "signatories.html": lambda app, file: app.service(CharterDocumentsService).export_for_website(1, file),

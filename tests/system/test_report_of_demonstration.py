@@ -51,9 +51,6 @@ earned AS (
         UNION ALL SELECT finance_category_id, due_line.amount, max(noted_on, starts_on)
         FROM due_line JOIN due ON due.id = receivable_id WHERE due_line.kind != 'vat') USING (id)
     WHERE day BETWEEN :first AND :last),
-opinion AS (
-    SELECT project_id, opinion, max(held_on) FROM project_examination JOIN resolution ON resolution.id = resolution_id
-    JOIN sat ON sat.id = meeting_id WHERE resolution.state = 'adopted' GROUP BY project_id),
 received AS (
     SELECT funder_id, split.amount FROM split JOIN payment ON payment.id = transaction_id
     LEFT JOIN due ON due.id = receivable_id LEFT JOIN subsidy ON subsidy.id = grant_id
@@ -62,7 +59,6 @@ received AS (
 hours AS (SELECT * FROM hours_given WHERE given_on BETWEEN :first AND :last)
 """
 _BOARDS = "JOIN sat ON sat.id = meeting_id WHERE sat.kind = 'board'"
-_LABELLED = "count(*) FILTER (WHERE opinion IN ('labelled', 'reserves'))"
 
 # One query for each figure. A key that ends with a colon is a breakdown, whose query gives one row for each part.
 _COUNTS = {
@@ -116,10 +112,7 @@ _COUNTS = {
     "helped": """count(DISTINCT party_id) FROM note JOIN party ON party.id = party_id
         WHERE note.kind = 'appointment' AND party.kind != 'person'
         AND date(at, :utc_offset) BETWEEN :first AND :last""",
-    "presented": "count(*) FROM opinion",
-    "labelled": f"{_LABELLED} FROM opinion",
-    "label_rate": f"{_LABELLED}, count(*) FROM opinion",
-    "aids": "sum(aid) FROM project WHERE aid_on BETWEEN :first AND :last",
+    "labelled": "count(*) FROM project WHERE granted_on BETWEEN :first AND :last",
     "signatories": """count(DISTINCT coalesce(party_id, name)) FROM pledge_signature
         JOIN pledge_edition AS edition ON edition.id = edition_id
         WHERE NOT is_person AND signed_on <= :last AND coalesce(withdrawn_on, '9') > :last AND number = (

@@ -26,7 +26,6 @@ MENTION = re.compile(
 )
 ALLOWED = re.compile(
     r"Fonctionnalité «.*» désactivée"  # the switches themselves, among the latest changes
-    r"|Le comité labellise le projet «[^»]*»"  # quoted from signed minutes, which are the users' own data
     r"|Vote en ligne ou par correspondance"  # a question about the statutes, which decides what convocations say
     r"|^(Retirer «\s)?Commission\b(\s»)?$"  # the kind of some of the demonstration's events
 )

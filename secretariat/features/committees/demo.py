@@ -48,9 +48,8 @@ _SIGNATURES = {
     MandateFunction.PRESIDENT: SignaturePower.SEPARATE,
     MandateFunction.CO_PRESIDENT: SignaturePower.SEPARATE,
 }
-RAPPORTEUR_SEATS = (2, 4, 5, 6, 7)
-COMMISSION_SEATS = (8, 9, 10, 12, *RAPPORTEUR_SEATS)
-"""Indexes of the board seats whose holders form the label commission."""
+# Indexes of the board seats whose holders form the label commission and the club.
+_COMMISSION_SEATS = (8, 9, 10, 12, 2, 4, 5, 6, 7)
 _CLUB_SEATS = (11, 13, 3)
 
 
@@ -113,7 +112,7 @@ def create_demo_mandates(app: Application, board: DemoBoard, elected_on: date, c
         _create_past_mandates(app, board, index, since, past_terms)
 
     founded_on = date(elected_on.year - 3, 9, 1)
-    for kind, seat_indexes in ((CommitteeKind.COMMISSION, COMMISSION_SEATS), (CommitteeKind.CLUB, _CLUB_SEATS)):
+    for kind, seat_indexes in ((CommitteeKind.COMMISSION, _COMMISSION_SEATS), (CommitteeKind.CLUB, _CLUB_SEATS)):
         for position, index in enumerate(seat_indexes):
             function = MandateFunction.LEADER if position == 0 else MandateFunction.MEMBER
             _save_mandate(app, board.committees[kind], board.people[index], since=founded_on, function=function)
@@ -325,7 +324,7 @@ def _create_demo_committees(demo: DemoContext) -> None:
 
     board_members, others = choose_board(demo.app, demo.profile, people, demo.today)
     demo.board = create_demo_committees(demo.app, demo.profile, board_members, others)
-    demo.commission = [demo.board.people[seat] for seat in COMMISSION_SEATS]
+    demo.commission = [demo.board.people[seat] for seat in _COMMISSION_SEATS]
 
 
 @DEMO_STEPS.implement(FEATURE, order=51)

@@ -16,7 +16,6 @@ from secretariat.core.locale_formatting import format_date, format_long_date, fo
 from secretariat.core.routes import StatutesRoute
 from secretariat.core.search_excerpts import iter_plain_paragraphs
 from secretariat.features.association.models import StatuteText
-from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.dashboard import list_meetings_to_convene
 from secretariat.features.meetings.decisions.models import MeetingDecision
@@ -39,7 +38,6 @@ from secretariat.features.meetings.text.meeting_phrases import format_minutes_st
 from secretariat.features.members.models import Party
 from secretariat.hookspecs.palette import PaletteSuggestion
 from secretariat.hookspecs.search import (
-    RESOLUTION_OUTCOMES,
     SEARCH_SOURCES,
     STORED_FILES,
     SearchEntry,
@@ -161,23 +159,18 @@ def _iter_decisions(session: Session, meetings_by_id: Mapping[int, _SearchedMeet
 
 
 def _iter_resolutions(session: Session, meetings_by_id: Mapping[int, _SearchedMeeting]) -> Iterator[SearchEntry]:
-    outcomes: dict[tuple[int, str], str] = {}  # by resolution id and text
-    for load_outcomes in RESOLUTION_OUTCOMES.enabled(load_enabled_features(session)):
-        outcomes |= load_outcomes(session)
-
     voted_text = case((Resolution.has_item_text, MeetingAgendaItem.details), else_=Resolution.own_text)
-    votes = select(Resolution.id, Resolution.meeting_id, Resolution.state, Resolution.title, voted_text)
+    votes = select(Resolution.meeting_id, Resolution.state, Resolution.title, voted_text)
     votes = votes.outerjoin(Resolution.item)
-    for resolution_id, meeting_id, state, title, text in session.execute(votes.order_by(Resolution.id)):
+    for meeting_id, state, title, text in session.execute(votes.order_by(Resolution.id)):
         meeting = meetings_by_id[meeting_id]
-        outcome = outcomes.get((resolution_id, text)) if state is ResolutionState.ADOPTED else None
         yield SearchEntry(
             SearchGroup.DECISIONS if state in _VOTED_STATES else SearchGroup.MINUTES,
             MeetingRoute(meeting.id, MeetingStep.MINUTES),
             meeting.source,
             title=title,
             text=text,
-            detail=join_details(outcome or _(state.label), meeting.source.title),
+            detail=join_details(_(state.label), meeting.source.title),
             day=meeting.day,
             about=join_details(meeting.source.title, _("Resolution"), _(state.label)),
             state=_(state.label),

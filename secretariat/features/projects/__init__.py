@@ -1,4 +1,4 @@
-"""Manage members' projects that apply for a label awarded by a committee."""
+"""List the members' projects and the labels that the association gave them."""
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
@@ -6,20 +6,9 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=(
-        "association",
-        "closing",
-        "committees",
-        "dues",
-        "ledger",
-        "mail",
-        "meetings",
-        "members",
-        "members_tab",
-        "reports",
-    ),
+    depends_on=("association", "ledger", "members", "reports"),
     permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Labelled projects"),
-    summary=N_("Review the projects of your members and award them a label."),
+    summary=N_("List the projects of your members and print the certificate of their label."),
 )

@@ -1,83 +1,53 @@
-"""Count the projects examined and labelled for the activity report, and name those that were labelled."""
+"""Count and name the labelled projects in the activity report."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import date
+from operator import itemgetter
 
-from sqlalchemy import select
-
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_day_month
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.projects import FEATURE
-from secretariat.features.projects.models import Project
-from secretariat.features.projects.queries import load_aids_between, load_examined_between
+from secretariat.features.projects.queries import load_projects
 from secretariat.features.projects.routes import ProjectRoute
-from secretariat.features.projects.rules import ProjectStopReason
+from secretariat.features.projects.rows import ProjectRow
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
-from secretariat.features.reports.queries.figure_builders import (
-    CountedFigure,
-    build_count_figure,
-    build_sum_figure,
-    to_hundredths,
-)
+from secretariat.features.reports.queries.figure_builders import CountedFigure, build_count_figure
 from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
 from secretariat.features.reports.text import format_bullets, format_entry
 
 
 def count_projects(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    """Yield the numbers of projects examined and labelled in a period, and the funding notified."""
-    opinions = load_examined_between(context.session, *span)
-    presented = []
-    labelled = []
-    for opinion in opinions:
-        line = FigureSourceLine(opinion.title, "project", opinion.project_id, opinion.given_on)
-        presented.append(line)
-        if opinion.is_label:
-            labelled.append(line)
-
-    yield build_count_figure("presented", presented)
-    yield build_count_figure("labelled", labelled)
-    yield build_count_figure("label_rate", labelled, whole=len(presented))
-
-    aids = load_aids_between(context.session, *span)
-    yield build_sum_figure(
-        "aids",
-        (FigureSourceLine(aid.title, "project", aid.id, aid.aid_on, to_hundredths(aid.aid)) for aid in aids),
-    )
+    """Yield the number of labels given in a period, even if they were withdrawn since."""
+    lines = [FigureSourceLine(row.title, "project", row.id, day) for day, row in _load_labels(context, span)]
+    yield build_count_figure("labelled", lines)
 
 
 def list_labelled_projects(context: ReportContext, span: AccountingPeriod) -> str:
-    """List the projects that hold a label given in a period.
-
-    The others are confidential, as is the content of every application: they are only counted (NET-35, NET-36).
-    """
-    opinions = load_examined_between(context.session, *span)
-    withdrawn_ids = set(context.session.scalars(select(Project.id).where(Project.stop == ProjectStopReason.WITHDRAWN)))
-    labelled = [opinion for opinion in opinions if opinion.is_label]
-
-    entries = [
+    """List the projects that hold a label given in a period. The others are confidential (NET-36)."""
+    return format_bullets(
         format_entry(
-            opinion.title,
-            "" if opinion.carrier_id in context.unpublished_ids else _("project led by {name}", name=opinion.carrier),
-            note=_("labelled on {day}", day=format_day_month(opinion.given_on)),
+            row.title,
+            "" if row.carrier_id in context.unpublished_ids else _("project led by {name}", name=row.carrier),
+            note=_("labelled on {day}", day=format_day_month(day)),
         )
-        for opinion in labelled
-        if opinion.project_id not in withdrawn_ids
-    ]
-    if not entries:
-        return ""
-    if len(labelled) == len(opinions):
-        return format_bullets(entries)
-
-    summary = ngettext(
-        "{count} project received the label, out of {total} examined.",
-        "{count} projects received the label, out of {total} examined.",
-        len(labelled),
-        total=len(opinions),
+        for day, row in _load_labels(context, span)
+        if row.has_label
     )
-    return f"{summary}\n\n{format_bullets(entries)}"
+
+
+def _load_labels(context: ReportContext, span: AccountingPeriod) -> list[tuple[date, ProjectRow]]:
+    """Load the date and the project of each label given in a period, earliest first."""
+    first_on, last_on = span
+    labels = [
+        (row.granted_on, row)
+        for row in reversed(load_projects(context.session))
+        if row.granted_on is not None and first_on <= row.granted_on <= last_on
+    ]
+    return sorted(labels, key=itemgetter(0))
 
 
 REPORT_CONTRIBUTION = ReportContribution(
@@ -86,6 +56,7 @@ REPORT_CONTRIBUTION = ReportContribution(
             ReportCard.NETWORK,
             N_("Projects presented"),
             N_("Number of opinions that the committee gave on projects during the period."),
+            is_retired=True,
         ),
         "labelled": Indicator(
             ReportCard.NETWORK,
@@ -97,12 +68,14 @@ REPORT_CONTRIBUTION = ReportContribution(
             N_("Labelling rate"),
             N_("Share of the projects presented that received the label."),
             FigureUnit.RATE,
+            is_retired=True,
         ),
         "aids": Indicator(
             ReportCard.NETWORK,
             N_("Aid obtained by the projects"),
             N_("Total aid notified to labelled projects during the period, as reported by their leaders."),
             FigureUnit.MONEY,
+            is_retired=True,
         ),
     },
     sources=(count_projects,),

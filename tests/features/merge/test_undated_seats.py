@@ -5,7 +5,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
-from tests.helpers.services.projects_sample import CommitteeSample
+from tests.helpers.services.committee_sample import CommitteeSample
 
 
 def test_a_seat_without_a_start_date_shows_no_year(app: Application, clock: FixedClock) -> None:

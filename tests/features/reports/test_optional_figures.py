@@ -22,7 +22,7 @@ from tests.helpers.proofreading import extract_pdf_text
 CONTRIBUTED = {
     "volunteering": {"hours", "full_time", "worth"},
     "newsletter": {"letters"},
-    "projects": {"presented", "labelled", "label_rate", "aids"},
+    "projects": {"labelled"},
     "charters": {"signatories"},
     "press": {"press", "press_messages"},
     "grants": {"subsidies", "grant_share", "funder"},

@@ -117,7 +117,7 @@ def _build_signing_forms() -> bytes:
 
 
 def _build_timesheets() -> bytes:
-    part = SummarySection(title="Heures", leads=("Par date",), columns=_COLUMNS, rows=_ROWS)
+    part = SummarySection(title="Heures", prose=("Par date",), columns=_COLUMNS, rows=_ROWS)
     sheets = [SectionedSummaryContent(letterhead=HEAD, title=name, notes=(), parts=(part,)) for name in _NAMES]
     return write_to_bytes(write_summaries, sheets)
 

@@ -104,6 +104,8 @@ from secretariat.features.press.ui.contact_list import PressContactList
 from secretariat.features.press.ui.coverage_list import PressCoverageList
 from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute
 from secretariat.features.privacy.ui.data_request_dialog import open_data_request_dialog
+from secretariat.features.projects.routes import ProjectsRoute
+from secretariat.features.projects.ui import ProjectsPage
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.features.related_members.ui import RelatedVotersDialog
 from secretariat.features.tasks.ui.shared.note_dialog import open_member_note_dialog
@@ -121,7 +123,6 @@ from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
-from tests.helpers.ui import project_forms as projects
 from tests.helpers.ui import registration_forms
 from tests.helpers.ui.book_driver import open_refund_form, open_waiver_form
 from tests.helpers.ui.controls import (
@@ -549,7 +550,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     ],
     "meetings, rate": [(RateEditor, click_on_page(VolunteerHoursRoute(), lambda page: page.hours.rate))],
     "meetings, ties": [(RelatedVotersDialog.edit_limits, the_limits)],
-    "projects": list(projects.FORMS.items()),
+    "projects": [(ProjectsPage._open_editor, new_on_page(ProjectsRoute()))],
     "meetings, election": [(ElectionSetupDialog, an_election)],
     "meetings, minutes": [
         (

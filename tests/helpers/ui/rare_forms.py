@@ -52,12 +52,6 @@ from secretariat.features.members_tab.ui.state_dialogs import (
     open_readmission_dialog,
     open_state_change_dialog,
 )
-from secretariat.features.projects.conflicts import load_conflicted_people
-from secretariat.features.projects.models import Project
-from secretariat.features.projects.service import ProjectsService
-from secretariat.features.projects.ui.schedule_form import ProjectScheduleForm
-from secretariat.features.projects.ui.workflow_display import ProjectPageAction
-from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.control_values import set_control_value
 from tests.helpers.services import event_tickets
@@ -72,7 +66,6 @@ from tests.helpers.ui.forms import (
 from tests.helpers.ui.gift_forms import GIFT_OPENERS
 from tests.helpers.ui.grants import grants
 from tests.helpers.ui.menus import list_entries
-from tests.helpers.ui.project_forms import show_project
 from tests.helpers.ui.windows import settle
 
 
@@ -180,35 +173,6 @@ def _open_signatures(window: MainWindow) -> None:
     page.open_bulk_signature_form()
 
 
-def _open_scheduling(window: MainWindow) -> None:
-    page: Any = show_project(window, "Réemploi")
-    page.app.service(ProjectsService).unschedule(page.view.project.id)
-    settle(window)
-    page.run_project_action(ProjectPageAction.SCHEDULE)
-
-
-def open_rapporteurs(window: MainWindow) -> None:
-    show_project(window, "Assistant").run_project_action(ProjectPageAction.RAPPORTEURS)
-
-
-def find_unrelated_people(window: MainWindow) -> list[Any]:
-    """Return the people with no link to the « Assistant » project."""
-    app = window.context.opened
-    row = next(
-        project_row
-        for project_row in app.service(ProjectsService).projects()
-        if project_row.title.startswith("Assistant")
-    )
-    with app.store.read() as unit:
-        tied = set(load_conflicted_people(unit.session, unit.get(Project, row.id), app.today))
-    tied |= {review.person_id for review in row.reviews}
-    return [choice for choice in app.committees.person_choices() if choice.person_id not in tied]
-
-
-def _another_rapporteur(window: MainWindow) -> None:
-    _with_values(open_rapporteurs, second_id=find_unrelated_people(window)[0])(window)
-
-
 def open_treasurer_comment(window: MainWindow) -> None:
     _go_to(window, FinancialReportRoute()).comment_button.click()
 
@@ -281,18 +245,6 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (
             build_withdrawal_form,
             lambda window: (page := open_charters_page(window)).open_withdrawal_form(page.detail.signatories[0]),
-        ),
-        (ProjectForms.open_rapporteurs_form, _another_rapporteur),
-        (
-            ProjectForms.open_marks_form,
-            _with_values(
-                lambda window: show_project(window, "Réemploi").run_project_action(ProjectPageAction.MARKS), mark_0=1
-            ),
-        ),
-        (ProjectScheduleForm, _open_scheduling),
-        (
-            ProjectForms.open_rules_form,
-            _with_values(lambda window: show_project(window, "Jumeau").edit_rules(), name_0="Élan"),
         ),
     ],
     "dues, means": [(NewPaymentMeansDialog, lambda window: NewPaymentMeansDialog(window, window.context).open())],

@@ -10,12 +10,11 @@ from PySide6.QtWidgets import QApplication, QDialog, QScrollBar, QWidget
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
-from secretariat.features.projects.ui.workflow_display import ProjectPageAction
+from secretariat.features.projects.routes import ProjectsRoute
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.settings.dialog import SettingsDialog, list_sections
 from tests.helpers.ui.forms import close_dialogs, open_charters_page, open_press_page
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
-from tests.helpers.ui.project_forms import show_project
 from tests.helpers.ui.screens import live_meeting, personal_data, search
 from tests.helpers.ui.statutes_interview import open_statutes
 from tests.helpers.ui.windows import list_page_keys, preview_shown, settle, show_first_page
@@ -165,16 +164,9 @@ def charters_and_press(window: MainWindow) -> Iterator[None]:
 
 
 def project_steps(window: MainWindow) -> Iterator[None]:
-    for title_part, action in (
-        ("Traçabilité", ProjectPageAction.NEWS),
-        ("Réemploi", ProjectPageAction.MARKS),
-        ("Données", ProjectPageAction.EDIT),
-    ):
-        page = show_project(window, title_part)
-        yield
-        page.run_project_action(action)
-        yield
-    page.edit_rules()
+    window.go_to(ProjectsRoute())
+    yield
+    window.current_page().edit_record()
     yield
 
 

@@ -62,6 +62,7 @@ class StaleReason(TextChoices):
     CONSENT = "consent", N_("Not sent: unsubscribed from the newsletter")
     MEETING = "meeting", N_("Not sent: the meeting was changed or cancelled")
     EVENT = "event", N_("Not sent: the event was changed or cancelled")
+    # Only letters that version 1.2.0 wrote to the leaders of projects have this reason.
     PROJECT = "project", N_("Not sent: the project was ended, or its label withdrawn")
     PLACE = "place", N_("Not sent: the registration was cancelled since")
     STANDING = "standing", N_("Not sent: the registration has changed since")

@@ -31,12 +31,12 @@ from secretariat.features.meetings.rules.states import (
 from secretariat.features.meetings.ui import meeting_labels
 from secretariat.features.meetings.ui.agenda_card import AgendaCard
 from secretariat.features.meetings.ui.deadlines_card import MeetingDeadlinesCard
+from secretariat.features.meetings.ui.detail_heading import DetailHeading
 from secretariat.features.meetings.ui.documents_card import DocumentsCard
 from secretariat.features.meetings.ui.meeting_labels import format_truncated_names
 from secretariat.features.meetings.ui.meeting_steps import build_meeting_steps
 from secretariat.features.meetings.ui.quorum_card import MeetingQuorumCard
 from secretariat.features.meetings.ui.statute_checks_card import StatuteChecksCard
-from secretariat.ui.kit.master_detail_page import DetailHeading
 from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
     Pill,

@@ -42,7 +42,7 @@ def test_a_past_mailing_of_a_feature_that_is_off_is_shown_as_ordinary_mail(demo_
     app = demo_window.context.opened
     email = build_email(add_recipient(app, "Joran", "joran@asso.example"), "Joran", "joran@asso.example")
     mailing_id = app.outbox.enqueue(
-        QueueMailing(kind="project_news", about_table="project", title="Des nouvelles", messages=[email])
+        QueueMailing(kind="invoice", about_table="invoice", title="Des nouvelles", messages=[email])
     )
 
     switch_all_off(demo_window)

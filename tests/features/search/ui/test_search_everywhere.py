@@ -188,7 +188,7 @@ def test_every_subtab_is_found_by_its_title(demo_window: MainWindow) -> None:
 def test_the_primary_button_of_every_page_is_found_by_its_text(demo_window: MainWindow) -> None:
     not_found = []
     for page_key in list_page_keys():
-        if page_key in ("projects", "report"):  # their main button is the next step of the record shown
+        if page_key == "report":  # its main button is the next step of the record shown
             continue
         demo_window.show_page(page_key)
         settle(demo_window)

@@ -5,12 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_date, format_list
+from secretariat.core.locale_formatting import format_date, format_list, join_details
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import Stationery
-from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.rows import ProjectRow
-from secretariat.features.projects.rules import Opinion
+from secretariat.features.projects.rules import ProjectState
 from secretariat.pdf.accessibility_tags import TITLE
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, gap, paragraph
@@ -25,8 +24,8 @@ _INSET = 8.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Attestation:
-    """Hold an attestation's content. ``facts`` are (title, text) pairs; the first is its subject, printed larger."""
+class LabelCertificate:
+    """The content of a certificate. ``facts`` are (title, text) pairs; the first is its subject, printed larger."""
 
     letterhead: Letterhead
     title: str
@@ -38,60 +37,51 @@ class Attestation:
     signatories: tuple[DocumentSignatory, ...]
 
 
-def write_attestation(target: Target, attestation: Attestation) -> int:
-    """Write the attestation as a PDF and return its page count. Raises ``PdfWriteError``."""
-    letterhead = attestation.letterhead
-    title = f"{attestation.title} · {attestation.number}"
+def write_label_certificate(target: Target, certificate: LabelCertificate) -> int:
+    """Write the certificate as a PDF and return its page count. Raises ``PdfWriteError``."""
+    letterhead = certificate.letterhead
+    title = join_details(certificate.title, certificate.number)
     strips = [
-        *paragraph(attestation.title, size=22.0, pitch=14.0, face=Face.BOLD, mark=TITLE),
-        *paragraph(attestation.number, size=14.0, pitch=7.0, face=Face.SEMIBOLD),
+        *paragraph(certificate.title, size=22.0, pitch=14.0, face=Face.BOLD, mark=TITLE),
+        *paragraph(certificate.number, size=14.0, pitch=7.0, face=Face.SEMIBOLD),
         gap(8.0),
-        *paragraph(attestation.statement, size=11.0, pitch=5.6),
+        *paragraph(certificate.statement, size=11.0, pitch=5.6),
         gap(6.0),
     ]
 
     x = MARGIN + _INSET
     wide = TEXT_WIDTH - 2 * _INSET
-    for rank, (name, text) in enumerate(attestation.facts):
+    for rank, (name, text) in enumerate(certificate.facts):
         is_subject = rank == 0
         size = 16.0 if is_subject else 11.0
         strips += paragraph(name, x=x, wide=wide, size=8.5, pitch=4.4, keeps_with_next=True)
         strips += [*paragraph(text, x=x, wide=wide, size=size, pitch=size * 0.48, face=Face.SEMIBOLD), gap(3.5)]
 
     strips.append(gap(3.0))
-    for text in attestation.terms:
+    for text in certificate.terms:
         strips += [*paragraph(text, size=9.5, pitch=4.8), gap(1.5)]
 
     with create_pdf(target, title=title, author=letterhead.name) as pdf:
-        strips += [gap(6.0), *paragraph(attestation.place_and_date, x=120.0, wide=70.0, keeps_with_next=True)]
-        strips += build_signature_strips(pdf, attestation.signatories, signing_height=18.0)
+        strips += [gap(6.0), *paragraph(certificate.place_and_date, x=120.0, wide=70.0, keeps_with_next=True)]
+        strips += build_signature_strips(pdf, certificate.signatories, signing_height=18.0)
         return write_block_pages(pdf, letterhead, title, (Block(tuple(strips)),))
 
 
-def build_label_attestation(stationery: Stationery, project: ProjectRow) -> Attestation:
-    """Build the certificate of a numbered label; it shows neither scores nor reasons."""
-    label = project.label
+def build_label_certificate(stationery: Stationery, project: ProjectRow) -> LabelCertificate:
+    """Build the certificate of a labelled project. Its date and signatories are those of the day of printing."""
     association = stationery.association
-    assert label is not None
-    assert label.opinion is not None
+    assert project.granted_on is not None
 
     facts = (
         (_("Project"), project.title),
         (_("Project leader"), project.carrier),
         (_("Partners"), format_list(project.partners)),
-        (_("Call for projects"), projects_text.format_project_call(project)),
-        (_("Examined by"), _("{body}, meeting of {date}", body=label.body, date=format_date(label.given_on))),
-        (_("Opinion"), _(label.opinion.label)),
+        (_("Labelled on"), format_date(project.granted_on)),
     )
 
     terms = []
-    if label.opinion is Opinion.RESERVES:
-        terms.append(_("The project leader was notified of the committee’s reservations."))
-    if project.call_title:
-        only_this_call = _(
-            "The label expresses the network’s support for this call only. Any other submission requires a new review."
-        )
-        terms.append(only_this_call)
+    if project.state is ProjectState.RESERVES:
+        terms.append(_("The label was awarded with reservations."))
     terms.append(
         _(
             "The project leader may mention the label and use the association’s logo in the project’s documents, "
@@ -99,16 +89,17 @@ def build_label_attestation(stationery: Stationery, project: ProjectRow) -> Atte
         )
     )
 
-    return Attestation(
+    today = format_date(stationery.on)
+    return LabelCertificate(
         letterhead=build_letterhead(association, stationery.logo),
         title=_("Label certificate"),
-        number=_("No. {number}", number=label.number),
+        number=_("No. {number}", number=project.label_number) if project.label_number else "",
         statement=_(
             "The association {name} certifies that it awarded its label to this project.", name=association.name
         ),
         facts=tuple((title, text) for title, text in facts if text),
         terms=tuple(terms),
-        place_and_date=_("{city}, {date}", city=association.city, date=format_date(label.issued_on or stationery.on)),
+        place_and_date=_("{city}, {date}", city=association.city, date=today) if association.city else today,
         signatories=tuple(
             DocumentSignatory(role=signatory.title, name=signatory.name, image=signatory.signature)
             for signatory in stationery.signatories

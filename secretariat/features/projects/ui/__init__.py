@@ -1,1 +1,0 @@
-"""List labelled projects and guide each through its workflow."""
