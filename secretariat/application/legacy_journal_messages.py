@@ -7,6 +7,7 @@ from secretariat.core.i18n import N_
 RETIRED_MESSAGES = (
     N_("Certificate {number} issued"),
     N_("Certificates {first} to {last} issued"),
+    N_("Hourly rate from {date} changed"),
     N_("Label rules changed"),
     N_("Notes on the upgrade read"),
     N_("Opinion on “{title}” written"),
@@ -21,4 +22,5 @@ RETIRED_MESSAGES = (
     N_("Scores for “{title}” saved"),
     N_("Update on “{title}” deleted"),
     N_("Update on “{title}” saved"),
+    N_("{time} recorded from attendance"),
 )

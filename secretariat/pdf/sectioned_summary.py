@@ -5,14 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import CHAPTER
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, PlacedPicture, Strip, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
-from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import MARGIN, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.writer import PdfWriter, create_pdf
@@ -38,14 +36,12 @@ class SummarySection:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SectionedSummaryContent:
-    """Hold the content of a summary: ``notes`` go under the title, ``closing`` above the signatures."""
+    """Hold the content of a summary: ``notes`` go under the title."""
 
     letterhead: Letterhead
     title: str
     notes: tuple[str, ...]
     parts: tuple[SummarySection, ...]
-    closing: tuple[str, ...] = ()
-    signatories: tuple[DocumentSignatory, ...] = ()
 
 
 def write_summary(target: Target, summary: SectionedSummaryContent) -> int:
@@ -53,36 +49,12 @@ def write_summary(target: Target, summary: SectionedSummaryContent) -> int:
 
     Raises ``PdfWriteError`` if the file cannot be written.
     """
-    return write_summaries(target, (summary,))
-
-
-def write_summaries(
-    target: Target, summaries: Sequence[SectionedSummaryContent], progress: Progress | None = None
-) -> int:
-    """Write several summaries into one PDF, each starting a new page, and return the page count.
-
-    Raises ``PdfWriteError`` if the file cannot be written. Can be cancelled through ``progress``.
-    """
-    with create_pdf(target, title=summaries[0].title, author=summaries[0].letterhead.name) as document:
-        for done, summary in enumerate(summaries, start=1):
-            write_block_pages(document, summary.letterhead, summary.title, _build_blocks(document, summary))
-            document.end_section()
-            if progress is not None:
-                progress.update(done, len(summaries))
-        return document.page_count
-
-
-def _build_blocks(document: PdfWriter, summary: SectionedSummaryContent) -> list[Block]:
-    blocks = [Block(tuple(build_heading_strips(summary.title, summary.notes, wide=TEXT_WIDTH)))]
-    for part in summary.parts:
-        if part.rows or part.texts or part.prose:
-            blocks += _build_section_blocks(document, part)
-
-    ending: list[Strip] = []
-    for text in summary.closing:
-        ending += [gap(4.0, keeps_with_next=True), *paragraph(text, keeps_with_next=True)]
-    ending += build_signature_strips(document, summary.signatories, signing_height=22.0)
-    return [*blocks, Block(tuple(ending))] if ending else blocks
+    with create_pdf(target, title=summary.title, author=summary.letterhead.name) as document:
+        blocks = [Block(tuple(build_heading_strips(summary.title, summary.notes, wide=TEXT_WIDTH)))]
+        for part in summary.parts:
+            if part.rows or part.texts or part.prose:
+                blocks += _build_section_blocks(document, part)
+        return write_block_pages(document, summary.letterhead, summary.title, blocks)
 
 
 def _build_section_blocks(document: PdfWriter, part: SummarySection) -> list[Block]:

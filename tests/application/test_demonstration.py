@@ -156,7 +156,7 @@ def test_current_report_covers_a_full_year_and_the_previous_one_is_approved(date
         )
         assert meeting_counts[MeetingKind.ORDINARY] == 1
         assert meeting_counts[MeetingKind.BOARD] >= 4
-        assert 1000 < year_report.value("hours") / 60 < 1400
+        assert 700 < year_report.value("hours") / 60 < 1100
         assert sum(funder.value > 0 for funder in year_report.get_card_figures(ReportCard.FUNDERS)) == 3
         assert year_report.value("press") >= 5
 
@@ -249,7 +249,7 @@ def test_board_of_2018_is_full_and_has_one_president(june_demo: Application) -> 
 
 
 def test_demo_has_volunteer_hours(june_demo: Application) -> None:
-    assert june_demo.service(VolunteeringService).hours_year(2027).sums
+    assert june_demo.service(VolunteeringService).hours(date(2027, 1, 1))
 
 
 def test_last_years_assembly_has_its_attendance_and_reached_its_quorum(june_demo: Application) -> None:

@@ -111,7 +111,6 @@ PAPERS: dict[str, Callable[[Application, Path], object]] = {
     "decisions.pdf": lambda app, file: app.minutes.print_decisions(find_past_meeting(app), file),
     "minute book.pdf": lambda app, file: app.minute_book.print_minute_book(file),
     "officers.pdf": lambda app, file: app.committees.print_officers(file, LAST_DAY),
-    "hours.pdf": lambda app, file: app.service(VolunteeringService).print_hours(file, YEAR),
     "hours annex.pdf": lambda app, file: app.service(VolunteeringService).print_hours_annex(file, YEAR),
     "grant.zip": lambda app, file: app.service(GrantsService).save_dossier(1, file),
     "label.pdf": lambda app, file: app.service(ProjectsService).print_certificate(find_project(app), file),

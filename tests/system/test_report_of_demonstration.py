@@ -68,11 +68,8 @@ _COUNTS = {
     "participations": "count(*) FROM came",
     "came": "sum(times > 0), count(*) FROM comer",
     "hours": "sum(minutes) FROM hours",
-    "full_time": "sum(minutes) FROM hours",
-    "worth": """sum((minutes * rate + 30) / 60) FROM (SELECT sum(minutes) AS minutes, coalesce(
-        (SELECT amount FROM hour_rate WHERE since <= given_on ORDER BY since DESC),
-        CASE WHEN given_on >= '2026-12' THEN 1251 WHEN given_on >= '2026-06' THEN 1231
-        WHEN given_on >= '2026-01' THEN 1202 ELSE 1188 END) AS rate FROM hours GROUP BY 2)""",
+    "worth": """sum((minutes * hourly_rate + 30) / 60)
+        FROM (SELECT sum(minutes) AS minutes, hourly_rate FROM hours GROUP BY 2)""",
     "kind:": "kind, count(*) FROM came GROUP BY 1",
     "area:": "coalesce(departement, 'guests'), count(*) FROM came LEFT JOIN party ON party.id = firm GROUP BY 1",
     "firm:": "firm, count(*) FROM came WHERE firm IS NOT NULL GROUP BY 1",

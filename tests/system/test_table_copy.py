@@ -338,7 +338,7 @@ def test_check_of_a_server_states_its_limits_and_finds_a_missing_column(run: Any
     assert checked.code == 0
     assert "un autre programme" in checked.out
 
-    execute_on(url, "ALTER TABLE hour_rate DROP COLUMN amount")
+    execute_on(url, "ALTER TABLE hours_given DROP COLUMN minutes")
     checked = run("--db", url, "check")
     assert checked.code == 1
-    assert "hour_rate" in checked.err
+    assert "hours_given" in checked.err

@@ -162,10 +162,10 @@ def test_repeated_clicks_on_a_slow_computer_record_one_payment(
 
 
 def choose_part(window: MainWindow, part: str) -> None:
-    if part in ("payments", "list", "decisions"):
+    if part in ("payments", "list", "decisions", "hours"):
         window.show_page("event_list" if part == "list" else part)
-    elif part in ("mandates", "hours"):
-        window.show_page("committees" if part == "mandates" else "volunteering")
+    elif part == "mandates":
+        window.show_page("committees")
         settle(window)
         page: Any = window.current_page()
         page.parts.choose(part)
@@ -212,9 +212,9 @@ def test_context_menu_acts_on_the_clicked_row_or_shows_the_number_of_rows(
 
 def _show_volunteer_hours(window: MainWindow) -> Any:
     """Return a list in which Suppr deletes a row without asking."""
-    window.show_page("volunteering")
+    window.show_page("hours")
     settle(window)
-    return window.current_page().hours.table  # type: ignore[attr-defined]
+    return window.current_page().list.table  # type: ignore[attr-defined]
 
 
 @pytest.mark.parametrize("key", ["Delete", "Ctrl+Z"])

@@ -8,7 +8,6 @@ from secretariat.core.routes import MemberRoute
 from secretariat.features.members.commands import AddMember
 from secretariat.features.newsletter.rows import TenderRow
 from secretariat.features.newsletter.ui.tenders import TenderForm
-from secretariat.features.volunteering.ui.page import GROUP
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.action_question import ActionQuestionDialog
 from tests.helpers.ui.screens import get_app, show
@@ -53,9 +52,7 @@ def test_editing_a_company_starts_on_its_name(demo_window: MainWindow, user: Sim
 def test_new_commission_is_selected_and_focuses_the_field_for_its_first_member(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    page = show(demo_window, "hours")
-    page.parts.choose(GROUP)
-    user.wait()
+    page = show(demo_window, "club")
 
     user.click(page.new_commission_button)
     user.type("Export")

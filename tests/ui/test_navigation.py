@@ -52,7 +52,7 @@ def test_with_all_features_on_each_tab_has_its_sub_tabs_in_order(demo_window: Ma
         "Événements": ["Calendrier", "Liste"],
         "Réunions": ["Réunions", "Bureau et conseil", "Décisions", "Registre", "Rapport d’activité"],
         "Courrier": ["Envois", "Modèles", "Lettre d’information", "Presse"],
-        "Réseau": ["Commissions et bénévolat", "Projets", "Chartes"],
+        "Réseau": ["Commissions", "Bénévolat", "Projets", "Chartes"],
     }
 
 

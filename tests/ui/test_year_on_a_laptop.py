@@ -57,9 +57,8 @@ def test_a_low_window_keeps_the_legend_of_the_charters_and_the_button_of_a_signa
 
 def test_the_hours_show_six_rows_in_a_narrow_window(demo_window: MainWindow, qtbot: QtBot) -> None:
     page = show_page_at_size(demo_window, VolunteerHoursRoute(), ENLARGED)
-    table = page.hours.table
-    until(demo_window, lambda: table.isVisible() and not table.isColumnHidden(3), qtbot)
-    page.hours.figures.clear()  # in some years a remark on the rate takes a row
+    table = page.list.table
+    until(demo_window, lambda: table.isVisible() and bool(page.rows), qtbot)
     until(demo_window, lambda: table.viewport().height() >= 6 * table.rowHeight(0) > 0, qtbot)
     assert demo_window.focusWidget() is table
 
@@ -99,4 +98,4 @@ def test_narrow_report_header_does_not_cut_its_period(demo_window: MainWindow, q
 def test_new_record_on_the_hours_page_opens_the_hours_editor(demo_window: MainWindow, qtbot: QtBot) -> None:
     page = show_page_at_size(demo_window, VolunteerHoursRoute(), ENLARGED)
     demo_window.new_record()
-    until(demo_window, page.hours_editor.isVisible, qtbot)
+    until(demo_window, lambda: page.pane.form() is not None and page.pane.form().isVisible(), qtbot)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from decimal import Decimal
 
@@ -12,38 +12,34 @@ from secretariat.core.locale_formatting import (
     format_duration,
     format_hours,
     format_money,
-    format_number,
     format_short_date,
 )
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import Stationery
 from secretariat.features.closing.rows import VolunteerPeriodRow
-from secretariat.features.volunteering.documents import build_time_column
-from secretariat.features.volunteering.rows import AnnualVolunteerHours
-from secretariat.features.volunteering.rules import minutes_to_workdays, sum_volunteer_hours
-from secretariat.features.volunteering.text import format_rate_warning
+from secretariat.features.volunteering.rows import HoursRow
+from secretariat.features.volunteering.rules import compute_entry_values, compute_total_value
+from secretariat.features.volunteering.text import get_time_title
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection
 from secretariat.pdf.table_layout import Align, PdfColumn
 
 
 def build_volunteering_annex(
-    year: AnnualVolunteerHours, label: str, periods: Sequence[VolunteerPeriodRow], stationery: Stationery
+    entries: Sequence[HoursRow], label: str, periods: Sequence[VolunteerPeriodRow], stationery: Stationery
 ) -> SectionedSummaryContent:
     """Build the annex to the accounts on contributions in kind, without names (ANC 2018-06, NET-51)."""
-    totals = sum_volunteer_hours(year.entries)
+    currency = stationery.association.currency
     parts = (
-        _build_activities_section(year),
-        _build_rates_section(year, periods),
-        _build_accounting_section(totals.worth, year.currency),
+        _build_activities_section(entries, currency),
+        _build_rates_section(periods, currency),
+        _build_accounting_section(compute_total_value(entries), currency),
     )
 
     counted = ngettext(
-        "{count} person gave {time}: {days} days of 7 hours, {fte} full-time equivalent of 1,607 hours.",
-        "{count} persons gave {time}: {days} days of 7 hours, {fte} full-time equivalent of 1,607 hours.",
-        len({entry.person_id for entry in year.entries}),
-        time=format_hours(totals.minutes),
-        days=format_number(minutes_to_workdays(totals.minutes)),
-        fte=format_number(totals.fte),
+        "{count} person gave {time}.",
+        "{count} persons gave {time}.",
+        len({entry.person_id for entry in entries}),
+        time=format_hours(sum(entry.minutes for entry in entries)),
     )
     return SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
@@ -53,43 +49,54 @@ def build_volunteering_annex(
     )
 
 
-def _build_activities_section(year: AnnualVolunteerHours) -> SummarySection:
+def _build_activities_section(entries: Sequence[HoursRow], currency: str) -> SummarySection:
     """Build the table of time and value by committee, events and other tasks, the longest first."""
-    entries_by_purpose = defaultdict(list)
-    for entry in year.entries:
-        entries_by_purpose[entry.body or (_("Events") if entry.event else _("Other tasks"))].append(entry)
+    values = compute_entry_values(entries)
+    minutes_by_purpose = Counter[str]()
+    value_by_purpose = defaultdict[str, Decimal](Decimal)
+    for entry in entries:
+        purpose = entry.body or (_("Events") if entry.event else _("Other tasks"))
+        minutes_by_purpose[purpose] += entry.minutes
+        value_by_purpose[purpose] += values.get(entry.id, 0)
 
-    subtotals = {name: sum_volunteer_hours(entries) for name, entries in entries_by_purpose.items()}
-    lines = [(name, subtotals[name]) for name in sorted(subtotals, key=lambda name: -subtotals[name].minutes)]
-    lines.append((_("Total"), sum_volunteer_hours(year.entries)))
+    lines = [(purpose, minutes, value_by_purpose[purpose]) for purpose, minutes in minutes_by_purpose.most_common()]
+    lines.append((_("Total"), minutes_by_purpose.total(), compute_total_value(entries)))
     return SummarySection(
         title=_("Volunteer time"),
-        columns=(PdfColumn(title=_("Volunteer activity"), width=6.8), build_time_column(), _build_value_column()),
+        columns=(PdfColumn(title=_("Volunteer activity"), width=6.8), _build_time_column(), _build_value_column()),
         rows=[
-            (name, format_duration(total.minutes), format_money(total.worth, year.currency)) for name, total in lines
+            (purpose, format_duration(minutes), format_money(value or None, currency))
+            for purpose, minutes, value in lines
         ],
     )
 
 
-def _build_rates_section(year: AnnualVolunteerHours, periods: Sequence[VolunteerPeriodRow]) -> SummarySection:
+def _build_rates_section(periods: Sequence[VolunteerPeriodRow], currency: str) -> SummarySection:
+    texts = []
+    if any(period.rate for period in periods):
+        texts.append(_("The time is valued at the hourly rates above, which the association chose."))
+    if unvalued := sum(period.minutes for period in periods if period.rate is None):
+        time = format_duration(unvalued)
+        texts.append(_("No hourly rate applies to {time}, so this time is counted but not valued.", time=time))
+
     return SummarySection(
         title=_("Hourly rates"),
         columns=(
             PdfColumn(title=_("Period"), width=5),
             PdfColumn(title=_("Hourly rate"), width=1.8, align=Align.RIGHT),
-            build_time_column(),
+            _build_time_column(),
             _build_value_column(),
         ),
         rows=[
             (
                 f"{format_short_date(period.first_on)} – {format_short_date(period.last_on)}",
-                format_money(period.rate, year.currency),
+                format_money(period.rate, currency),
                 format_duration(period.minutes),
-                format_money(period.worth, year.currency),
+                format_money(period.worth, currency),
             )
             for period in periods
         ],
-        texts=tuple(filter(None, (_describe_valuation(year), format_rate_warning(year)))),
+        texts=tuple(texts),
     )
 
 
@@ -119,14 +126,8 @@ def _build_accounting_section(worth: Decimal, currency: str) -> SummarySection:
     )
 
 
-def _describe_valuation(year: AnnualVolunteerHours) -> str:
-    rates = [entry.rate for entry in year.entries if entry.rate]
-    sentences = []
-    if rates:
-        sentences.append(_("The same rate applies to everyone: the rate in force on the day worked."))
-    if not all(rate.is_own for rate in rates):
-        sentences.append(_("If the association set no rate, the gross minimum wage is used."))
-    return " ".join(sentences)
+def _build_time_column() -> PdfColumn:
+    return PdfColumn(title=get_time_title(), width=1.4, align=Align.RIGHT)
 
 
 def _build_value_column() -> PdfColumn:

@@ -1,4 +1,4 @@
-"""Define the commands for volunteer hours and their hourly rate."""
+"""Define the command that saves volunteer hours."""
 
 from __future__ import annotations
 
@@ -23,6 +23,7 @@ class SaveHours:
     body_id: int | None = None
     event_id: int | None = None
     task: str = ""
+    hourly_rate: Decimal | None = None
     hours_id: int | None = None
     version: int | None = None
 
@@ -36,21 +37,8 @@ class SaveHours:
             check.add_error("minutes", N_("Type a duration, for example 2 h 30 or 1,5."))
         if self.body_id is None and self.event_id is None and not self.task.strip():
             check.add_error("task", N_("Choose a committee or an event, or enter a task."))
+        if self.hourly_rate is not None and self.hourly_rate <= 0:
+            check.add_error("hourly_rate", N_("Type an amount above zero, or leave the field empty."))
 
-        check.finish()
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SetHourRate:
-    """Set the value of a volunteer hour from a date on; without ``amount``, delete that date's rate."""
-
-    since: date | None
-    amount: Decimal | None
-
-    def __post_init__(self) -> None:
-        check = FieldValidator(self)
-        check.require("since", N_("Enter the date of the work."))
         check.check_years()
-        if self.amount is not None and self.amount <= 0:
-            check.add_error("amount", N_("Enter an hourly rate above zero."))
         check.finish()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import calendar
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from random import Random
@@ -13,7 +14,7 @@ from secretariat.application import Application
 from secretariat.core.field_copying import copy_fields
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.context import DemoContext
-from secretariat.demo.schedule import compute_report_year, iter_monthly_dates
+from secretariat.demo.schedule import iter_monthly_dates
 from secretariat.features.committees.demo_board import DemoBoard
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands.events import BulkEvent
@@ -21,7 +22,7 @@ from secretariat.features.events.rules.events import EventKind, RegistrationStat
 from secretariat.features.events.rules.repetition import NthWeekday
 from secretariat.features.members.rules.members import State
 from secretariat.features.volunteering import FEATURE
-from secretariat.features.volunteering.commands import SaveHours, SetHourRate
+from secretariat.features.volunteering.commands import SaveHours
 from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.hookspecs.demo import DEMO_STEPS
 
@@ -121,13 +122,9 @@ def create_demo_hours(
     app: Application, profile: DemoProfile, board: DemoBoard, events: Mapping[int, BulkEvent], today: date
 ) -> None:
     """Record the volunteer hours that members gave at events and the board gave between meetings."""
-    if profile.currency != "EUR":
-        app.service(VolunteeringService).set_hour_rate(
-            SetHourRate(since=date(today.year - 2, 1, 1), amount=Decimal(1_000))
-        )
-    app.service(VolunteeringService).add_hours_in_bulk(
-        [*_iter_event_hours(app, events), *_iter_board_hours(profile, board, today)]
-    )
+    rate = Decimal(12 if profile.currency == "EUR" else 1_000)
+    entries = (*_iter_event_hours(app, events), *_iter_board_hours(profile, board, today))
+    app.service(VolunteeringService).add_hours_in_bulk([replace(entry, hourly_rate=rate) for entry in entries])
 
 
 def _iter_event_hours(app: Application, events: Mapping[int, BulkEvent]) -> Iterator[SaveHours]:
@@ -169,30 +166,6 @@ def _iter_board_hours(profile: DemoProfile, board: DemoBoard, today: date) -> It
                     )
 
 
-def record_attendance_hours(app: Application, years: range, pending_count: int = 0) -> None:
-    """Record volunteer hours from meeting attendance in the seasons that start in ``years``.
-
-    Args:
-        pending_count: Number of the last year's latest meetings left for the user to record.
-    """
-    for year in years:
-        occasions = app.service(VolunteeringService).occasions(year)
-        if pending_count and year == years[-1]:
-            occasions = occasions[:-pending_count]
-        if keys := {occasion.key for occasion in occasions if occasion.minutes}:
-            app.service(VolunteeringService).record_hours(year, keys)
-
-
 @DEMO_STEPS.implement(FEATURE, order=60)
 def _create_demo_hours(demo: DemoContext) -> None:
     create_demo_hours(demo.app, demo.profile, demo.board, demo.events, demo.today)
-
-
-@DEMO_STEPS.implement(FEATURE, order=72)
-def _record_older_demo_attendance(demo: DemoContext) -> None:
-    record_attendance_hours(demo.app, range(demo.today.year - 2, compute_report_year(demo.today)))
-
-
-@DEMO_STEPS.implement(FEATURE, order=84)
-def _record_latest_demo_attendance(demo: DemoContext) -> None:
-    record_attendance_hours(demo.app, range(compute_report_year(demo.today), demo.today.year + 1), pending_count=2)

@@ -39,10 +39,16 @@ def _add_period_hours(session: Session, accounts: PeriodAccounts) -> PeriodAccou
     return replace(accounts, volunteered=load_hours_by_rate(session, *accounts.span))
 
 
-def _load_page() -> Callable[[UiContext], Page]:
-    from secretariat.features.volunteering.ui.page import VolunteeringPage
+def _load_commissions_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.volunteering.ui.page import CommissionsPage
 
-    return VolunteeringPage
+    return CommissionsPage
+
+
+def _load_hours_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.volunteering.ui.hours_page import HoursPage
+
+    return HoursPage
 
 
 PAGES.add(
@@ -50,11 +56,18 @@ PAGES.add(
     PageSpec(
         key="volunteering",
         tab=Tab.NETWORK,
-        label=N_("Commissions and volunteering"),
+        label=N_("Commissions"),
         routes=(CommitteeRoute,),
-        load=_load_page,
+        load=_load_commissions_page,
     ),
     order=10,
+)
+PAGES.add(
+    FEATURE,
+    PageSpec(
+        key="hours", tab=Tab.NETWORK, label=N_("Volunteering"), routes=(VolunteerHoursRoute,), load=_load_hours_page
+    ),
+    order=15,
 )
 
 

@@ -1,9 +1,9 @@
-"""Define the tables of volunteer hours and hourly rates."""
+"""Define the table of volunteer hours."""
 
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import ForeignKey, UniqueConstraint, false
+from sqlalchemy import ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.db.column_types import Cents
@@ -25,14 +25,4 @@ class VolunteerHours(Record):
     given_on: Mapped[date] = mapped_column(index=True)
     minutes: Mapped[int]
     task: Mapped[str] = mapped_column(default="")
-    is_from_presence: Mapped[bool] = mapped_column(default=False, server_default=false())
-
-
-class HourRate(Record):
-    """Store the value of a volunteer hour from a date on (NET-52)."""
-
-    __tablename__ = "hour_rate"
-    __extra__ = (UniqueConstraint("since"),)
-
-    since: Mapped[date]
-    amount: Mapped[Decimal] = mapped_column(Cents)
+    hourly_rate: Mapped[Decimal | None] = mapped_column(Cents, default=None)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.core.i18n import N_, ngettext
 from secretariat.db.personal_data import PersonalDataSpec, kept_column
 from secretariat.features.volunteering import FEATURE
-from secretariat.features.volunteering.models import HourRate, VolunteerHours
+from secretariat.features.volunteering.models import VolunteerHours
 from secretariat.hookspecs.people import PERSONAL_DATA, RowCounter
 
 PERSONAL_DATA_SPECS = (
@@ -21,7 +21,6 @@ PERSONAL_DATA_SPECS = (
         beside=(VolunteerHours.organisation_id,),
         active_on=VolunteerHours.given_on,
     ),
-    PersonalDataSpec(HourRate, N_("Settings")),
 )
 
 HOURS_COUNTER = RowCounter(

@@ -11,20 +11,19 @@ from secretariat.features.reports.queries.figure_builders import CountedFigure, 
 from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
 from secretariat.features.volunteering import FEATURE
-from secretariat.features.volunteering.queries import load_hours_between
+from secretariat.features.volunteering.queries import load_hours
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
+from secretariat.features.volunteering.rules import compute_entry_values
 
 
 def count_hours(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    """Yield a period's volunteer time, its full-time equivalent and its monetary value."""
-    rows = load_hours_between(context.session, *span)[::-1]
-    lines = [FigureSourceLine(row.person, "hours", row.id, row.given_on, row.minutes) for row in rows]
-    yield build_sum_figure("hours", lines)
-    yield build_sum_figure("full_time", lines)
-    valued = [
-        line._replace(amount=to_hundredths(row.worth)) for row, line in zip(rows, lines, strict=True) if row.worth
-    ]
-    if valued:
+    """Yield a period's volunteer time and, if some of it has a rate, its value."""
+    rows = load_hours(context.session, *span)[::-1]
+    lines = {row.id: FigureSourceLine(row.person, "hours", row.id, row.given_on, row.minutes) for row in rows}
+    yield build_sum_figure("hours", lines.values())
+
+    values = compute_entry_values(rows)
+    if valued := [line._replace(amount=to_hundredths(values[id_])) for id_, line in lines.items() if id_ in values]:
         yield build_sum_figure("worth", valued)
 
 
@@ -43,11 +42,12 @@ REPORT_CONTRIBUTION = ReportContribution(
             N_("Volunteer hours divided by the 1,607 hours of a working year."),
             FigureUnit.FULL_TIME,
             order=10,
+            is_retired=True,
         ),
         "worth": Indicator(
             ReportCard.NETWORK,
             N_("Value of volunteer hours"),
-            N_("Each hour is valued at the rate in force on its date. Hours without a rate are not valued."),
+            N_("Each entry is valued at its own hourly rate. Hours without a rate are not valued."),
             FigureUnit.MONEY,
             order=10,
         ),

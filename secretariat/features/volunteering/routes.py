@@ -1,7 +1,7 @@
 """Define the route to volunteer hours."""
 
-from secretariat.core.routes import CommitteeRoute
+from secretariat.core.routes import Route
 
 
-class VolunteerHoursRoute(CommitteeRoute):
+class VolunteerHoursRoute(Route):
     """Show the volunteer hours."""

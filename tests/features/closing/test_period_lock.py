@@ -82,7 +82,7 @@ TABLES_OUTSIDE_THE_ACCOUNTS = {
     "tax_receipt",
     "tax_receipt_line",
     "project",
-    "hour_rate",
+    "hours_given",
 }
 """Tables with amounts that are in no account: prices, plans, statements, tax receipts and hourly rates."""
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, time
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -23,10 +23,6 @@ from secretariat.features.committees.queries.officers import load_officers_chang
 from secretariat.features.committees.rows import CommitteeWarningKind
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 from secretariat.features.committees.service import NotCoOptedError
-from secretariat.features.events.commands.events import CreateEvent
-from secretariat.features.events.service.events import EventInUseError
-from secretariat.features.volunteering.commands import SaveHours
-from secretariat.features.volunteering.service import VolunteeringService
 from tests.helpers.services.committee_terms import company, create_board, person
 from tests.helpers.tables import assert_undoable
 
@@ -322,74 +318,6 @@ def test_co_presidents_sign_jointly_until_one_gets_the_power_to_sign_alone(app: 
     )
     signing = {officer.last_name: officer.signature for officer in app.committees.officers(TODAY)}
     assert signing == {"Ray": SignaturePower.JOINT, "Zeller": SignaturePower.SEPARATE}
-
-
-def test_volunteer_hours_are_saved_undoably_and_summed_by_member_and_year(app: Application) -> None:
-    volunteering = app.service(VolunteeringService)
-    board = create_board(app)
-    ali = person(app, "Ali Zeller")
-    member = company(app, "Abeille")
-
-    def save(minutes: int, on: date, **more: object) -> int:
-        values: dict[str, object] = {"person_id": ali, "given_on": on, "minutes": minutes, **more}
-        return volunteering.save_hours(SaveHours(**values))  # type: ignore[arg-type]
-
-    first = assert_undoable(app, lambda: save(90, date(2027, 1, 31), body_id=board, organisation_id=member))
-    save(45, date(2027, 12, 31), task=" Mise sous  pli ")
-    save(600, date(2026, 12, 31), task="Autre année")
-
-    # The first entry is corrected to 120 minutes.
-    assert_undoable(app, lambda: save(120, date(2027, 2, 1), body_id=board, organisation_id=member, hours_id=first))
-
-    assert [(row.minutes, row.body or row.task) for row in volunteering.hours(2027)] == [
-        (45, "Mise sous pli"),
-        (120, "Conseil"),
-    ]
-    assert [(row.name, row.minutes) for row in volunteering.hours_year(2027).sums] == [
-        ("Abeille", 120),
-        ("Ali Zeller", 45),
-    ]
-
-    assert_undoable(app, lambda: volunteering.remove_hours(first))
-
-
-def test_volunteer_hours_need_a_person_a_day_a_duration_and_a_purpose() -> None:
-    with pytest.raises(ValidationError) as refused:
-        SaveHours(person_id=None, given_on=None, minutes=0)
-    assert set(refused.value.errors) == {"person_id", "given_on", "minutes", "task"}
-
-
-def test_hours_added_in_bulk_are_undone_in_one_step(app: Application) -> None:
-    volunteering = app.service(VolunteeringService)
-    create_board(app)
-    ali = person(app, "Ali Zeller")
-    entries = [SaveHours(person_id=ali, given_on=date(2027, 1, day), minutes=45, task="Stand") for day in (4, 5)]
-    assert_undoable(app, lambda: volunteering.add_hours_in_bulk(entries))
-    assert [(row.name, row.minutes) for row in volunteering.hours_year(2027).sums] == [("Ali Zeller", 90)]
-
-
-def test_hours_for_an_event_add_up_with_those_for_a_committee_and_prevent_its_deletion(app: Application) -> None:
-    volunteering = app.service(VolunteeringService)
-    board = create_board(app)
-    ali = person(app, "Ali Zeller")
-    member = company(app, "Abeille")
-    event_id = app.events.create_event(
-        CreateEvent(
-            title="Salon", starts_on=date(2027, 5, 12), starts=time(9), ends_on=date(2027, 5, 12), ends=time(18)
-        )
-    )
-    for minutes, given_to in ((90, {"body_id": board}), (480, {"event_id": event_id})):
-        volunteering.save_hours(
-            SaveHours(person_id=ali, organisation_id=member, given_on=date(2027, 5, 12), minutes=minutes, **given_to)
-        )
-
-    assert [(row.body, row.event) for row in volunteering.hours(2027)] == [("", "Salon"), ("Conseil", "")]
-    (total,) = volunteering.hours_year(2027).sums
-    assert (total.name, total.minutes) == ("Abeille", 570)
-    assert volunteering.hours_year(2026).sums == ()
-
-    with pytest.raises(EventInUseError):
-        app.events.delete_event(event_id)
 
 
 def test_a_committee_keeps_its_minimum_size_term_and_renewal_lots(app: Application) -> None:

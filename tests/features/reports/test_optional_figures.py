@@ -20,7 +20,7 @@ from secretariat.features.reports.rows import AnnualReport
 from tests.helpers.proofreading import extract_pdf_text
 
 CONTRIBUTED = {
-    "volunteering": {"hours", "full_time", "worth"},
+    "volunteering": {"hours", "worth"},
     "newsletter": {"letters"},
     "projects": {"labelled"},
     "charters": {"signatories"},

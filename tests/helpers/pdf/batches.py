@@ -29,7 +29,6 @@ from secretariat.features.meetings.pdf.printed_ballots import PrintedBallot, wri
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
 from secretariat.features.members.membership_card_pdf import CardIssuer, write_cards
 from secretariat.features.members.rules.members import Channel
-from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summaries
 from secretariat.pdf.styles import MM
 from secretariat.pdf.table_layout import PdfColumn
 from tests.helpers.pdf.other_documents import SIGNATORIES
@@ -116,12 +115,6 @@ def _build_signing_forms() -> bytes:
     return write_to_bytes(write_signing_forms, HEAD, forms)
 
 
-def _build_timesheets() -> bytes:
-    part = SummarySection(title="Heures", prose=("Par date",), columns=_COLUMNS, rows=_ROWS)
-    sheets = [SectionedSummaryContent(letterhead=HEAD, title=name, notes=(), parts=(part,)) for name in _NAMES]
-    return write_to_bytes(write_summaries, sheets)
-
-
 def _build_deposit_slips() -> bytes:
     copies = tuple(DepositSlipCopy(name=name, columns=_COLUMNS, rows=_ROWS) for name in ("Banque", "Association"))
     slip = DepositSlipContent(
@@ -138,7 +131,7 @@ def _build_deposit_slips() -> bytes:
 
 
 SHEETS_TO_CUT = (build_cards, build_badges, build_labels, _build_ballots)
-OTHER_BATCHES = (_build_training_certificates, _build_signing_forms, _build_timesheets, _build_deposit_slips)
+OTHER_BATCHES = (_build_training_certificates, _build_signing_forms, _build_deposit_slips)
 
 
 def find_print_defects(content: bytes) -> set[str]:

@@ -113,8 +113,7 @@ from secretariat.features.tasks.ui.shared.objective_dialog import open_objective
 from secretariat.features.tasks.ui.shared.task_dialogs import open_task_dialog
 from secretariat.features.tasks.ui.shared.task_list import open_task_editor
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
-from secretariat.features.volunteering.ui.hours_editor import HoursEditor
-from secretariat.features.volunteering.ui.rate_editor import RateEditor
+from secretariat.features.volunteering.ui.hours_page import HoursPage
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.kit.settings_card import RecordEditCard
 from secretariat.ui.kit.settings_section import FormSection
@@ -546,9 +545,8 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (DecisionsPage._open_editor, in_decisions),
         (CommitteeEditor, click_on_page(CommitteesRoute(), lambda page: page.new_committee_button)),
         (MandateEditor, click_on_page(CommitteesRoute(), lambda page: page.add)),
-        (HoursEditor, click_on_page(VolunteerHoursRoute(), lambda page: page.hours.add)),
+        (HoursPage._open_editor, new_on_page(VolunteerHoursRoute())),
     ],
-    "meetings, rate": [(RateEditor, click_on_page(VolunteerHoursRoute(), lambda page: page.hours.rate))],
     "meetings, ties": [(RelatedVotersDialog.edit_limits, the_limits)],
     "projects": [(ProjectsPage._open_editor, new_on_page(ProjectsRoute()))],
     "meetings, election": [(ElectionSetupDialog, an_election)],

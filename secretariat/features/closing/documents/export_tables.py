@@ -387,7 +387,7 @@ def _build_receipts_table(accounts: PeriodAccounts) -> AccountingTable:
 def _build_hours_table(accounts: PeriodAccounts) -> AccountingTable:
     return _build_table(
         title=_("Volunteering, for the annex"),
-        detail=_("Volunteer hours at the rate then in force (not in the journal)"),
+        detail=_("Volunteer hours by hourly rate (not in the journal)"),
         columns=(
             _Column(_("Since"), 2),
             _Column(_("Until"), 2),

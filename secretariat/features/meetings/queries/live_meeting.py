@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -262,12 +262,6 @@ def _select_proxies_given_in_session(meeting_id: int) -> Query:
     return select(Proxy.giver_id, Proxy.received_at, Proxy.holder_id).where(
         Proxy.meeting_id == meeting_id, Proxy.is_given_in_session, Proxy.withdrawn_at.is_(None)
     )
-
-
-def load_meeting_durations(session: Session) -> dict[int, timedelta]:
-    """Return the time from opening to closing of each closed meeting, by meeting id."""
-    rows = session.execute(select(LiveMeeting.meeting_id, LiveMeeting.opened_at, LiveMeeting.closed_at))
-    return {meeting_id: closed - opened for meeting_id, opened, closed in rows if opened and closed}
 
 
 def find_meeting_attendees(session: Session, meeting: Meeting, now: datetime) -> set[int]:

@@ -1,10 +1,10 @@
-"""Test the page of commissions, clubs and volunteer hours."""
+"""Test the page of commissions and clubs."""
 
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import date, time
+from datetime import date
 
 import pytest
 from PySide6.QtCore import Qt
@@ -15,10 +15,8 @@ from secretariat.core.routes import CommitteeRoute
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.features.volunteering.service import VolunteeringService
-from secretariat.features.volunteering.ui.page import VolunteeringPage
+from secretariat.features.volunteering.ui.page import CommissionsPage
 from secretariat.hookspecs.window import find_page
 from secretariat.ui.context import UiContext
 from tests.helpers.services.meetings_sample import MeetingSample
@@ -28,60 +26,12 @@ from tests.helpers.ui.page_setup import show_page
 
 
 @pytest.fixture
-def page(context: UiContext, sample: MeetingSample, settle: Settle) -> Iterator[VolunteeringPage]:
-    yield from show_page(VolunteeringPage(context), settle)
-
-
-def test_hours_are_typed_and_summed_by_member(page: VolunteeringPage, app: Application, settle: Settle) -> None:
-    settle()
-    page.parts.choose("hours")
-    page.hours.add.click()
-    editor = page.hours_editor
-    editor.person.setText("abeille")
-    editor.form.restore_draft({"minutes": "2 h 30", "task": "Mise sous pli"})
-
-    editor.submit()
-    settle()
-    assert [line.row.name for line in page.hours.sums.shown_rows()] == ["Abeille Data"]
-    assert page.header.subtitle.text() == "2\u00a0h\u00a030 de bénévolat, 1 ligne"
-    assert_accessible(page)
-    assert_no_cut_text(page, allow_elided=True)
-
-
-def test_hours_are_given_to_an_event_on_its_day(page: VolunteeringPage, app: Application, settle: Settle) -> None:
-    day = date(2027, 5, 12)
-    event = app.events.create_event(
-        CreateEvent(title="Salon du numérique", starts_on=day, starts=time(9), ends_on=day, ends=time(18))
-    )
-    body = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
-    settle()
-
-    page.parts.choose("hours")
-    page.hours.add.click()
-    editor = page.hours_editor
-    editor.person.setText("abeille")
-    editor.event_field.set_value(event)
-    editor.event_field.activated.emit(editor.event_field.currentIndex())
-    editor.form.restore_draft({"minutes": "8 h"})
-    assert_no_cut_text(page, allow_elided=True)
-
-    editor.submit()
-    settle()
-    (entry,) = app.service(VolunteeringService).hours(2027)
-    assert (entry.event, entry.given_on, entry.body_id) == ("Salon du numérique", day, None)
-
-    page.hours.entry_requested.emit(entry)
-    assert editor.event_field.value() == event
-    editor.form.set_values({"body_id": body})
-    editor.submit()
-    settle()
-    (entry,) = app.service(VolunteeringService).hours(2027)
-    assert (entry.event_id, entry.body_id) == (event, body)
-    assert [line.row.minutes for line in page.hours.sums.shown_rows()] == [480]
+def page(context: UiContext, sample: MeetingSample, settle: Settle) -> Iterator[CommissionsPage]:
+    yield from show_page(CommissionsPage(context), settle)
 
 
 def test_a_group_is_open_to_every_member_or_by_admission(
-    page: VolunteeringPage, app: Application, settle: Settle
+    page: CommissionsPage, app: Application, settle: Settle
 ) -> None:
     app.committees.save_committee(SaveCommittee(name="Commission Label", kind=CommitteeKind.COMMISSION))
     settle()
@@ -106,7 +56,7 @@ def test_a_group_is_open_to_every_member_or_by_admission(
 
 
 def test_a_person_added_to_a_club_gets_the_title_of_member(
-    page: VolunteeringPage, app: Application, settle: Settle
+    page: CommissionsPage, app: Application, settle: Settle
 ) -> None:
     app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     club = app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
@@ -127,10 +77,10 @@ def test_a_person_added_to_a_club_gets_the_title_of_member(
     assert editor.form.fields["signature"].isHidden()
 
 
-def test_every_part_fits_a_small_window(page: VolunteeringPage, app: Application, settle: Settle) -> None:
+def test_every_part_fits_a_small_window(page: CommissionsPage, app: Application, settle: Settle) -> None:
     app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
     page.resize(900, 460)
-    for part in ("group", "mandates", "hours"):
+    for part in ("group", "mandates"):
         page.parts.choose(part)
         settle()
         assert_no_cut_text(page, allow_elided=True)
@@ -154,20 +104,20 @@ def test_meetings_offer_commissions_only_while_volunteering_is_on(
 
 
 @pytest.fixture
-def commission_id(page: VolunteeringPage, app: Application, settle: Settle) -> int:
+def commission_id(page: CommissionsPage, app: Application, settle: Settle) -> int:
     body_id = app.committees.save_committee(SaveCommittee(name="Commission IA", kind=CommitteeKind.COMMISSION))
     settle()
     return body_id
 
 
-def type_participant(page: VolunteeringPage, name: str) -> None:
+def type_participant(page: CommissionsPage, name: str) -> None:
     page.group.person.setFocus()
     QTest.keyClicks(page.group.person, name)
     QTest.keyClick(page.group.person, Qt.Key.Key_Return)
 
 
 def test_a_mandate_starts_today_by_default(
-    page: VolunteeringPage, app: Application, commission_id: int, settle: Settle
+    page: CommissionsPage, app: Application, commission_id: int, settle: Settle
 ) -> None:
     type_participant(page, "abeille")
     settle()
@@ -176,14 +126,14 @@ def test_a_mandate_starts_today_by_default(
     assert page.group.since.value() == app.today
 
 
-def test_the_form_of_a_new_mandate_proposes_today(page: VolunteeringPage, app: Application, commission_id: int) -> None:
+def test_the_form_of_a_new_mandate_proposes_today(page: CommissionsPage, app: Application, commission_id: int) -> None:
     page.new_mandate()
 
     assert page.mandate_editor.form.value("starts_on") == app.today
 
 
 def test_a_mandate_waits_for_a_valid_date_and_keeps_the_typed_name(
-    page: VolunteeringPage, app: Application, commission_id: int, settle: Settle
+    page: CommissionsPage, app: Application, commission_id: int, settle: Settle
 ) -> None:
     page.group.since.setText("31/02/2025")
     type_participant(page, "abeille")
@@ -198,7 +148,7 @@ def test_a_mandate_waits_for_a_valid_date_and_keeps_the_typed_name(
 
 
 def test_an_outside_person_joins_from_the_name_field(
-    page: VolunteeringPage, app: Application, commission_id: int, settle: Settle
+    page: CommissionsPage, app: Application, commission_id: int, settle: Settle
 ) -> None:
     type_participant(page, "Yann Wamytan")
     QTest.keyClick(page.group.person, Qt.Key.Key_Return)
@@ -211,7 +161,7 @@ def test_an_outside_person_joins_from_the_name_field(
 
 
 def test_the_undated_mandates_of_an_older_file_are_dated_together(
-    page: VolunteeringPage, app: Application, commission_id: int, settle: Settle
+    page: CommissionsPage, app: Application, commission_id: int, settle: Settle
 ) -> None:
     starts = (SINCE_ALWAYS, SINCE_ALWAYS, date(2026, 5, 4))
     for person, day in zip(app.committees.person_choices(), starts, strict=False):

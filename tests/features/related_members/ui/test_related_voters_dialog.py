@@ -1,4 +1,4 @@
-"""Test recording volunteer hours from attendance, and the links between voters, in the window."""
+"""Test the links between voters in the window."""
 
 from __future__ import annotations
 
@@ -6,14 +6,12 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from PySide6.QtWidgets import QApplication, QLabel, QMenu
+from PySide6.QtWidgets import QLabel
 
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.related_members.commands import SetRelatedMembersLimits
 from secretariat.features.related_members.service import RelatedMembersService
 from secretariat.features.related_members.ui import RelatedVotersDialog
-from secretariat.features.volunteering.routes import VolunteerHoursRoute
-from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.ui.screens import assembly, get_app
@@ -27,40 +25,6 @@ def open_page(window: MainWindow, route: Any) -> Any:
     window.go_to(route)
     settle(window)
     return window.current_page()
-
-
-def choose(window: MainWindow, menu: Any, text: str) -> None:
-    assert isinstance(menu, QMenu)
-    next(action for action in menu.actions() if text in action.text()).trigger()
-    menu.hide()
-    settle(window)
-
-
-def test_one_click_records_the_hours_from_attendance_and_the_annex_is_printed(
-    demo_window: MainWindow, user: SimulatedUser
-) -> None:
-    app = get_app(demo_window)
-    hours = open_page(demo_window, VolunteerHoursRoute()).hours
-    year = app.today.year
-    waiting = app.service(VolunteeringService).occasions(year)
-    before = len(app.service(VolunteeringService).hours(year))
-    if not waiting:
-        pytest.skip("in the first days of a year nothing was held yet")
-
-    user.click(hours.add)
-    assert not hours.proposal.isVisible(), "its button could be taken for the form’s"
-    user.press("Esc")
-    assert hours.proposal.isVisible()
-
-    user.click(hours.proposal.record_all_button)
-    settle(demo_window)
-    assert len(hours.model.rows) == before + sum(len(proposal.people) for proposal in waiting if proposal.minutes)
-    assert hours.proposal.isVisible() == any(not proposal.minutes for proposal in waiting), "no length is guessed"
-
-    user.click(hours.documents_button)
-    choose(demo_window, QApplication.activePopupWidget(), "Annexe")
-    assert "864000" in texts(preview_shown()._content)[0]
-    preview_shown().reject()
 
 
 def test_the_links_between_voters_are_opened_from_an_assembly_and_printed(
