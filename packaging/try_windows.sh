@@ -3,7 +3,7 @@
 # Where Wine cannot be had it says so and ends well; where it is there, any failure is one.
 # What was tried is written to packaging/tried.txt, to be committed: .ci/run tries it again when something else is made.
 #   packaging/try_windows.sh [--short | --times]
-# PREVIOUS=<installer> upgrades from that release; without it, from this program installed under the number 0.0.1.
+# PREVIOUS=<installer> upgrades from that release (1.2.0 or later); without it, from this program numbered 0.0.1.
 # --short leaves out most tests, for every day; --times also measures the start, frozen and from source, side by side.
 set -euo pipefail
 # shellcheck source=packaging/wine.sh

@@ -100,7 +100,6 @@ def _catch_up(application: Application, shared: SharedFolder | None) -> None:
     application.recover_sent_mail()
     if shared is not None:
         shared.update_link(has_diverged=False)
-    application.mail_accounts.adopt_workstation_accounts()
 
     freeze_missing_rolls(application.store)
     apply_scheduled_states(application.store)

@@ -9,7 +9,6 @@ from dataclasses import asdict, dataclass, field, fields
 from pathlib import Path
 from typing import Any
 
-from secretariat.core.credentials import extract_passwords
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.user_dirs import settings_file
 
@@ -33,7 +32,6 @@ class Settings:
     recent_files: list[str] = field(default_factory=list)
     moved_files: dict[str, str] = field(default_factory=dict)  # the server to which each was moved
     last_printer: str = ""
-    accounts: list[dict[str, Any]] = field(default_factory=list)  # of older versions, which associations now adopt
     mail: dict[str, Any] = field(default_factory=dict)  # the sender chosen and accounts confirmed, by association
     users: dict[str, str] = field(default_factory=dict)  # who works here, for each association that has users
     ui: dict[str, Any] = field(default_factory=dict)
@@ -73,9 +71,7 @@ def load_settings(file: Path | None = None) -> Settings:
     """Load the workstation's settings, using defaults for a missing file or for invalid values."""
     source = file or settings_file()
     try:
-        content = source.read_text(encoding="utf-8")
-        without_passwords = extract_passwords(content)
-        stored = tomllib.loads(without_passwords)
+        stored = tomllib.loads(source.read_text(encoding="utf-8"))
     except PermissionError:  # another instance may be writing the file
         return Settings()
     except (OSError, ValueError):
@@ -88,7 +84,4 @@ def load_settings(file: Path | None = None) -> Settings:
         value = stored.get(setting.name)
         if value is not None and isinstance(value, type(getattr(settings, setting.name))):
             setattr(settings, setting.name, value)
-
-    if without_passwords != content:
-        settings.save(source)
     return settings

@@ -48,8 +48,6 @@ journal_entry = Table(
     Index("ix_journal_entry_operation", "operation", unique=True),
     sqlite_autoincrement=True,
 )
-# An older backup is read without being upgraded, so readers of the history leave out the newest column.
-HISTORY_COLUMNS = tuple(column for column in journal_entry.c if column.name != "permission")
 journal_change = Table(
     "journal_change",
     Base.metadata,
@@ -226,7 +224,7 @@ def load_journal_history(
     change = journal_change
     is_of_one_row = bool(table) and row_id is not None
 
-    query = select(*HISTORY_COLUMNS).where(entry.c.message != "").order_by(entry.c.id.desc()).limit(limit)
+    query = select(journal_entry).where(entry.c.message != "").order_by(entry.c.id.desc()).limit(limit)
     if before_id:
         query = query.where(entry.c.id < before_id)
     if is_of_one_row:

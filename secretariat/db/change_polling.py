@@ -8,7 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.db.change_feed import Changes
-from secretariat.db.change_journal import HISTORY_COLUMNS, collect_changed_ids, journal_entry, load_row_changes
+from secretariat.db.change_journal import collect_changed_ids, journal_entry, load_row_changes
 
 # PostgreSQL does not assign ids in commit order, so the last entries are read again.
 POLL_OVERLAP = 100
@@ -22,7 +22,7 @@ def load_changes_since(session: Session, last_seen: int, seen_ids: set[int]) -> 
     """
     entry = journal_entry
     query = (
-        select(*HISTORY_COLUMNS)
+        select(journal_entry)
         .where(entry.c.id > last_seen - POLL_OVERLAP)
         .order_by(entry.c.id)
         .limit(_MAX_NEW_ENTRIES + POLL_OVERLAP)

@@ -23,6 +23,12 @@ EARLIER_DATA: tuple[tuple[str, str], ...] = (
         "table_name = 'allocation'"
         " AND entry_id IN (SELECT entry_id FROM journal_change WHERE table_name = 'party_merge')",
     ),
+    # An e-mail shared by several members, whose text and files were all stored with the first. An erased one is blank.
+    (
+        "message",
+        "number != '' AND address != '' AND subject != '' AND id NOT IN (SELECT message_id FROM message_file)"
+        " AND number IN (SELECT number FROM message JOIN message_file ON message_file.message_id = message.id)",
+    ),
     # Money
     ("bank_account", "shows_opening_early"),
     ("due", "NOT is_accrued"),

@@ -46,7 +46,7 @@ ONLINE_VERSIONS_WARNING = N_(
     "and recycle bin."
 )
 _OPEN_ELSEWHERE = N_("“{name}” is open in another window. Close it there, then try again.")
-_SET_ASIDE_ENDING = rf"-(avant-\d{{4}}(-\d+)?|({BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*)"
+_SET_ASIDE_ENDING = rf"-({BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*"
 
 
 def change_file_key(file: Path, key: EncryptionKey | None, *, now: datetime, actor: str, workstation: str) -> None:
@@ -169,13 +169,13 @@ def _reencrypt(copy: Path, key: EncryptionKey | None) -> None:
 
 
 def list_set_aside_files(file: Path) -> list[Path]:
-    """List the files beside a file that are named like those that an upgrade, a restore or a repair leaves."""
+    """List the files beside a file that are named like those that a restore or a repair leaves."""
     name = re.compile(re.escape(file.stem) + _SET_ASIDE_ENDING + re.escape(file.suffix))
     return sorted(path for path in file.parent.glob("*") if name.fullmatch(path.name))
 
 
 def _iter_neighbouring_copies(file: Path) -> Iterator[Path]:
-    """Yield the files that an upgrade, a restore, a repair or a synchronisation program left beside a file."""
+    """Yield the files that a restore, a repair or a synchronisation program left beside a file."""
     paths = list_set_aside_files(file)
     if detect_location_risk(file.resolve()):
         paths += list_conflicted_copies(file)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import sqlite3
 from collections.abc import Iterator
-from contextlib import suppress
 from datetime import UTC, date, datetime, time
 from decimal import Decimal
 from typing import Any, NamedTuple
@@ -33,7 +32,6 @@ _MAX_ROWS = 60  # a larger action is an import or a bulk change, which nobody ty
 _FREE_FIELD_LABELS = {
     "sponsor": N_("Sponsor"),
     "second_email": N_("Second e-mail"),
-    "charter_signed_on": N_("Charter signed on"),
 }
 # Only these columns are shown: the others hold keys, digests and computed values.
 _COLUMNS_BY_LABEL = {
@@ -135,12 +133,11 @@ def read_typed_values(version: sqlite3.Connection, entry_id: int) -> tuple[Typed
 
     An action on too many rows gives none. An erasure gives the members' numbers, which alone still say who it was.
     """
-    with suppress(sqlite3.Error):  # an older schema has no erasures
+    typed: list[TypedValue] = []
+    with suppress_and_log("the values of a missing action cannot be read", sqlite3.Error, ValueError, LookupError):
         if numbers := version.execute(_ERASED_NUMBERS, (entry_id,)).fetchall():
             return tuple(TypedValue(_("Member number"), number) for (number,) in numbers)
 
-    typed: list[TypedValue] = []
-    with suppress_and_log("the values of a missing action cannot be read", sqlite3.Error, ValueError, LookupError):
         reader = _ValueReader(version)
         tables_by_value: dict[TypedValue, Table] = {}
         for index, (table, values) in enumerate(reader.iter_rows(entry_id)):

@@ -219,7 +219,7 @@ def generate_message_id(sender: str) -> str:
 
 
 def _format_message_id(number: str) -> str:
-    """Return a ``Message-ID`` on one line and in ASCII; older versions stored accented domains."""
+    """Return a ``Message-ID`` on one line and in ASCII, whatever the file holds."""
     number = "".join(number.split())
     return number if number.isascii() else f"<{encode_domain(number.strip('<>'))}>"
 

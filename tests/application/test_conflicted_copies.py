@@ -1,4 +1,4 @@
-"""Test what becomes of the copies that a collision or an upgrade leaves, and that an erasure names them."""
+"""Test what becomes of the copies that a collision leaves, and that an erasure names them."""
 
 from __future__ import annotations
 

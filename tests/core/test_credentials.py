@@ -68,17 +68,11 @@ def test_a_file_path_that_looks_like_it_holds_a_password_is_unchanged() -> None:
     assert credentials.extract_passwords(path) == path
 
 
-def test_passwords_in_old_settings_move_to_the_keyring(tmp_path: Path) -> None:
+@pytest.mark.skipif(os.name != "posix", reason="Windows protects a user's files through the profile folder")
+def test_only_its_owner_can_read_the_settings_file(tmp_path: Path) -> None:
     file = tmp_path / "settings.toml"
-    address = "postgresql://camille:secret@base.exemple/asso"
-    file.write_text(f'last_file = "{address}"\nrecent_files = ["{address}"]\n[ui]\n"place:{address}" = true\n')
-
-    settings = load_settings(file)
-    assert settings.recent_files == [settings.last_file] == ["postgresql://camille@base.exemple/asso"]
-    assert "secret@" not in file.read_text()
-    assert credentials.get_password(settings.last_file) == "secret"
-    if os.name == "posix":
-        assert file.stat().st_mode & 0o077 == 0  # only its owner can read the rewritten file
+    load_settings(file)
+    assert file.stat().st_mode & 0o077 == 0
 
 
 @pytest.mark.skipif(not Path("/proc/self/cmdline").exists(), reason="the list of processes is read from /proc")

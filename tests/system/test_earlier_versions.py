@@ -4,19 +4,21 @@ from __future__ import annotations
 
 import shutil
 import sqlite3
-from contextlib import closing
+from contextlib import closing, nullcontext
 from pathlib import Path
 
 import pytest
 
 from secretariat import bootstrap
+from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import EncryptionKey
 from secretariat.core.user_dirs import backups_root
 from secretariat.core.workstation_settings import Settings
+from secretariat.db.backup import make_backup
 from secretariat.db.earlier_versions import EARLIER_DATA
 from secretariat.db.engines import create_server_engine
 from secretariat.db.errors import EarlierVersionError
-from secretariat.db.file_checks import read_file_revision
+from secretariat.db.file_checks import check_database_file, read_file_revision
 from secretariat.db.migrate import get_head_revision, read_current_revision
 from secretariat.db.sharing_links import list_links, start_sharing
 from secretariat.db.store import Store
@@ -74,6 +76,17 @@ def test_commands_refuse_the_file_and_write_nothing(run: Run, old_file: Path, co
     assert old_file.name in result.err
     assert read_folder(old_file.parent) == before
     assert not read_folder(backups_root())
+
+
+def test_damaged_file_whose_revision_cannot_be_read_is_not_repaired_from_an_old_backup(run: Run, folder: Path) -> None:
+    file = unpack_file_of_1_1_0(folder)
+    make_backup(file, now=read_system_time(), member_count=0)
+    with closing(sqlite3.connect(file)) as connection:
+        connection.execute("DROP TABLE alembic_version")
+    before = file.read_bytes()
+
+    assert ADVICE in run("repair", file).err
+    assert file.read_bytes() == before
 
 
 @needs_sqlcipher
@@ -152,6 +165,24 @@ def test_server_is_neither_upgraded_nor_copied(run: Run, server: str, folder: Pa
     engine.dispose()
     assert not read_folder(folder)
     assert not read_folder(backups_root())
+
+
+@pytest.mark.parametrize(("address", "is_refused"), [("address", True), ("''", False)], ids=["earlier", "erased"])
+def test_shared_email_without_its_own_text_is_refused_unless_it_was_erased(
+    folder: Path, address: str, is_refused: bool
+) -> None:
+    first_id = "(SELECT min(message_id) FROM message_file)"
+    last_id = "(SELECT max(id) FROM message)"
+    file = unpack_file(
+        "cluster",
+        folder,
+        f"UPDATE message SET number = '<1@example.org>', subject = 'Bonjour' WHERE id IN ({first_id}, {last_id})",
+        f"UPDATE message SET address = {address} WHERE id = {last_id}",
+        f"DELETE FROM message_file WHERE message_id = {last_id}",
+    )
+
+    with pytest.raises(EarlierVersionError) if is_refused else nullcontext():
+        check_database_file(file)
 
 
 @pytest.mark.parametrize("name", ["club", "cluster"])

@@ -116,16 +116,6 @@ def test_text_arguments_are_hidden() -> None:
     assert read_recent_log().endswith("line 4 of <hidden>: <hidden>")
 
 
-def test_logs_of_earlier_versions_are_deleted_at_start() -> None:
-    logs_folder().mkdir(parents=True, exist_ok=True)
-    former_log = logs_folder() / "secretariat.log.1"
-    former_log.write_text("ValueError: Kervadec")
-
-    start_logging()
-
-    assert not former_log.exists()
-
-
 def test_every_log_message_is_a_string_literal() -> None:
     computed = []
     for file in Path(secretariat.__file__).parent.rglob("*.py"):

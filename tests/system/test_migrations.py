@@ -18,7 +18,7 @@ from tests.helpers.encrypted_files import FILE_KINDS, copy_as
 
 pytestmark = pytest.mark.gate(postgresql=True)
 
-# A released script is never edited: a change needs a new script. List the scripts here at each release.
+# A script that has created files is never edited: a change needs a new script. List each such script here.
 FROZEN = {
     "0061_base.py": "8b1e7f58e25fcb44",
     "0062_unnumbered_dues.py": "0563cfd72360e0d9",
@@ -36,6 +36,12 @@ def test_frozen_migration_scripts_are_unchanged() -> None:
     """A file created by an earlier state of an edited script would open, then fail on a missing column."""
     digests = _hash_migration_scripts()
     assert {name: digests.get(name) for name in FROZEN} == FROZEN
+
+
+def test_every_migration_script_but_the_newest_is_frozen() -> None:
+    digests = _hash_migration_scripts()
+    missing = {name: digest for name, digest in list(digests.items())[:-1] if name not in FROZEN}
+    assert not missing, f"all but the newest script have made files: add {missing} to FROZEN"
 
 
 def test_no_table_reuses_an_id(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""Test the link of the home page that switches from one demonstration to the other."""
+"""Test switching from one demonstration to the other, and opening one that is too old."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from secretariat.startup.demo import build
 from secretariat.startup.ui import unsafe_database_location_banner
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.windows import settle
+from tests.helpers.version_1_2_0 import unpack_file, unpack_file_of_1_1_0
 
 
 def find_links(window: MainWindow) -> dict[str, QPushButton]:
@@ -21,13 +22,14 @@ def find_links(window: MainWindow) -> dict[str, QPushButton]:
     return {button.text(): button for button in buttons if button.text().startswith("Essayer")}
 
 
+def build_empty_club(app: Application, _progress: object, *, profile: str) -> None:
+    command = CreateAssociation(name=profile, member_kind=MemberKind.PERSONS, is_demonstration=True)
+    app.association.create_association(command)
+
+
 def test_the_other_demonstration_is_built_and_the_first_is_reopened_where_it_was(
     demo_window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def build_empty_club(app: Application, _progress: object, *, profile: str) -> None:
-        command = CreateAssociation(name=profile, member_kind=MemberKind.PERSONS, is_demonstration=True)
-        app.association.create_association(command)
-
     monkeypatch.setattr(build, "build_demo", build_empty_club)
     monkeypatch.setattr(unsafe_database_location_banner, "get_default_database_folder", lambda: home)
     title = demo_window.windowTitle()
@@ -52,3 +54,34 @@ def test_real_association_has_no_link_to_a_demonstration(demo_window: MainWindow
     demo_window.open_target(file)
     settle(demo_window)
     assert not find_links(demo_window)
+
+
+def test_demonstration_too_old_to_open_is_built_again(
+    window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(build, "build_demo", build_empty_club)
+    file = unpack_file("club", home, "UPDATE alembic_version SET version_num = '0048'")
+
+    window.open_target(str(file))
+    settle(window)
+
+    assert window.windowTitle().startswith("club (")
+    assert window.context.opened.store.file == file
+
+
+def test_real_association_too_old_to_open_is_refused_and_the_open_one_stays(
+    demo_window: MainWindow, home: Path
+) -> None:
+    file = unpack_file_of_1_1_0(home)
+    before = file.read_bytes()
+    title = demo_window.windowTitle()
+    notices: list[str] = []
+    demo_window.context.notify = lambda text, **_options: notices.append(text)
+
+    demo_window.open_target(str(file))
+    settle(demo_window)
+
+    assert ["Continuez à utiliser la version 1.2.0" in notice for notice in notices] == [True]
+    assert demo_window.windowTitle() == title
+    assert file.read_bytes() == before
+    assert [path.name for path in home.glob("*choir*")] == [file.name]

@@ -71,7 +71,6 @@ class Association(Record):
     reminder_after_days: Mapped[int] = mapped_column(default=15, server_default="15")
     reminder_every_days: Mapped[int] = mapped_column(default=30, server_default="30")
     reminder_count: Mapped[int] = mapped_column(default=3, server_default="3")
-    season_start_month: Mapped[int] = mapped_column(default=9, server_default="9")  # no longer read (decision 054)
     late_pay_as_guests: Mapped[bool] = mapped_column(default=True, server_default=false())
     # The names of optional features.
     enabled_features: Mapped[list[str]] = mapped_column(

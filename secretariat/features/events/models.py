@@ -86,7 +86,6 @@ class Event(Record):
     changed_at: Mapped[datetime] = mapped_column(UtcDateTime)
     kind_id: Mapped[int | None] = mapped_column(ForeignKey("event_kind.id"), default=None, index=True)
     body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"), default=None, index=True)
-    copied_from_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), default=None, index=True)
     series_uid: Mapped[str | None] = mapped_column(default=None)
     activity_id: Mapped[int | None] = mapped_column(ForeignKey("activity.id"), default=None, index=True)
 

@@ -14,7 +14,7 @@ from dataclasses import asdict, fields
 from hashlib import sha256
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import insert, inspect, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.credentials import forget_password, save_password
@@ -25,7 +25,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_feed import Changes
 from secretariat.db.store import Store
 from secretariat.features.association.user_accounts import load_association_key
-from secretariat.features.mail.models import Mailing, StoredMailAccount
+from secretariat.features.mail.models import StoredMailAccount
 
 if TYPE_CHECKING:
     from secretariat.features.mail.accounts import MailAccount
@@ -73,13 +73,10 @@ class MailAccountStorage:
         return any(account.address == confirmed.address for confirmed in self.list_confirmed())
 
     def find_account_to_set_up(self) -> MailAccount | None:
-        """Return the account to show in the dialog: preferably one that waits for its password; None without any.
-
-        An association without an account is offered one that an older version left on this computer.
-        """
+        """Return the account to show in the dialog: preferably one that waits for its password; None without any."""
         confirmed = self.list_confirmed()
         without_password = [account for account in confirmed if not account.has_credentials]
-        candidates = without_password or confirmed or self.list_all() or self._list_unclaimed()
+        candidates = without_password or confirmed or self.list_all()
         return candidates[0] if candidates else None
 
     def find_known_account(self, address: str) -> MailAccount | None:
@@ -90,21 +87,12 @@ class MailAccountStorage:
     def list_used_here(self) -> tuple[MailAccount, ...]:
         """Return the accounts of all associations on this computer. Do not connect with these."""
         entries = [entry for choices in self._settings.mail.values() for entry in choices.get("used", {}).values()]
-        return (*self.list_confirmed(), *self._build_accounts(entries), *self._list_unclaimed())
-
-    def _list_unclaimed(self) -> tuple[MailAccount, ...]:
-        """Return the accounts of an older version that no association has taken."""
-        entries = [entry for entry in self._settings.accounts if isinstance(entry, dict)]
-        return tuple(account for account in self._build_accounts(entries) if not self._is_adopted(account.address))
-
-    def _is_adopted(self, address: str) -> bool:
-        return any(address in choices.get("adopted", ()) for choices in self._settings.mail.values())
+        return (*self.list_confirmed(), *self._build_accounts(entries))
 
     @property
     def chosen_sender(self) -> str:
         """Return the address last chosen here for this association, ``DRAFTS``, or an empty string."""
-        # Older versions kept one choice for the whole computer.
-        return str(self._get_choices().get("sender", self._settings.ui.get("sender", "")))
+        return str(self._get_choices().get("sender", ""))
 
     @property
     def has_sender(self) -> bool:
@@ -132,8 +120,6 @@ class MailAccountStorage:
                 unit.edit(StoredMailAccount, stored.id).options = _drop_address(entry)
 
         self._confirm(entry)
-        if any(account.address == unclaimed.address for unclaimed in self._list_unclaimed()):
-            self._update_choices(adopted=[*self._get_choices().get("adopted", ()), account.address])
         self.choose_sender(account.address)
 
     def remove(self, address: str) -> None:
@@ -144,38 +130,6 @@ class MailAccountStorage:
 
         used = self._get_choices().get("used", {})
         self._update_choices(used={key: entry for key, entry in used.items() if key != address})
-
-    def adopt_workstation_accounts(self) -> None:
-        """Copy into the file, once, the accounts that an older version kept in this computer's settings.
-
-        An account goes to each association that has sent from it here, or else to the only one that is known here.
-        """
-        for entry in reversed(self._settings.accounts):
-            adopted = self._get_choices().get("adopted", [])
-            address = entry.get("address") if isinstance(entry, dict) else None
-            if not isinstance(address, str) or address in adopted or not self._is_owner(address):
-                continue
-            if not (valid := self._build_accounts([entry])):
-                continue
-
-            complete = _serialize(valid[0])
-            with self._store.write_upkeep("") as unit:
-                if _find_stored(unit.session, address) is None:
-                    # Not journaled, so that « Annuler » does not take away what the user never did.
-                    values = {"version": 1, "address": address, "options": _drop_address(complete)}
-                    unit.session.connection().execute(insert(StoredMailAccount), values)
-
-            self._reload()
-            self._confirm(complete)
-            self._update_choices(adopted=[*adopted, address])
-
-    def _is_owner(self, address: str) -> bool:
-        """Return whether an account of this computer's settings was meant for this association."""
-        used_here = select(Mailing.id).where(Mailing.sender == address, Mailing.seat == self._store.workstation)
-        with self._store.read() as unit:
-            if unit.session.scalar(used_here.limit(1)) is not None:
-                return True
-        return not self._is_adopted(address) and set(self._settings.recent_files) <= {self._store.target}
 
     def _build_accounts(self, entries: list[dict[str, Any]]) -> tuple[MailAccount, ...]:
         """Build accounts, the chosen one first, without invalid values or the options of a later version."""
@@ -206,7 +160,6 @@ class MailAccountStorage:
         - ``sender``: see ``chosen_sender``;
         - ``confirmed``: the digests (``_hash_connection``) of the settings that the user has confirmed;
         - ``used``: the entries of the accounts confirmed here, by address;
-        - ``adopted``: the addresses taken over from the settings of an older version;
         - ``asked``: see ``asked_sender_details``.
         """
         return self._settings.mail.get(self._association_key, {})
@@ -221,9 +174,6 @@ class MailAccountStorage:
 
     def _reload(self) -> None:
         with self._store.read() as unit:
-            if self._store.is_read_only and not inspect(unit.session.connection()).has_table(_TABLE):
-                return  # the backup of an older version
-
             self._association_key = load_association_key(unit.session)
             rows = unit.session.scalars(select(StoredMailAccount).order_by(StoredMailAccount.id.desc()))
             self._entries = [row.options | {"address": row.address} for row in rows if isinstance(row.options, dict)]

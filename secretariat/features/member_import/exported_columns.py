@@ -61,9 +61,8 @@ def find_exported_columns(table: ParsedTable) -> dict[int, str]:
     keys |= {index: "" for index, header in enumerate(table.headers) if header in computed}
 
     names = [normalize_header(header) for header in table.headers]
-    state_header = "statut" if "statut" in names else "etat"  # version 1.0 exported « Statut »
-    if {"organisation", "representant", state_header} <= set(names):  # the member list as shown
-        index = names.index(state_header)
+    if {"organisation", "representant", "etat"} <= set(names):  # the member list as shown
+        index = names.index("etat")
         if are_dues_statuses([row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT] if row.cells[index]]):
             keys[index] = ""
             is_last = index + 1 == len(names)

@@ -14,7 +14,7 @@ PRESIDENT_CHAPTER = "president"
 FIGURES_CHAPTER = "figures"
 OWN_CHAPTER_PREFIX = "own:"
 FINANCIAL_TOTALS = frozenset({"income", "expenses", "result"})
-"""Keys of the figures quoted from the financial report, which versions frozen before it existed do not have."""
+"""Keys of the figures quoted from the financial report, which a version lacks if only dues were entered."""
 ENROLMENT_INDICATORS = frozenset({"enrolled", "not_renewed", "activity", "age", "sex", "town"})
 """Keys of the indicators that a report has only if it counts a club's enrolments."""
 FULL_TIME_HOURS = 1607

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing
-from dataclasses import asdict, replace
+from dataclasses import replace
 from pathlib import Path
 
 import keyring
@@ -14,7 +14,6 @@ from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core import credentials
 from secretariat.core.workstation_settings import Settings, load_settings
-from secretariat.db.errors import ReadOnlyError
 from secretariat.features.mail.account_storage import DRAFTS, remove_mail_account, save_mail_account
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.models import Mailing
@@ -130,33 +129,6 @@ def test_saving_and_removing_an_account_are_undone(app: Application) -> None:
     assert app.accounts() == (CHOIR,)
 
 
-def test_an_account_from_older_settings_moves_once_to_the_association_that_used_it(open_file: OpenFile) -> None:
-    settings = Settings(recent_files=["choir", "cluster"])
-    add_mailing(open_file("choir", settings), CHOIR.address)
-    add_mailing(open_file("cluster", Settings()), CHOIR.address)  # from another computer
-    settings.accounts = [asdict(CHOIR), {"server": "half"}]
-
-    # Neither the association that did not use it here nor a read-only file takes the account.
-    assert open_file("cluster", settings).mail_accounts.list_all() == ()
-    reader = open_file("choir", settings, read_only=True)
-    with pytest.raises(ReadOnlyError):
-        reader.mail_accounts.save(CHOIR)
-
-    assert open_file("choir", settings).accounts() == (CHOIR,)
-
-    # Once a colleague has removed it, the older settings do not bring it back.
-    colleague = open_file("choir", Settings())
-    assert colleague.mail_accounts.list_all() == (CHOIR,)
-    colleague.mail_accounts.remove(CHOIR.address)
-    assert open_file("choir", settings).accounts() == ()
-
-
-def test_an_unused_account_from_older_settings_moves_to_the_only_association(open_file: OpenFile) -> None:
-    settings = Settings(accounts=[asdict(CHOIR)])
-    assert open_file("choir", settings).accounts() == (CHOIR,)
-    assert open_file("cluster", settings).accounts() == ()
-
-
 @pytest.mark.parametrize("damage", [{"reply_to": "bureau"}, {"name": 5}, {"port": "x"}, {"port": 70_000}])
 def test_an_invalid_stored_field_is_left_out(open_file: OpenFile, damage: dict[str, object]) -> None:
     storage = open_file("choir", Settings()).mail_accounts
@@ -178,12 +150,3 @@ def test_a_password_is_kept_until_the_last_account_with_its_login_is_removed(
 
     remove_mail_account(open_file(other_file, settings).mail_accounts, second)
     assert not credentials.get_password(second.keyring_key)
-
-
-def test_an_unclaimed_account_from_older_settings_is_offered_until_an_association_saves_it(open_file: OpenFile) -> None:
-    settings = Settings(accounts=[asdict(CHOIR)], recent_files=["choir", "cluster"])
-    app = open_file("choir", settings)
-    assert app.accounts() == ()
-    assert app.mail_accounts.find_account_to_set_up() == CHOIR
-    app.mail_accounts.save(CHOIR)
-    assert open_file("cluster", settings).mail_accounts.find_account_to_set_up() is None

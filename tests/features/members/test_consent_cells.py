@@ -26,8 +26,3 @@ def test_a_cell_gives_the_answer_in_words_and_is_read_back(values, answer):
     consent = NewConsent(purpose="newsletter", given_on=DAY, wording="Liste : 01/01/2025", **values)
     assert answer in format_consent(consent)
     assert parse_consent_cell(format_consent(consent)) == (consent,)
-
-
-def test_a_refusal_in_an_older_export_is_kept():
-    (consent,) = parse_consent_cell("newsletter : 03/01/2026 – 03/01/2026")
-    assert consent.withdrawn_on == DAY

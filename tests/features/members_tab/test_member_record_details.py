@@ -176,7 +176,7 @@ def test_the_next_member_number_is_padded_like_the_existing_ones(
 
 def test_a_custom_field_named_like_a_date_is_shown_as_typed_when_it_is_no_date(app: Application, member: int) -> None:
     detail = app.members.member(member)
-    extra = {"created_on": "03/02/2024 10:12", "charter_signed_on": "2024-02-03"}
+    extra = {"created_on": "03/02/2024 10:12", "signed_on": "2024-02-03"}
     app.members.edit_member(EditMember(party_id=member, version=detail.version, extra=extra))
 
     member_detail = app.overview.detail(member)

@@ -33,7 +33,6 @@ _PERFORMERS = {
     "grants/": TREASURER,
     "invoices/": TREASURER,
     "mail/": BOTH,
-    "mail/account_storage:adopt_workstation_accounts": AUTOMATIC,
     "mail/service/recovery:": AUTOMATIC,
     "mail/service/send_attempts:": AUTOMATIC,
     "meetings/": SECRETARY,

@@ -82,7 +82,7 @@ class AssemblyDriver:
         self.app: Application = window.context.opened
         self.meeting = 0
         window.context.ask = lambda *_args, **_more: True
-        window.settings.ui["sender"] = "drafts"
+        window.context.opened.mail_accounts.choose_sender("drafts")
 
     @property
     def page(self) -> MeetingsPage:

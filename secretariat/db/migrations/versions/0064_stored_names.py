@@ -1,4 +1,4 @@
-"""End undo for the actions of 1.2.0, rename the switches of features, and drop the notes about earlier upgrades."""
+"""End undo for the actions of 1.2.0, rename the switches of features, and drop what only earlier versions used."""
 
 import json
 
@@ -6,7 +6,7 @@ import sqlalchemy as sa
 from alembic import op
 
 from secretariat.db.change_journal import ENDED_BY_UPGRADE
-from secretariat.db.migration_operations import drop_tables
+from secretariat.db.migration_operations import drop_columns, drop_tables
 
 revision = "0064"
 down_revision = "0063"
@@ -17,6 +17,8 @@ def upgrade() -> None:
     _end_undo(connection)
     _rename_switches(connection)
     drop_tables("conversion_note")
+    drop_columns("association", "season_start_month")
+    drop_columns("event", "copied_from_id")
 
 
 def _end_undo(connection: sa.Connection) -> None:

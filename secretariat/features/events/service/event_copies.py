@@ -70,7 +70,6 @@ def copy_event(unit: WriteUnit, source: Event, day: date, *, title: str = "") ->
         changed_at=unit.now,
         kind_id=source.kind_id,
         body_id=source.body_id,
-        copied_from_id=None,
         series_uid=source.series_uid,
         activity_id=source.activity_id,
     )

@@ -526,8 +526,6 @@ def _delete_event(unit: WriteUnit, event: Event) -> None:
         message = N_("“{title}” has income or expenses and cannot be deleted. Cancel it instead.")
         raise EventInUseError(message, title=event.title)
 
-    for copy in unit.session.scalars(select(Event).where(Event.copied_from_id == event.id)):
-        copy.copied_from_id = None
     for part in load_event_parts(unit, event.id):
         unit.delete(part)
     message = N_("“{title}” has volunteer hours and cannot be deleted. Cancel it instead.")

@@ -9,7 +9,7 @@ from itertools import groupby
 from operator import attrgetter
 from typing import Any
 
-from sqlalchemy import Row, bindparam, exists, func, select
+from sqlalchemy import Row, bindparam, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
@@ -34,23 +34,8 @@ _PARTS = (
 
 
 def load_message_files(session: Session, message: Message) -> Sequence[_PartRow]:
-    """Load the stored parts of a message.
-
-    Older versions stored all parts of a shared e-mail with its first message, which is the fallback.
-    """
-    parts = session.execute(_PARTS, {"first": message.id, "last": message.id}).all()
-    if parts or not message.number:
-        return parts
-    first = session.scalar(select(func.min(Message.id)).where(Message.number == message.number))
-    return session.execute(_PARTS, {"first": first, "last": first}).all()
-
-
-def has_combined_attachments(session: Session, message: Message) -> bool:
-    """Return whether a shared e-mail has the old format that stores all members' documents together."""
-    has_no_files = ~exists().where(MessageFile.message_id == Message.id)
-    return bool(
-        message.number and session.scalar(select(exists().where(Message.number == message.number, has_no_files)))
-    )
+    """Load the stored parts of a message."""
+    return session.execute(_PARTS, {"first": message.id, "last": message.id}).all()
 
 
 class MessagePartsCache:
@@ -67,7 +52,7 @@ class MessagePartsCache:
             prefetched = session.execute(_PARTS, {"first": message.id, "last": message.id + self._count - 1}).all()
             self._rows = {message_id: list(rows) for message_id, rows in groupby(prefetched, attrgetter("message_id"))}
             self._pieces = prefetch_small_blob_pieces(session, [part.pieces for part in prefetched])
-        rows = self._rows.get(message.id) or load_message_files(session, message)
+        rows = self._rows.get(message.id, [])
         return list(zip(rows, assemble_blobs(session, [part.pieces for part in rows], self._pieces), strict=True))
 
 

@@ -22,7 +22,6 @@ from secretariat.features.mail.hookspecs import UNSUBSCRIBE_HANDLERS
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries.addresses import load_bounced_addresses, load_current_addresses
 from secretariat.features.mail.queries.contents import (
-    has_combined_attachments,
     load_message_content,
     load_message_files,
 )
@@ -386,10 +385,6 @@ class DeliveryTrackingActions(OutboxBase):
         if is_superseded(unit.session, message, mailing):
             raise MessageStateError(
                 N_("This message is not resent, because {name} has a more recent one."), name=message.name
-            )
-        if has_combined_attachments(unit.session, message):
-            raise MessageStateError(
-                N_("This e-mail contains documents for several members. Write a new message to this member.")
             )
 
 

@@ -19,7 +19,6 @@ from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message, StoredMailAccount
 from secretariat.features.mail.queries.addresses import load_current_addresses
 from secretariat.features.mail.queries.contents import (
-    has_combined_attachments,
     load_message_content,
 )
 from secretariat.features.mail.queries.pending_messages import PendingMessage
@@ -158,9 +157,7 @@ class EnqueueActions(OutboxBase):
             message = unit.get(Message, message_id)
             mailing = unit.get(Mailing, message.mailing_id)
             address = load_current_addresses(unit.session, [(message, mailing.kind)], self._today(unit))[message_id]
-            # A new address must not receive the documents of the members who shared the old one.
-            if not address or has_combined_attachments(unit.session, message):
-                address = message.address
+            address = address or message.address
 
             now = self._store.clock.now()
             pending = PendingMessage(unit.session, mailing, [to_recipient_id(message.party_id)], address, now)

@@ -44,7 +44,6 @@ def format_consent_cells(session: Session) -> dict[int, str]:
 def parse_consent_cell(cell: str) -> tuple[NewConsent, ...]:
     """Parse the consents in a cell written by :func:`format_consent_cells`. Raises ``InvalidMemberCellError``."""
     purposes = {_(choice.label): str(choice) for choice in Purpose}
-    purposes[_("Photographs")] = Purpose.IMAGE.value  # its label in older exports
 
     consents = []
     for line in cell.splitlines():
@@ -61,8 +60,6 @@ def _parse_consent(purpose: str, answer: str, wording: str) -> NewConsent:
     last_on = _parse_date(days[-1])
 
     consent = NewConsent(purpose=purpose, given_on=first_on, wording=wording)
-    if answer == " – ".join(days):  # older exports give only the dates
-        return replace(consent, withdrawn_on=last_on if len(days) > 1 else None)
 
     # Find the dates and the flag for which an export writes this very answer.
     for withdrawn_on in (None, last_on):

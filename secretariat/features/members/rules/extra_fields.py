@@ -23,8 +23,8 @@ from secretariat.features.association.rules import MembershipPeriod
 _ISO_DATE = re.compile(r"\d{4}-\d\d-\d\d")
 _SEASON_ANSWER = re.compile(r"(?:(?:oui|yes) )?\(?(?P<year>20\d\d)(?: ?[-/] ?20\d\d)?\)?", re.IGNORECASE)
 _NUMBER = re.compile(r"[+-]?\d{1,15}(\.\d{1,6})?")
-# The titles of the built-in fields. The charter date is no longer one, but the history of older files still names it.
-_TITLES = {"sponsor": N_("Sponsor"), "second_email": N_("Second e-mail"), "charter_signed_on": N_("Charter signed on")}
+# The titles of the built-in fields.
+_TITLES = {"sponsor": N_("Sponsor"), "second_email": N_("Second e-mail")}
 
 
 class ExtraKind(TextChoices):

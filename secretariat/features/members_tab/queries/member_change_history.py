@@ -11,7 +11,6 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.db.change_journal import (
-    HISTORY_COLUMNS,
     journal_change,
     journal_entry,
     unpack_row_values,
@@ -65,7 +64,7 @@ def load_member_history(session: Session, party_id: int) -> tuple[MemberHistoryE
         merge_entry_ids.discard(entry_id)
 
     entry = journal_entry.c
-    query = select(*HISTORY_COLUMNS).where(entry.id.in_(entry_ids)).order_by(entry.id.desc())
+    query = select(journal_entry).where(entry.id.in_(entry_ids)).order_by(entry.id.desc())
     return tuple(
         MemberHistoryEntry(
             entry_id=row.id,

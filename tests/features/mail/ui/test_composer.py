@@ -175,7 +175,7 @@ def test_on_a_small_window_the_options_open_from_a_button(
 
 def write_to(demo_window: MainWindow, user: SimulatedUser, count: int) -> MailComposerPage:
     """Open the composer for the first ``count`` members of the list, and close its text editor."""
-    demo_window.settings.ui["sender"] = "drafts"
+    demo_window.context.opened.mail_accounts.choose_sender("drafts")
     demo_window.go_to(MembersRoute())
     user.wait()
     page = demo_window.current_page()
@@ -422,7 +422,7 @@ def test_the_first_sending_opens_the_account_dialog_and_then_continues(
 ) -> None:
     monkeypatch.setattr(drafts_folder_form, "documents_folder", lambda: tmp_path)
     composer = write_to(demo_window, user, 2)
-    demo_window.settings.ui.pop("sender")
+    demo_window.context.opened.mail_accounts.choose_sender("")
     composer.start_composing(ComposerRoute(), load_sample_correspondence)
     user.wait(200)
 

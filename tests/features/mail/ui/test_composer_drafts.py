@@ -27,7 +27,7 @@ class ComposerDriver:
         self.window = window
         self.user = user
         self.folder = folder
-        window.settings.ui["sender"] = "drafts"
+        window.context.opened.mail_accounts.choose_sender("drafts")
 
         app = window.context.opened
         everybody = app.member_letters.build_letters([row.id for row in app.overview.rows()]).addressees
@@ -171,7 +171,7 @@ def test_drafts_that_cannot_be_written_leave_no_mailing(
 def test_choosing_drafts_in_the_account_dialog_needs_a_folder_and_changes_the_sender(
     driver: ComposerDriver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    driver.window.settings.ui["sender"] = "bureau@asso.example"
+    driver.window.context.opened.mail_accounts.choose_sender("bureau@asso.example")
     dialog = open_account_dialog(driver.window, driver.window.context)
     dialog.mode.choose("drafts")
     (driver.folder / "pris").touch()

@@ -34,8 +34,8 @@ def demo_window(window: MainWindow, home: Path) -> MainWindow:
     app.members.delete_members([families.hugo, families.lea])
     app.members.group_into_household([add_person(app, "Patrick Lemoine"), add_person(app, "Brigitte Morel")])
     app.association.save_signatory(SaveSignatory(name="Françoise Allain", title="La présidente"))
+    app.mail_accounts.choose_sender("drafts")
     app.store.close()
-    window.settings.ui["sender"] = "drafts"
     open_on_blank_page(window, str(home / "club.secretariat"))
     return window
 

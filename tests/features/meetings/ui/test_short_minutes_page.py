@@ -71,8 +71,8 @@ def club(window: MainWindow, home: Path) -> MainWindow:
     create_club(app)
     for index, name in enumerate(NAMES):
         add_person(app, name, email=f"membre{index}@example.org", civility="M." if index % 2 else "Mme")
+    app.mail_accounts.choose_sender("drafts")
     app.close()
-    window.settings.ui["sender"] = "drafts"
     open_on_blank_page(window, str(home / "club.secretariat"))
     return window
 

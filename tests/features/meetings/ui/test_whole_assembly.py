@@ -245,7 +245,7 @@ class Secretary:
     def convene(self, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         """Convene from the composer, changing one member's channel with Enter, and unticking and ticking another."""
         monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: folder)
-        self.window.settings.ui["sender"] = "drafts"
+        self.window.context.opened.mail_accounts.choose_sender("drafts")
         self.click(self.page.view.main)
         composer = self.window.current_page()
         assert isinstance(composer, MailComposerPage)

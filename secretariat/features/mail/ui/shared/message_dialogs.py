@@ -101,7 +101,7 @@ class SentMessageDialog(ModalDialog):
             self.text.setHtml(content.page)
         else:
             self.text.setPlainText(content.text)
-        self.resend_button.setEnabled(bool(content.text))  # old drafts have no stored copy
+        self.resend_button.setEnabled(bool(content.text))  # an erased message has no text
 
         if content.text or content.page:
             self._add_part_button(_("Message"), "mail", partial(self._show_part, None))
