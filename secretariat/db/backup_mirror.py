@@ -139,7 +139,7 @@ def sync_backup_mirror(file: BackupSource) -> Backup | None:
 def get_last_mirrored_time(file: BackupSource) -> datetime | None:
     """Return the creation time of the last mirrored backup, even while the mirror is unavailable."""
     timestamp = read_backup_folder_info(find_backup_folder(file)).get(_LAST_MIRRORED)
-    return datetime.fromisoformat(timestamp).astimezone() if timestamp else None
+    return datetime.fromisoformat(timestamp) if timestamp else None
 
 
 def _find_mirror_folder(file: BackupSource) -> Path | None:

@@ -22,10 +22,11 @@ _ARCHIVES = {
     "club": resource_path("self_test") / "club-1.2.0.secretariat.xz",
     "cluster": _FOLDER / "cluster.secretariat.xz",
     "empty": _FOLDER / "empty.secretariat.xz",
+    "merged": _FOLDER / "merged.secretariat.xz",
 }
 
 
-def unpack_file(name: Demonstration | Literal["empty"], folder: Path, *statements: str) -> Path:
+def unpack_file(name: Demonstration | Literal["empty", "merged"], folder: Path, *statements: str) -> Path:
     """Write a file of 1.2.0 into a folder, and run SQL statements on it, without upgrading it."""
     file = folder / f"{name}.secretariat"
     file.write_bytes(lzma.decompress(_ARCHIVES[name].read_bytes()))

@@ -6,13 +6,11 @@ import re
 import subprocess
 import sys
 
-import secretariat.db.upgrade_backup
-
 import secretariat.application.backup_manager
 import secretariat.core.clock
 import secretariat.db.backup
-import secretariat.db.backup_mirror
 import secretariat.db.server_backup
+import secretariat.db.store
 import secretariat.startup.cli.database_commands
 from tests.helpers.discovery import (
     find_modules,
@@ -27,9 +25,8 @@ ALLOWED_MODULES = {
     ),
     secretariat.application.backup_manager: "only the file of a kept version says when it was kept",
     secretariat.db.server_backup: "names the backup of a server whose schema is too old to give its time zone",
-    secretariat.db.upgrade_backup: "names the backup of a file whose schema is too old to give its time zone",
-    secretariat.db.backup: "reads what the first versions wrote",
-    secretariat.db.backup_mirror: "reads what the first versions wrote",
+    secretariat.db.store: "names the backup of a file whose schema is too old to give its time zone",
+    secretariat.db.backup: "only its name dates a backup whose description is lost",
 }
 
 

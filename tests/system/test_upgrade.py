@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.clock import FixedClock
 from secretariat.core.user_dirs import backups_root
 from secretariat.db.backup import list_backups, read_backup
 from secretariat.db.file_checks import read_file_revision
@@ -103,3 +104,15 @@ def test_actions_of_1_2_0_can_be_neither_undone_nor_redone(tmp_path: Path) -> No
         app.association.set_feature_enabled("bank", False)
         app.undo()
         assert "bank" in app.enabled_features
+
+
+def test_records_merged_by_1_2_0_can_be_separated(tmp_path: Path, clock: FixedClock) -> None:
+    kept_id = 5
+    absorbed_id = 15
+
+    with closing(Application(Store.open(unpack_file("merged", tmp_path), clock=clock))) as app:
+        assert absorbed_id not in {row.id for row in app.overview.rows()}
+        app.merge.unmerge(1)
+
+        assert {kept_id, absorbed_id} <= {row.id for row in app.overview.rows()}
+        assert app.store.check_integrity() == "ok"
