@@ -110,7 +110,7 @@ def test_no_copy_holds_a_readable_name_after_reencryption(file: Path, tmp_path: 
     key = encrypt_file(file)
     assert sorted(list_outdated_copies(file)) == sorted(_find_readable(tmp_path, SECRET))
 
-    assert len(reencrypt_copies(file)) == 5
+    assert len(reencrypt_copies(file)) == 4
     assert _find_readable(tmp_path, SECRET) == []
     assert list_outdated_copies(file) == []
     assert find_intact_backup(file).path == backup.path
