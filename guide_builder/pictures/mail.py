@@ -20,7 +20,7 @@ from secretariat.features.mail.templates import load_correspondence
 from secretariat.features.mail.ui import account_dialog
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members_tab.routes import PrintLabelsRoute
-from secretariat.features.newsletter.routes import NewsletterRoute
+from secretariat.features.newsletter.routes import WriteNewsletterRoute
 
 _WIDE = (1366, 720)  # in a narrower window, the composer hides its options
 _TEXT = "{{ greeting }}\n\nNotre prochain rendez-vous aura lieu à la salle des fêtes.\n\nÀ bientôt\u202f!"
@@ -125,5 +125,5 @@ def label_offsets(scene: Scene) -> Subject:
 
 @picture("lettre-information", on="cluster", size=_WIDE)
 def newsletter(scene: Scene) -> Subject:
-    scene.go_to(NewsletterRoute())
+    scene.go_to(WriteNewsletterRoute())
     return scene.window

@@ -6,7 +6,6 @@ import mimetypes
 import re
 import unicodedata
 from pathlib import Path
-from zlib import crc32
 
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
@@ -71,11 +70,6 @@ def ensure_folder(folder: Path) -> Path:
             N_("The folder “{folder}” cannot be created. Choose another location."), folder=folder
         ) from error
     return folder
-
-
-def build_content_id(name: str) -> str:
-    """Build the Content-ID by which an HTML e-mail refers to an attached image (RFC 2392)."""
-    return f"{crc32(name.encode()):08x}@picture"
 
 
 def guess_media_type(file_name: str) -> str:

@@ -1,4 +1,4 @@
-"""Validate the address of a web page that a letter prints as a QR code."""
+"""Validate the address of a web page."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _WEB_LINK = re.compile(r"https?://[\w-]+(\.[\w-]+)+(:\d+)?([/?#][^\s<>\"]*)?", r
 _MAX_LINK_LENGTH = 250  # beyond this, the QR code of a letter is too dense to scan
 
 
-def check_web_link(text: str) -> str:
+def check_web_link(text: str, *, is_for_qr_code: bool = True) -> str:
     """Return the address of a web page, with ``https://`` if it was left out. Raises ``UserError`` if it is not one."""
     link = text.strip()
     if "://" not in link:
@@ -19,6 +19,6 @@ def check_web_link(text: str) -> str:
 
     if not _WEB_LINK.fullmatch(link):
         raise UserError(N_("This is not the address of a web page. Copy it from your browser’s address bar."))
-    if len(link) > _MAX_LINK_LENGTH:
+    if is_for_qr_code and len(link) > _MAX_LINK_LENGTH:
         raise UserError(N_("This link is too long for a QR code. Use the short link that your form offers."))
     return link

@@ -20,7 +20,6 @@ from uuid import uuid4
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
-from secretariat.core.file_names import build_content_id
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 
@@ -101,14 +100,12 @@ def build_eml_bytes(mail: ComposedMail) -> bytes:
 
 
 def _build_body(mail: ComposedMail) -> bytes:
-    """Build the text, its HTML version with the images that it shows, and the other attachments."""
+    """Build the text, its HTML version and the attachments."""
     alternatives = [_build_text_part(mail.text, "text/plain; charset=utf-8; format=flowed")]
-    inline_images = [attachment for attachment in mail.attachments if build_content_id(attachment.name) in mail.page]
     if mail.page:
-        page = _build_text_part(mail.page, "text/html; charset=utf-8")
-        alternatives.append(_build_multipart("related", [page, *map(_build_inline_image_part, inline_images)]))
+        alternatives.append(_build_text_part(mail.page, "text/html; charset=utf-8"))
 
-    files = (_build_file_part(attachment) for attachment in mail.attachments if attachment not in inline_images)
+    files = map(_build_file_part, mail.attachments)
     return _build_multipart("mixed", [_build_multipart("alternative", alternatives), *files])
 
 
@@ -175,14 +172,10 @@ def _build_text_part(text: str, kind: str) -> bytes:
     return head + b2a_qp("\r\n".join(text.split("\n")).encode(), istext=True)
 
 
-def _build_inline_image_part(attached: Attachment) -> bytes:
-    return _encode_lines(f"Content-ID: <{build_content_id(attached.name)}>") + _build_file_part(attached, "inline")
-
-
-def _build_file_part(attached: Attachment, disposition: str = "attachment") -> bytes:
+def _build_file_part(attached: Attachment) -> bytes:
     name = _format_file_name(collapse_spaces(attached.name))
     kind = attached.kind if _MEDIA_TYPE.fullmatch(attached.kind) else "application/octet-stream"
-    headers = (f"Content-Type: {kind}", f"Content-Disposition: {disposition}; {name}")
+    headers = (f"Content-Type: {kind}", f"Content-Disposition: attachment; {name}")
     head = _encode_lines(*headers, "Content-Transfer-Encoding: base64", "")
 
     coded = b2a_base64(attached.content, newline=False)

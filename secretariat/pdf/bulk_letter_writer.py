@@ -15,12 +15,11 @@ from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
 from secretariat.pdf.document_series import build_series_pdfs, write_series
 from secretariat.pdf.letter_block_builders import (
     build_coupon_block,
-    build_image_block,
     build_part_block,
     build_signature_block,
     build_title_block,
 )
-from secretariat.pdf.letter_content import Letter, LetterImage, ReplyCoupon
+from secretariat.pdf.letter_content import Letter, ReplyCoupon
 from secretariat.pdf.letterhead import (
     ADDRESS_X,
     Letterhead,
@@ -169,12 +168,9 @@ class LetterPageWriter:
         body = [part for part in letter.parts if not isinstance(part, ReplyCoupon)]
         blocks = [self._get_cached_block(build_title_block, letter.subject, letter.subtitle)]
         for rank, part in enumerate(body):
-            if isinstance(part, LetterImage):
-                blocks.append(self._get_cached_block(build_image_block, part, self._pdf))
-            else:
-                is_first = rank == 0
-                is_last = rank == len(body) - 1
-                blocks.append(self._get_cached_block(build_part_block, part, accent, is_first, is_last))
+            is_first = rank == 0
+            is_last = rank == len(body) - 1
+            blocks.append(self._get_cached_block(build_part_block, part, accent, is_first, is_last))
         blocks.append(self._get_cached_block(build_signature_block, letter.signatories, self._pdf))
         blocks.extend(
             self._get_cached_block(build_coupon_block, part) for part in letter.parts if isinstance(part, ReplyCoupon)

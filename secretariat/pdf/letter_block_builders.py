@@ -20,7 +20,6 @@ from secretariat.pdf.accessibility_tags import (
 from secretariat.pdf.block_layout import (
     Block,
     PlacedBox,
-    PlacedPicture,
     PlacedText,
     Strip,
     gap,
@@ -30,11 +29,9 @@ from secretariat.pdf.block_layout import (
 from secretariat.pdf.canvas import PdfCanvas, to_link_url
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.letter_content import (
-    LetterImage,
     LetterLink,
     LetterList,
     LetterListItem,
-    LetterNews,
     LetterParagraphs,
     LetterPart,
     LetterTable,
@@ -53,7 +50,6 @@ _PANEL_X = 26.0
 _PANEL_WIDTH = 160.0
 _CODE_SIDE = 24.0
 _CODE_X = RIGHT - 4.0 - _CODE_SIDE
-_MAX_IMAGE_HEIGHT = 50.0
 _CODE_COLUMN_WIDTH = _CODE_SIDE + 8.0
 
 
@@ -85,8 +81,6 @@ def build_part_block(part: LetterPart, accent: str, is_first: bool, is_last: boo
         strips = _lay_out_numbered_list(part)
     elif isinstance(part, LetterTable):
         strips = _lay_out_table(part)
-    elif isinstance(part, LetterNews):
-        strips = _lay_out_news(part)
     else:
         assert isinstance(part, LetterLink)
         strips = _lay_out_link(part)
@@ -94,14 +88,6 @@ def build_part_block(part: LetterPart, accent: str, is_first: bool, is_last: boo
     if is_last and strips:
         strips[-1] = strips[-1]._replace(keeps_with_next=True)
     return Block(tuple(strips))
-
-
-def build_image_block(part: LetterImage, pdf: PdfWriter) -> Block:
-    """Lay out a picture at the text's width, or smaller if it would be too tall."""
-    name, wide, high = pdf.add_image(part.content)
-    scale = min(TEXT_WIDTH / wide, _MAX_IMAGE_HEIGHT / high)
-    picture = PlacedPicture(name, MARGIN, 0.0, wide * scale, high * scale, part.alt_text)
-    return Block((gap(3.6), Strip(high * scale + 1.0, pictures=(picture,))))
 
 
 def build_signature_block(people: tuple[DocumentSignatory, ...], pdf: PdfWriter) -> Block:
@@ -265,36 +251,6 @@ def _lay_out_payment_link(link: LetterLink) -> list[Strip]:
     height = sum_strip_heights(lines)
     draw_code = partial(_draw_code, address, _("QR code that opens this link"), height, x=_PANEL_X + 1.0)
     return [*lines, Strip(max(0.0, _CODE_SIDE + 2.0 - height), draws=draw_code)]
-
-
-def _lay_out_news(part: LetterNews) -> list[Strip]:
-    """Lay out news items after their dates, with the QR code to the right of the first."""
-    days = [measure_text(entry.day, Face.REGULAR, 9.7) / MM for entry in part.items if entry.day]
-    left = MARGIN + (max(days) + 4.0 if days else 0.0)
-    right = RIGHT - (_CODE_COLUMN_WIDTH if part.code else 0.0)
-
-    strips: list[Strip] = []
-    for item in part.items:
-        text = " · ".join(label for label, _address in item.pieces)
-        face = Face.SEMIBOLD if item.detail else Face.REGULAR
-        lines = paragraph(
-            text, x=left, wide=right - left, size=9.7, pitch=4.9, face=face, keeps_with_next=bool(item.detail)
-        )
-        if item.day:
-            lines[0] = _prefix_label(lines[0], item.day, x=MARGIN, size=9.7)
-        strips += lines
-        if item.detail:
-            strips += [*paragraph(item.detail, x=left, wide=right - left, size=9.0, pitch=4.4), gap(1.2)]
-
-    if part.code:
-        draw = partial(_draw_code, part.code, _("QR code that opens the first announcement"), 0.0)
-        padding = Strip(max(0.0, _CODE_SIDE + 2.0 - sum_strip_heights(strips)))
-        strips = _keep_together([Strip(0.0, draws=draw), *strips, padding])
-
-    if part.title:
-        heading = PlacedText(MARGIN, 4.3, ((Face.BOLD, part.title),), 11.0, CHAPTER)
-        strips.insert(0, Strip(6.6, (heading,), keeps_with_next=True))
-    return [gap(3.6), *strips]
 
 
 def _draw_code(text: str, alternative: str, above: float, canvas: PdfCanvas, top: float, *, x: float = _CODE_X) -> None:

@@ -77,55 +77,14 @@ class ReplyCoupon:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NewsItem:
-    """Hold one news item, with an optional date before it and ``detail`` below it.
+class ReplyLink:
+    """A link that starts an e-mail to ``address``, and shows that e-mail's ``subject``. It is never printed."""
 
-    ``address`` is the text's link. ``note`` is a personal remark, such as « vous êtes inscrite ». ``actions`` are
-    (label, address) links, such as a prefilled e-mail.
-    """
-
-    text: str = ""
-    day: str = ""
-    address: str = ""
-    note: str = ""
-    detail: str = ""
-    actions: tuple[tuple[str, str], ...] = ()
-
-    @property
-    def pieces(self) -> tuple[tuple[str, str], ...]:
-        """Return the non-empty (label, address) pairs of the item's line; an address may be empty."""
-        pairs = ((self.text, self.address), (self.note, ""), *self.actions)
-        return tuple((label, address) for label, address in pairs if label)
+    address: str
+    subject: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class LetterNews:
-    """Hold a titled list of news items. In print, the QR ``code`` opens the first one."""
-
-    title: str = ""
-    items: tuple[NewsItem, ...]
-    code: str = ""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class LetterImage:
-    """Hold a PNG or JPEG and its alternative text. In an e-mail, ``name`` is the attached file."""
-
-    name: str
-    content: bytes
-    alt_text: str = ""
-
-
-LetterPart = (
-    LetterParagraphs
-    | LetterList
-    | LetterTable
-    | PaymentInstructions
-    | LetterLink
-    | ReplyCoupon
-    | LetterNews
-    | LetterImage
-)
+LetterPart = LetterParagraphs | LetterList | LetterTable | PaymentInstructions | LetterLink | ReplyCoupon | ReplyLink
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

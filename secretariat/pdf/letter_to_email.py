@@ -7,23 +7,20 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from functools import lru_cache
 from html import escape
 from textwrap import TextWrapper
-from urllib.parse import unquote
+from urllib.parse import quote
 
-from secretariat.core.file_names import build_content_id
 from secretariat.core.i18n import _, document_language, get_language
 from secretariat.pdf.canvas import to_link_url
 from secretariat.pdf.letter_content import (
     Letter,
-    LetterImage,
     LetterLink,
     LetterList,
-    LetterNews,
     LetterParagraphs,
     LetterPart,
     LetterTable,
-    NewsItem,
     PaymentInstructions,
     ReplyCoupon,
+    ReplyLink,
 )
 from secretariat.pdf.styles import ACCENT
 
@@ -77,10 +74,13 @@ def _iter_text_blocks(part: LetterPart) -> Iterator[str]:
         yield "\n".join([part.title, *(_format_labelled(label, value) for label, value in part.lines)])
     elif isinstance(part, LetterLink):
         yield f"{part.label}\n{part.address}"
-    elif isinstance(part, LetterNews):
-        yield "\n".join(filter(None, (part.title, *map(_render_text_news, part.items))))
-    elif isinstance(part, LetterImage):
-        yield part.alt_text
+    elif isinstance(part, ReplyLink):
+        text = _(
+            "{subject}: write to {address} with this subject.",
+            subject=part.subject,
+            address=part.address,
+        )
+        yield _wrap_flowed(text)
     else:
         yield "\n".join([part.title, *(_format_labelled(label, _BLANK) for label in part.labels)])
         yield _wrap_flowed(part.return_text)
@@ -135,21 +135,6 @@ def _align_row(row: Sequence[str], widths: list[int], figures: frozenset[int]) -
     return "  ".join(cells).rstrip()
 
 
-def _render_text_news(item: NewsItem) -> str:
-    """Render a news item, showing a web link by its URL and a mailto link by its subject."""
-    labels = []
-    for label, address in item.pieces:
-        if address.startswith("mailto:"):
-            subject = unquote(address.partition("?subject=")[2])
-            labels.append(_("{words} (subject “{subject}”)", words=label, subject=subject))
-        else:
-            labels.append(label)
-
-    line = " ".join(filter(None, (item.day, " · ".join(labels))))
-    pages = [address for _label, address in item.pieces if address and not address.startswith("mailto:")]
-    return "\n".join(filter(None, (_wrap_flowed(line), item.detail, *pages)))
-
-
 @lru_cache(maxsize=256)
 def _wrap_flowed(text: str) -> str:
     """Wrap a paragraph without splitting words, ending each continued line with a space."""
@@ -196,11 +181,9 @@ def _render_html_part(part: LetterPart) -> str:
     if isinstance(part, LetterLink):
         address = escape(to_link_url(part.address) or part.address)
         return _render_paragraph(f'{escape(part.label)}<br>\n<a href="{address}">{escape(part.address)}</a>')
-    if isinstance(part, LetterNews):
-        return _render_html_news(part)
-    if isinstance(part, LetterImage):
-        source = f"cid:{build_content_id(part.name)}"
-        return _render_paragraph(f'<img src="{source}" alt="{escape(part.alt_text)}" style="max-width:100%">')
+    if isinstance(part, ReplyLink):
+        href = f"mailto:{quote(part.address, safe='@')}?subject={quote(part.subject)}"
+        return _render_paragraph(f'<a href="{href}">{escape(part.subject)}</a>')
     return _render_html_coupon(part)
 
 
@@ -235,33 +218,6 @@ def _render_html_points(part: LetterList) -> str:
         rank = f'<td width="36" style="{_CELL_STYLE};white-space:nowrap">{number}.</td>'
         rows.append(f'<tr>{rank}<td style="{_CELL_STYLE}">{text}</td></tr>')
     return f"{_render_heading(part.title)}\n{_render_table(rows)}"
-
-
-def _render_html_news(part: LetterNews) -> str:
-    """Render news items with their dates in a column. Links keep the mail program's own style."""
-    heading = _render_heading(part.title) if part.title else ""
-    entries = []
-    for item in part.items:
-        pieces = " · ".join(
-            f'<a href="{escape(_to_href(address))}">{escape(label)}</a>' if address else escape(label)
-            for label, address in item.pieces
-        )
-        entries.append((escape(item.day), "<br>".join(filter(None, (pieces, escape(item.detail))))))
-
-    if not any(day for day, _text in entries):
-        return heading + "\n".join(_render_paragraph(text) for _day, text in entries)
-    return heading + _render_table(
-        [
-            f'<tr><td style="{_CELL_STYLE};white-space:nowrap">{day}</td><td style="{_CELL_STYLE}">{text}</td></tr>'
-            for day, text in entries
-        ]
-    )
-
-
-def _to_href(address: str) -> str:
-    if address.startswith("mailto:"):
-        return address
-    return to_link_url(address) or address
 
 
 @lru_cache(maxsize=256)

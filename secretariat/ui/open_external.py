@@ -38,6 +38,17 @@ def open_external_url(url: QUrl, on_failure: Callable[[], Any]) -> bool:
     return is_opened
 
 
+def open_web_link(context: UiContext, link: str) -> None:
+    """Open a web page in the browser. If none starts, copy the link and say so."""
+
+    def copy_link() -> None:
+        QGuiApplication.clipboard().setText(link)
+        context.notify(_("Copied: {text}", text=link))
+
+    is_complete = link.lower().startswith(("http://", "https://"))
+    open_external_url(QUrl(link if is_complete else f"https://{link}"), copy_link)
+
+
 def open_file(context: UiContext, path: Path) -> None:
     """Open a document in the system's default program, unless it might be an executable.
 

@@ -14,7 +14,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from datetime import date
-from email.message import EmailMessage, Message
+from email.message import EmailMessage
 from functools import partial
 from pathlib import Path
 from pkgutil import resolve_name
@@ -22,7 +22,6 @@ from random import Random
 from tempfile import TemporaryDirectory
 from types import ModuleType
 from unittest.mock import patch
-from urllib.response import addinfourl
 
 import pytest
 from PIL import Image
@@ -40,7 +39,6 @@ import secretariat.formats.eml_reader
 import secretariat.formats.evoting_results_reader
 import secretariat.formats.table_reader
 import secretariat.formats.text_extraction
-import secretariat.net.link_preview
 import secretariat.pdf.enclosures
 import secretariat.pdf.image_sanitizing
 import secretariat.pdf.page_rasterizer
@@ -64,7 +62,6 @@ from secretariat.features.newsletter.service import NewsletterService, UnknownRe
 from secretariat.formats.sandboxed_readers import open_list_file, open_table, open_votes
 from secretariat.formats.table_writer import write_table
 from secretariat.formats.text_extraction import extract_all_text, extract_document_pages
-from secretariat.net import link_preview
 from secretariat.pdf.enclosures import insert_enclosures
 from secretariat.pdf.page_rasterizer import render_pdf_page
 from tests.helpers import bounce_samples
@@ -459,15 +456,6 @@ def test_a_damaged_message_is_processed_as_neither_bounce_nor_unsubscription(app
             assert app.service(NewsletterService).process_unsubscribe_reply(data) is None
 
     check_damaged_variants(kind, MESSAGES[kind], read)
-
-
-@covers_readers(secretariat.net.link_preview.parse_html_page)
-def test_a_damaged_web_page_gives_valid_text_or_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    def read(data: bytes) -> None:
-        monkeypatch.setattr(link_preview, "urlopen", lambda *_, **__: addinfourl(io.BytesIO(data), Message(), ""))
-        "".join(link_preview.fetch_page_text("marches.example")).encode()  # raises on a lone surrogate
-
-    check_damaged_variants("page", HTML.encode(), read)
 
 
 def _build_docx() -> bytes:

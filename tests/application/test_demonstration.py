@@ -31,7 +31,6 @@ from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.meetings.rules.presence import MovementKind
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.members.rules.members import Channel
-from secretariat.features.newsletter.rules import IssueState
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.reports.rules import ReportCard
 from secretariat.features.volunteering.service import VolunteeringService
@@ -341,22 +340,20 @@ def test_the_demonstration_is_the_same_for_the_same_day(tmp_path: Path, june_dem
 
 
 def test_last_weeks_newsletter_was_sent(june_demo: Application) -> None:
-    newsletter = june_demo.service(NewsletterService)
-    last_week = newsletter.letters().issue.week - timedelta(weeks=1)
-    assert newsletter.issue(last_week).state is IssueState.SENT
+    (mailing,) = (row for row in june_demo.outbox.mailings() if row.kind == "newsletter")
+    (sent_on,) = {message.sent_on for message in june_demo.outbox.messages(mailing.id)}
+    assert sent_on is not None
+    assert sent_on.isocalendar().week == june_demo.today.isocalendar().week - 1
 
 
 def test_this_weeks_newsletter_has_readers_by_email_by_post_and_for_each_tender(june_demo: Application) -> None:
-    letters = june_demo.service(NewsletterService).letters()
-    issue = letters.issue
-    assert (issue.reader_count, issue.refusing_count) == (171, 13)
+    letters = june_demo.service(NewsletterService).build_letters()
     assert Counter(addressee.channel for addressee in letters.addressees) == {Channel.EMAIL: 146, Channel.PAPER: 25}
-    assert issue.tenders
-    assert all(tender.reader_count > 20 for tender in issue.tenders)
+    assert [len(tender.readers) > 20 for tender in june_demo.service(NewsletterService).list_tenders()] == [True] * 3
 
 
 def test_this_weeks_newsletter_fits_on_one_page_per_addressee(june_demo: Application) -> None:
-    letters = june_demo.service(NewsletterService).letters()
+    letters = june_demo.service(NewsletterService).build_letters()
     pages = io.BytesIO()
     letters.write_pages(pages, letters.addressees[:12], ())
     assert len(pypdf.PdfReader(pages).pages) == 12

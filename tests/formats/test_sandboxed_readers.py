@@ -31,7 +31,6 @@ import secretariat.formats.text_extraction
 import secretariat.formats.vcards
 import secretariat.formats.workbook_reader
 import secretariat.formats.worksheet_annotations_reader
-import secretariat.net.link_preview
 import secretariat.pdf.docx_layout
 import secretariat.pdf.enclosures
 import secretariat.pdf.fonts
@@ -118,7 +117,6 @@ SANDBOXED_MODULES = {
     secretariat.formats.table_reader,
     secretariat.formats.vcards,
     secretariat.formats.workbook_reader,
-    secretariat.net.link_preview,
     secretariat.formats.bounce_parser,
     secretariat.formats.evoting_results_reader,
     secretariat.formats.text_extraction,

@@ -44,9 +44,6 @@ from secretariat.features.meetings.text.notice_periods import format_notice_warn
 from secretariat.features.meetings.voting.commands import RecordCounts
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.features.newsletter.commands import AddBlock
-from secretariat.features.newsletter.rules import BlockKind
-from secretariat.features.newsletter.service import NewsletterService
 from secretariat.formats.text_extraction import extract_all_text
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, mail_server
 from tests.helpers.services.accounting_sample import set_clock_date, statement
@@ -54,6 +51,7 @@ from tests.helpers.services.dues_sample import build_dues_call, save_scale
 from tests.helpers.services.evoting_sample import build_vote_file
 from tests.helpers.services.invoices import due_of, issue, settle
 from tests.helpers.services.mail_sample import account
+from tests.helpers.services.newsletter import write_newsletter
 from tests.helpers.services.privacy_sample import find_person, find_values_in_tables, iter_stored_values
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.assembly_driver import read_pdf_body
@@ -276,9 +274,7 @@ def invoice_training(app: Application, smtp: MailServer) -> None:
 
 def send_newsletter(app: Application, smtp: MailServer) -> None:
     app.association.set_feature_enabled("newsletter", is_enabled=True)
-    service = app.service(NewsletterService)
-    service.add_block(AddBlock(week=service.issue().week, kind=BlockKind.TEXT, text="Merci pour cette formation."))
-    assert send(app, smtp, service.letters()) == [ANNE, BASTIEN, CHLOE, DORA]
+    assert send(app, smtp, write_newsletter(app)) == [ANNE, BASTIEN, CHLOE, DORA]
     assert USER in read_mail(smtp, CHLOE).partition("Ne plus recevoir")[2]
     assert smtp.message(CHLOE)["List-Unsubscribe"].startswith(f"<mailto:{USER}?")
 

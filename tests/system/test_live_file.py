@@ -59,7 +59,7 @@ import secretariat.features.grants.service
 import secretariat.features.grants.ui.files_dialog
 import secretariat.features.invoices.service
 import secretariat.features.mail.sent_mail_log
-import secretariat.features.mail.ui.shared.composer_page
+import secretariat.features.mail.ui.composer.base_page
 import secretariat.features.mail.ui.shared.message_dialogs
 import secretariat.features.meetings.finished_minutes.fingerprint_log
 import secretariat.features.meetings.minute_book.service.filing_pack
@@ -165,7 +165,7 @@ OPENERS = {
     secretariat.features.dashboard.handover: "a new file, made by replacing",
     secretariat.startup.ui.new_key_dialog: "a new file, made by replacing",
     secretariat.core.resources: "the icons of the program",
-    secretariat.features.mail.ui.shared.composer_page: "letters that were just written",
+    secretariat.features.mail.ui.composer.base_page: "letters that were just written",
     secretariat.features.mail.ui.shared.message_dialogs: "a file that went with a message",
     secretariat.features.meetings.ui.attachment_actions: "a new copy of a document",
     secretariat.features.members_tab.ui.notes_controller: "a new copy of a file of a record",

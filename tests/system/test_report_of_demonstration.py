@@ -102,7 +102,7 @@ _COUNTS = {
     "presence": """sum(registration.state = 'present'), count(*) FROM registration JOIN held ON held.id = event_id
         WHERE registration.state NOT IN ('cancelled', 'waiting')""",
     "trainings": "count(*) FROM held WHERE kind = 'training'",
-    "letters": """count(DISTINCT about_id) FROM mailing JOIN message ON mailing_id = mailing.id
+    "letters": """count(DISTINCT mailing_id) FROM mailing JOIN message ON mailing_id = mailing.id
         WHERE kind = 'newsletter' AND sent_on BETWEEN :first AND :last""",
     "actions": """count(*) FROM task WHERE term > '' AND NOT is_dropped
         AND date(done_at, :utc_offset) BETWEEN :first AND :last""",

@@ -74,8 +74,6 @@ from secretariat.features.members_tab.ui.removal_dialog import RemovalDialog
 from secretariat.features.members_tab.ui.timeline_entry_dialog import TimelineEntryDialog
 from secretariat.features.members_tab.ui.unmerge_dialog import UnmergeDialog, open_unmerge_dialog
 from secretariat.features.merge.commands import MergeRecords
-from secretariat.features.newsletter.routes import NewsletterRoute
-from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
 from secretariat.features.privacy.ui.erasure_dialog import ErasureDialog, open_erasure_dialog
 from secretariat.features.related_members.ui import RelatedVotersDialog
 from secretariat.importing.ui.column_dialog import ColumnReviewDialog
@@ -161,18 +159,6 @@ def on_mail(make: Callable[[Any, Any], QDialog]) -> Callable[[MainWindow], None]
         window.show_tab("mail")
         settle(window)
         make(window.current_page(), app.outbox.mailings()[0])
-
-    return do
-
-
-def on_newsletter(call: Callable[[Any], Any]) -> Callable[[MainWindow], None]:
-    """Build an action that calls ``call`` with the parts of the newsletter page."""
-
-    def do(window: MainWindow) -> None:
-        window.go_to(NewsletterRoute())
-        settle(window)
-        page: Any = window.current_page()
-        call(page.parts)
 
     return do
 
@@ -332,7 +318,6 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     SentMessageDialog: on_mail(
         lambda page, row: open_sent_message(page, page.context, page.context.opened.outbox.messages(row.id)[0])
     ),
-    NewsletterReadersDialog: on_newsletter(lambda parts: parts._list_without_domains()),
     FactDialog: open_vote_dialog,
     AttendanceTotalsDialog: on_meeting(
         lambda page, detail: AttendanceTotalsDialog(

@@ -20,7 +20,7 @@ pytestmark = pytest.mark.leaves_home
 
 MENTION = re.compile(
     r"relevés?\b|rapproch|\bfactures?\b|\bavoirs\b|subvention|financement|labellis|\bchartes?\b|\bpresse\b|communiqué"
-    r"|lettre d’information|lettre de la semaine|commission|bénévol|adhérents liés|votants liés|vot\w+ en ligne"
+    r"|lettre d’information|commission|bénévol|adhérents liés|votants liés|vot\w+ en ligne"
     r"|sur (un )?téléphone|ouvrir la porte",
     re.IGNORECASE,
 )

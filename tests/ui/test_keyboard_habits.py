@@ -6,8 +6,6 @@ from PySide6.QtWidgets import QApplication
 from secretariat.core.questions import ActionQuestion
 from secretariat.core.routes import MemberRoute
 from secretariat.features.members.commands import AddMember
-from secretariat.features.newsletter.rows import TenderRow
-from secretariat.features.newsletter.ui.tenders import TenderForm
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.action_question import ActionQuestionDialog
 from tests.helpers.ui.screens import get_app, show
@@ -19,19 +17,6 @@ pytestmark = pytest.mark.leaves_home
 def test_question_dialog_has_the_same_close_button_as_a_form(window: MainWindow) -> None:
     question = ActionQuestion(title="Annuler aussi ?", text="", proposed="Celle-ci", alternative="Toutes")
     assert ActionQuestionDialog(window, question).cancel.text() == "Fermer"
-
-
-def test_enter_takes_the_only_matching_domain(demo_window: MainWindow, user: SimulatedUser) -> None:
-    editor = TenderForm(demo_window.context, TenderRow(id=0, title=""), ["Cybersécurité", "Réseaux"])
-    demo_window.show_banner(editor)
-    user.wait()
-    editor.form.focus("domains")
-
-    user.type("cyber")
-    user.press("Return")
-
-    assert editor.form.value("domains") == ("Cybersécurité",)
-    assert editor.save_button.text() == "Enregistrer"
 
 
 def test_editing_a_company_starts_on_its_name(demo_window: MainWindow, user: SimulatedUser) -> None:

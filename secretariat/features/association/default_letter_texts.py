@@ -9,7 +9,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.resources import resource_path
 
 _BUNDLED_NAME = re.compile(r"[a-z0-9_-]{1,64}")
-_HEADCOUNT_CLAUSE = re.compile(r"\{% if headcount %\}.*?\{% endif %\}")
+_ORGANISATION_CLAUSE = re.compile(r"\{% if headcount %\}.*?\{% endif %\}|\n\n\{% if tenders %\}.*?\{% endif %\}")
 
 
 def load_default_template(name: str, *, has_organisations: bool = True) -> str:
@@ -19,7 +19,7 @@ def load_default_template(name: str, *, has_organisations: bool = True) -> str:
     if not _BUNDLED_NAME.fullmatch(name) or not file.is_file():
         raise NotFoundError(N_("There is no letter template named “{name}”."), name=name)
     body = file.read_text(encoding="utf-8")
-    return body if has_organisations else _HEADCOUNT_CLAUSE.sub("", body)
+    return body if has_organisations else _ORGANISATION_CLAUSE.sub("", body)
 
 
 def load_default_subject(name: str) -> str:

@@ -1,4 +1,4 @@
-"""Generate the weekly newsletter from the association's data, personalised for each reader."""
+"""Keep the calls for tenders, and announce them with the coming events in a newsletter."""
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
@@ -6,9 +6,9 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "closing", "events", "ledger", "mail", "meetings", "members", "reports"),
+    depends_on=("association", "closing", "events", "ledger", "mail", "members", "reports"),
     permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Newsletter"),
-    summary=N_("Send your news and upcoming dates to your members each week."),
+    summary=N_("Send your news and upcoming events to your members."),
 )

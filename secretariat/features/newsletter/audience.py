@@ -19,11 +19,10 @@ from secretariat.features.members.queries.family_directory import FamilyDirector
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import ContactRoleKind, Purpose, State
-from secretariat.features.newsletter.rules import (
-    SECOND_PARENT_PURPOSE,
-)
 from secretariat.features.newsletter.text import NEWSLETTER
 
+SECOND_PARENT_PURPOSE = "Lettre d’information (second parent)"
+"""Purpose under which a child's record stores that the second parent unsubscribed. It is shown as a typed one is."""
 _ADDRESSED_TO = (ContactRoleKind.COMMUNICATION, ContactRoleKind.CONVOCATIONS)
 
 
@@ -31,24 +30,18 @@ _ADDRESSED_TO = (ContactRoleKind.COMMUNICATION, ContactRoleKind.CONVOCATIONS)
 class Audience:
     """Hold the newsletter's readers on a date and the ids of their competence domains.
 
-    ``subscribed_contacts`` maps each person who subscribed individually to the member they work for. ``refusing`` holds
-    the members who opted out, and ``without_tenders`` the parties who opted out of tenders.
+    ``subscribed_contacts`` maps each person who subscribed individually to the member they work for.
+    ``without_tenders`` holds the parties who opted out of tenders.
     """
 
     members: frozenset[int]
     subscribed_contacts: Mapping[int, int]
-    refusing: frozenset[int]
     without_tenders: frozenset[int]
     domains: Mapping[int, frozenset[int]]
 
     @property
     def readers(self) -> frozenset[int]:
         return self.members | self.subscribed_contacts.keys()
-
-    @property
-    def without_domains(self) -> frozenset[int]:
-        """Return the ids of the members without a competence domain, whom no call for tenders can reach."""
-        return frozenset(party_id for party_id in self.members if not self.domains.get(party_id))
 
     def domains_of(self, party_id: int) -> frozenset[int]:
         """Return the ids of a reader's competence domains. A contact has those of the employer."""
@@ -63,27 +56,22 @@ class Audience:
         )
 
 
-def load_join_dates(session: Session, on: date) -> dict[int, date]:
-    """Load the joining dates of the members who are active on a date, by party id.
-
-    A member who has already joined for next season counts too.
-    """
-    join_dates = {}
-    for party_id, member in load_members_on(session, on).items():
-        joined_on = member.joined_on or date.min
-        if member.state is State.ACTIVE and not member.is_archived and joined_on <= on:
-            join_dates[party_id] = joined_on
-    return join_dates
+def _load_active_member_ids(session: Session, on: date) -> frozenset[int]:
+    """Load the party ids of the members who are active on a date, or have already joined for next season."""
+    return frozenset(
+        party_id
+        for party_id, member in load_members_on(session, on).items()
+        if member.state is State.ACTIVE and not member.is_archived and (member.joined_on or date.min) <= on
+    )
 
 
 def load_newsletter_audience(session: Session, on: date) -> Audience:
     """Load the newsletter's readers, opt-outs and competence domains on a date."""
-    members = frozenset(load_join_dates(session, on))
+    members = _load_active_member_ids(session, on)
     consent_states = load_consent_states(session, Purpose.NEWSLETTER)
     opted_out = {party_id for party_id, agrees in consent_states.items() if not agrees}
     if opted_out:  # an address that unsubscribed gets no newsletter for a spouse or a child either
         opted_out |= FamilyDirectory(session, on).find_mailbox_borrowers(opted_out)
-    refusing = members & opted_out
 
     domains: dict[int, set[int]] = defaultdict(set)
     for party_id, domain_id in session.execute(select(PartyDomain.party_id, PartyDomain.domain_id)):
@@ -98,9 +86,8 @@ def load_newsletter_audience(session: Session, on: date) -> Audience:
         subscribed_contacts = {person: member for person, member in session.execute(works_for) if member in members}
 
     return Audience(
-        members=members - refusing,
+        members=members - opted_out,
         subscribed_contacts=subscribed_contacts,
-        refusing=refusing,
         without_tenders=frozenset(
             party_id for party_id, agrees in load_consent_states(session, Purpose.TENDERS).items() if not agrees
         ),

@@ -15,8 +15,7 @@ from secretariat.demo.context import DemoContext
 from secretariat.demo.schedule import compute_next_assembly_date
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.newsletter import FEATURE
-from secretariat.features.newsletter.commands import SaveTender, SetBlock
-from secretariat.features.newsletter.rules import BlockKind, monday_of_week, standard_block_id
+from secretariat.features.newsletter.commands import SaveTender
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.hookspecs.demo import DEMO_STEPS
 
@@ -48,9 +47,7 @@ _TENDERS = (
         domains=("Accessibilité", "Développement web"),
     ),
 )
-_GREETING = """Bonjour {{{{ first_name }}}},
-
-L’assemblée générale approche : pensez à rendre votre pouvoir avant le {day}."""
+_NEWS = "L’assemblée générale approche : pensez à rendre votre pouvoir avant le {day}."
 
 
 def create_demo_tenders(app: Application, profile: DemoProfile, today: date, member_domains: Collection[str]) -> None:
@@ -70,24 +67,18 @@ def create_demo_tenders(app: Application, profile: DemoProfile, today: date, mem
 
 
 def send_last_newsletter(app: Application, today: date) -> None:
-    """Record last week's newsletter as sent on Friday at ten, or on the previous working day.
+    """Record a newsletter as sent last week on Friday at ten, or on the previous working day."""
+    friday = today - timedelta(days=today.weekday() + 3)
+    day = previous_working_day(friday, app.association.detail().territory.value)
 
-    This week's issue starts from its content.
-    """
-    week = monday_of_week(today) - timedelta(weeks=1)
-    store = app.store
-    day = previous_working_day(week + timedelta(days=4), app.association.detail().territory.value)
-    friday = datetime.combine(day, time(10, 4), app.zone)
-
-    original_clock = store.clock
-    store.clock = FixedClock(friday)
+    original_clock = app.store.clock
+    app.store.clock = FixedClock(datetime.combine(day, time(10, 4), app.zone))
     try:
-        due = compute_next_assembly_date(today) - timedelta(days=2)
-        greeting = _GREETING.format(day=format_day_month(due))
-        app.service(NewsletterService).set_block(
-            SetBlock(week=week, block_id=standard_block_id(BlockKind.GREETING), text=greeting)
-        )
-        letters = app.service(NewsletterService).letters(week)
+        letters = app.service(NewsletterService).build_letters()
+        greeting, _usual_news, *lists = letters.body.split("\n\n")
+        news = _NEWS.format(day=format_day_month(compute_next_assembly_date(today) - timedelta(days=2)))
+        letters = letters.with_body("\n\n".join((greeting, news, *lists)))
+
         channels = {
             addressee.party_id: (addressee.channel,)
             for addressee in letters.addressees
@@ -95,7 +86,7 @@ def send_last_newsletter(app: Application, today: date) -> None:
         }
         app.outbox.mark_sent(queue_mailing(app, letters, channels, enclosures=(), held_s=0))
     finally:
-        store.clock = original_clock
+        app.store.clock = original_clock
 
 
 @DEMO_STEPS.implement(FEATURE, order=88)

@@ -1,31 +1,20 @@
-"""Add the newsletter's texts, files and calls for tenders to the full export. ``mail`` adds what was sent."""
-
-from sqlalchemy import select
+"""Add the calls for tenders to the full export. ``mail`` adds the newsletters that were sent."""
 
 from secretariat.core.i18n import N_, _
 from secretariat.features.association.export_archive import FULL_EXPORT, ExportArchive
 from secretariat.features.newsletter import FEATURE
-from secretariat.features.newsletter.models import Issue, IssueBlock, Tender
+from secretariat.features.newsletter.queries import load_tenders
 
 
 @FULL_EXPORT.implement(FEATURE)
-def _export_newsletter(archive: ExportArchive) -> None:
-    folder = _("Newsletter")
-    archive.add_records(
-        (folder, _("Newsletter")),
+def _export_tenders(archive: ExportArchive) -> None:
+    archive.add_rows(
+        (_("Newsletter"), _("Calls for tenders")),
+        load_tenders(archive.session, archive.today),
         {
-            N_("Week"): Issue.week,
-            N_("Subject"): Issue.subject,
-            N_("Type"): IssueBlock.kind,
-            N_("Text"): IssueBlock.text,
+            N_("Title"): lambda tender: tender.title,
+            N_("Link"): lambda tender: tender.link,
+            N_("Reply deadline"): lambda tender: tender.answer_by,
+            N_("Areas of expertise"): lambda tender: ", ".join(tender.domains),
         },
-        IssueBlock.issue_id == Issue.id,
-        IssueBlock.text != "",
     )
-    archive.add_records(
-        (folder, _("Calls for tenders")),
-        {N_("Title"): Tender.title, N_("Link"): Tender.link, N_("Deadline"): Tender.answer_by},
-    )
-
-    for block, week in archive.session.execute(select(IssueBlock, Issue.week).join(Issue).order_by(IssueBlock.id)):
-        archive.add_attachment((folder, f"{week} {block.file_name}"), block.digest)

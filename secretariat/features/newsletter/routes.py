@@ -1,9 +1,22 @@
-"""Define the route to the newsletter page."""
+"""Define the routes to the calls for tenders and to the writing of a newsletter."""
 
 from __future__ import annotations
 
-from secretariat.features.mail.routes import MailRoute
+from dataclasses import dataclass
+
+from secretariat.core.roles import Permission
+from secretariat.features.mail.routes import ComposerRoute, MailRoute
 
 
+@dataclass(frozen=True)
 class NewsletterRoute(MailRoute):
-    """Open the weekly newsletter."""
+    """The page « Lettre d’information », with one of its calls for tenders selected if it is given."""
+
+    tender_id: int | None = None
+
+
+@dataclass(frozen=True)
+class WriteNewsletterRoute(ComposerRoute):
+    """The composer, with a newsletter to all its readers."""
+
+    permission = Permission.SECRETARIAT

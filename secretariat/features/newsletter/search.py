@@ -24,10 +24,10 @@ from secretariat.hookspecs.search import (
 def iter_tender_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for the title of each call for tenders."""
     category = _("Calls for tenders")
-    for title, until in session.execute(select(Tender.title, Tender.answer_by)):
+    for tender_id, title, until in session.execute(select(Tender.id, Tender.title, Tender.answer_by)):
         yield SearchEntry(
             SearchGroup.DOCUMENTS,
-            NewsletterRoute(),
+            NewsletterRoute(tender_id),
             SearchEntrySource(category),
             text=title,
             detail=category,

@@ -1,21 +1,29 @@
-"""Define the newsletter's template type, unsubscribe subjects and date format."""
+"""Define the newsletter's template type and its unsubscribe subjects."""
 
 from __future__ import annotations
 
-from datetime import date
-
-from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.text_normalization import normalize
 from secretariat.features.mail.text.merge_fields import add_common_fields
-from secretariat.features.mail.text.template_types import MergeField, TemplateType
+from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, TemplateType
 from secretariat.features.members.rules.members import Purpose
 
-NEWSLETTER = TemplateType(
-    name="newsletter",
-    label=N_("Newsletter"),
-    fields=add_common_fields({"week": MergeField(label=N_("Number of the week"))}),
-)
+_FIELDS = {
+    "coming_events": MergeField(
+        label=N_("Coming events"),
+        if_so=N_("events are planned"),
+        if_not=N_("no event is planned"),
+        origin=MergeFieldOrigin.EVENT,
+    ),
+    "tenders": MergeField(
+        label=N_("Calls for tenders"),
+        is_personal=True,
+        if_so=N_("a call for tenders concerns the member"),
+        if_not=N_("no call for tenders concerns the member"),
+        origin=MergeFieldOrigin.TENDERS,
+    ),
+}
+NEWSLETTER = TemplateType(name="newsletter", label=N_("Newsletter"), fields=add_common_fields(_FIELDS))
 UNSUBSCRIBE_SUBJECTS = {Purpose.NEWSLETTER: N_("No more letters"), Purpose.TENDERS: N_("No more calls for tenders")}
 """E-mail subjects with which a reader unsubscribes, by purpose."""
 UNSUBSCRIBED_MESSAGES = {
@@ -32,9 +40,3 @@ def parse_unsubscribe_subject(subject: str) -> Purpose | None:
         if normalize(_(phrase)) in normalize(subject):
             return purpose
     return None
-
-
-def format_programme_date(on: date) -> str:
-    """Format a date with its short weekday, as in « jeu. 7 janv. »."""
-    weekday = locale_formatting.format_weekday(on)[:3]
-    return f"{weekday}.{locale_formatting.NO_BREAK}{locale_formatting.format_short_day_month(on)}"

@@ -81,8 +81,8 @@ class ListPage(Page, Generic[R]):
         self.list.get_name = name_column.text
 
         self.inspector = RecordInspector()
-        empty = EmptyState(self.empty_icon, _(self.empty_title), _(self.empty_hint), self.build_empty_actions())
-        self.pane = ListPane(context, self.list, self.inspector, empty)
+        self.empty = EmptyState(self.empty_icon, _(self.empty_title), _(self.empty_hint), self.build_empty_actions())
+        self.pane = ListPane(context, self.list, self.inspector, self.empty)
         self.header = PageHeader(_(self.title), export=self.export_rows)
         self.setLayout(column(self.header, (self.pane, 1), spacing=0))
         if self.new_label:

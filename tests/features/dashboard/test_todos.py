@@ -45,10 +45,6 @@ from secretariat.features.members_tab.dashboard import (
     compute_member_figures,
     iter_member_todos,
 )
-from secretariat.features.newsletter.dashboard import iter_newsletter_todos
-from secretariat.features.newsletter.routes import NewsletterRoute
-from secretariat.features.newsletter.rows import IssueDetail
-from secretariat.features.newsletter.rules import IssueState
 from secretariat.hookspecs.dashboard import MonthChart, TodoItem, Urgency
 
 TODAY = date(2027, 6, 1)
@@ -423,10 +419,3 @@ def test_unsent_emails_become_urgent_after_a_while() -> None:
 
     assert describe_todos(2) == ["today 48 e-mails ne sont pas encore envoyés"]
     assert describe_todos(20) == ["urgent 48 e-mails ne sont pas encore envoyés"]
-
-
-def test_a_draft_newsletter_has_a_todo_to_review_it() -> None:
-    letter = IssueDetail(week=TODAY, subject="La lettre", state=IssueState.DRAFT, reader_count=171)
-    (line,) = iter_newsletter_todos(letter)
-    assert (line.title, line.detail, line.verb) == ("La lettre d’information est prête", "171 destinataires", "Relire")
-    assert line.route == NewsletterRoute()

@@ -22,7 +22,6 @@ from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.mailbox_scanner import BounceAndUnsubscribeScanner
 from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.rules.members import Purpose
-from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.text import UNSUBSCRIBED_MESSAGES
 from secretariat.net import imap_mailbox_reader
 from secretariat.net.smtp_replies import BounceReason
@@ -203,7 +202,6 @@ def test_an_unsubscribe_email_is_recorded_for_good_and_leaves_queued_mail_waitin
             title="La lettre",
             sender=USER,
             held_s=0,
-            stamp=app.service(NewsletterService).letters().stamp,
             messages=[
                 build_email(add_recipient(app, "Abeille", "abeille@asso.example"), "Abeille", "abeille@asso.example")
             ],

@@ -97,10 +97,10 @@ def test_second_parent_gets_no_copy_if_the_writer_declines_it(app: Application, 
 def test_second_parent_unsubscribes_alone(app: Application, child: int) -> None:
     write_to(app, [child])
     newsletter = app.service(NewsletterService)
-    assert newsletter.letters().list_parent_copies(newsletter.letters().addressees)
+    assert newsletter.build_letters().list_parent_copies(newsletter.build_letters().addressees)
 
     newsletter.process_unsubscribe_reply(f"From: {FATHER}\nSubject: Ne plus recevoir la lettre\n\n".encode())
-    letters = newsletter.letters()
+    letters = newsletter.build_letters()
     assert [addressee.email for addressee in letters.addressees] == [MOTHER]
     assert letters.list_parent_copies(letters.addressees) == []
 

@@ -1,6 +1,7 @@
 """Test that letters say who wrote them and how to answer, even in a file whose settings are empty."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 
@@ -10,11 +11,11 @@ from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.rules.members import Channel
-from secretariat.features.newsletter.service import NewsletterService
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services.dues_letters_sample import addressee, create_debtors
+from tests.helpers.services.newsletter import write_newsletter
 
 ACCOUNT = MailAccount(address="envoi@chorale.example", server="smtp.chorale.example")
 
@@ -26,7 +27,7 @@ def read_first_letter(letters: Correspondence, *, by_email: bool = True) -> str:
 def test_newsletter_without_a_mail_account_says_how_to_unsubscribe(app: Application) -> None:
     create_club(app)
     add_person(app, "Yves Briand", email="yves@example.org")
-    load_letters = app.service(NewsletterService).letters
+    load_letters = partial(write_newsletter, app)
     assert "cette lettre, répondez à ce message" in read_first_letter(load_letters())
     assert "cette lettre, prévenez un responsable" in read_first_letter(load_letters(), by_email=False)
 
@@ -34,7 +35,7 @@ def test_newsletter_without_a_mail_account_says_how_to_unsubscribe(app: Applicat
 def test_newsletter_gives_the_address_of_the_mail_account_for_unsubscribing(app: Application) -> None:
     create_club(app)
     add_person(app, "Yves Briand", email="yves@example.org")
-    load_letters = app.service(NewsletterService).letters
+    load_letters = partial(write_newsletter, app)
     app.mail_accounts.save(ACCOUNT)
 
     letters = load_letters()

@@ -39,6 +39,7 @@ from tests.helpers.services.dues_letters_sample import create_debtors, pay
 from tests.helpers.services.events import TODAY, draft, edited
 from tests.helpers.services.mail_sample import account, add_association, states
 from tests.helpers.services.meetings_sample import HELD_ON, MeetingSample, build_assembly, prepare
+from tests.helpers.services.newsletter import write_newsletter
 
 pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
@@ -311,7 +312,7 @@ def test_a_queued_newsletter_is_not_sent_to_a_reader_who_has_unsubscribed_since(
 ) -> None:
     newsletter_sample.add_newsletter_readers(app)
     letter.tender(app)
-    text = app.service(NewsletterService).letters()
+    text = write_newsletter(app)
     chosen = {addressee.party_id: (Channel.EMAIL,) for addressee in text.addressees if addressee.email}
     queue_mailing(app, text, chosen, enclosures=(), sender=USER, held_s=0)
     app.service(NewsletterService).process_unsubscribe_reply(

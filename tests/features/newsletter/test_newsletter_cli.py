@@ -10,7 +10,7 @@ from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.newsletter.service import NewsletterService
 from tests.helpers.cli.runner import Run
-from tests.helpers.services.newsletter_sample import WOMAN, add_newsletter_readers
+from tests.helpers.services.newsletter_sample import MAN, PAPER, WOMAN, add_newsletter_readers
 
 
 @pytest.fixture
@@ -28,9 +28,9 @@ def test_an_unsubscribe_reply_removes_its_sender_from_the_readers(run: Run, file
     answer.write_bytes(b"From: claire@abeille.example\nSubject: Ne plus recevoir la lettre\n\n")
     assert run("--db", file, "mail", "report", answer).out == f"{WOMAN} ne recevra plus la lettre d’information\n"
     app = Application(Store.open(file))
-    issue = app.service(NewsletterService).issue()
+    letters = app.service(NewsletterService).build_letters()
     app.close_without_backup()
-    assert (issue.reader_count, issue.refusing_count) == (2, 1)
+    assert [addressee.name for addressee in letters.addressees] == [MAN, PAPER]
 
 
 def test_a_missing_message_file_is_named_in_the_error(run: Run, file: Path, tmp_path: Path) -> None:

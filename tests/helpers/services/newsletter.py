@@ -1,4 +1,4 @@
-"""Add events and calls for tenders for the newsletter tests."""
+"""Add events and calls for tenders, and write a newsletter."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from datetime import date, time
 from secretariat.application import Application
 from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.newsletter.commands import SaveTender
+from secretariat.features.newsletter.documents import NewsletterLetters
 from secretariat.features.newsletter.service import NewsletterService
 from tests.helpers.services.newsletter_sample import SAFETY
 
@@ -22,3 +23,9 @@ def tender(app: Application, domains: tuple[str, ...] = (SAFETY,)) -> int:
             title="Audit du CHU", link="https://marches.example/audit", answer_by=date(2027, 6, 15), domains=domains
         )
     )
+
+
+def write_newsletter(app: Application) -> NewsletterLetters:
+    """Return today's newsletter, with a sentence of news for every reader."""
+    letters = app.service(NewsletterService).build_letters()
+    return letters.with_body(f"{letters.body}\nLe local déménage.")

@@ -1,4 +1,4 @@
-"""Provide sample readers of the weekly newsletter."""
+"""Provide sample readers of the newsletter."""
 
 from __future__ import annotations
 

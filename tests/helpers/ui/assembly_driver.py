@@ -21,9 +21,9 @@ from secretariat.core.i18n import _
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation, SaveSignatory
+from secretariat.features.mail.ui.composer import base_page as composer_sending
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.page import MailPage
-from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog

@@ -97,8 +97,7 @@ from secretariat.features.members_tab.ui.headcount_dialog import open_headcount_
 from secretariat.features.members_tab.ui.saved_list_dialog import open_saved_list_dialog
 from secretariat.features.members_tab.ui.state_dialogs import open_departure_dialog
 from secretariat.features.newsletter.routes import NewsletterRoute
-from secretariat.features.newsletter.ui.page import NewsletterPage
-from secretariat.features.newsletter.ui.tenders import TenderForm
+from secretariat.features.newsletter.ui import NewsletterPage
 from secretariat.features.press.routes import PressRoute
 from secretariat.features.press.ui.contact_list import PressContactList
 from secretariat.features.press.ui.coverage_list import PressCoverageList
@@ -409,17 +408,6 @@ def a_refused_address(window: MainWindow) -> None:
         set_control_value(line.form.fields["email"].control, "contact@nouveau.example")
 
 
-def a_tender(window: MainWindow) -> None:
-    window.go_to(NewsletterRoute())
-    settle(window)
-    page = window.current_page()
-    assert isinstance(page, NewsletterPage)
-    tenders = page.parts.tenders
-    tenders.start_new_tender("Audit")
-    assert tenders.form is not None
-    set_control_value(tenders.form.form.fields["domains"].control, ("Audit",))
-
-
 def in_identity(window: MainWindow) -> None:
     form: FormWidget = window.show_settings("association").section("association").form  # type: ignore[attr-defined]
     settle(window)
@@ -590,7 +578,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (PressContactList.edit, new_on_page(PressRoute("contacts"))),
         (PressCoverageList.edit, new_on_page(PressRoute("coverage"))),
     ],
-    "mail, letter": [(TenderForm, a_tender)],
+    "mail, letter": [(NewsletterPage.edit, new_on_page(NewsletterRoute()))],
     "home": [
         (RecordEditCard, in_settings("categories", "Ajouter une catégorie")),
         (RecordEditCard, in_settings("signatories", "Ajouter un signataire")),

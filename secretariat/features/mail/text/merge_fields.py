@@ -34,7 +34,9 @@ _ORGANISATION_FACTS = {
     *(name for name in TEMPLATE_FACTS if BY_KEY[name].form is PartyKind.ORGANISATION),
     *(column.key for column in (Party.legal_form, Party.ape)),
 }
-ORGANISATION_FIELDS = frozenset({*(f"member_{name}" for name in _ORGANISATION_FACTS), "headcount", "counted_on"})
+ORGANISATION_FIELDS = frozenset(
+    {*(f"member_{name}" for name in _ORGANISATION_FACTS), "headcount", "counted_on", "tenders"}
+)
 """Merge fields that an association of persons is not offered."""
 
 RECIPIENT_FIELDS: Mapping[str, MergeField] = {

@@ -18,6 +18,16 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import normalize
 from secretariat.features.mail.text.template_types import Placeholder, TemplateType, find_custom_merge_fields
 
+# A private-use character stands for a line break while rendering, since a template's own lines are joined.
+_LINE_BREAK = "\ue001"
+_LINE_BREAKS = re.compile(f"[ {_LINE_BREAK}]*{_LINE_BREAK}[ {_LINE_BREAK}]*")
+
+
+class MergeLines(str):
+    """A merge value that is printed on lines of its own within its paragraph, such as a list."""
+
+    __slots__ = ()
+
 
 class InvalidTemplateError(UserError):
     """Raised when a template cannot be used; ``values["line"]`` is the faulty line, counted from 1."""
@@ -196,15 +206,17 @@ def _find_placeholder_lines(kind: TemplateType, lines: list[str]) -> list[tuple[
     return starts
 
 
-def _remove_bold_markup(value: Any) -> Any:
-    """Remove the bold marks from a merge value, so that only the template decides what is bold."""
+def _prepare_value(value: Any) -> Any:
+    """Remove the bold marks from a merge value, so that only the template decides what is bold. Keep a list's lines."""
+    if isinstance(value, MergeLines):
+        value = _LINE_BREAK.join(("", *value.splitlines(), ""))
     if not isinstance(value, str):
         return value
     return value.replace("<b>", "").replace("</b>", "").replace("**", "")
 
 
 environment = ImmutableSandboxedEnvironment(
-    undefined=StrictUndefined, autoescape=False, trim_blocks=False, finalize=_remove_bold_markup
+    undefined=StrictUndefined, autoescape=False, trim_blocks=False, finalize=_prepare_value
 )
 
 environment.filters |= {word: partial(prefix_with_elision, word) for word in ("de", "le", "que")}
@@ -257,7 +269,7 @@ def _split_paragraphs(text: str) -> list[str]:
             blocks[-1].append(line.strip())
         elif blocks[-1]:
             blocks.append([])
-    return [" ".join(block) for block in blocks if block]
+    return [_LINE_BREAKS.sub("\n", " ".join(block)).strip("\n") for block in blocks if block]
 
 
 def _convert_bold_markup(text: str) -> str:

@@ -21,6 +21,7 @@ class MergeFieldOrigin(TextChoices):
     MEETING = "meeting", N_("Taken from the meeting")
     EVENT = "event", N_("Taken from the event")
     DUES = "dues", N_("Taken from the dues")
+    TENDERS = "tenders", N_("Taken from the calls for tenders")
     PLEDGE = "pledge", N_("Taken from the charters")
 
 

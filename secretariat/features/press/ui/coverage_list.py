@@ -5,9 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from PySide6.QtCore import QUrl
-from PySide6.QtGui import QGuiApplication
-
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import N_, _, ngettext
@@ -24,7 +21,7 @@ from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListPage
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
-from secretariat.ui.open_external import open_external_url
+from secretariat.ui.open_external import open_web_link
 from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -75,12 +72,8 @@ class PressCoverageList(ListPage[CoverageRow]):
         return RecordSummary(row.title, [row.medium, format_date(row.published_on), row.author], sections)
 
     def list_actions(self, row: CoverageRow) -> list[MenuItem]:
-        open_link = partial(open_external_url, QUrl(row.link), partial(self._copy_link, row.link))
+        open_link = partial(open_web_link, self.context, row.link)
         return [(_("Read the article"), open_link, bool(row.link)), *super().list_actions(row)]
-
-    def _copy_link(self, link: str) -> None:
-        QGuiApplication.clipboard().setText(link)
-        self.context.notify(_("Copied: {text}", text=link))
 
     def edit(self, row: CoverageRow | None) -> None:
         form = FormWidget(self.context, "coverage", row)

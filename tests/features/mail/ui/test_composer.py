@@ -21,10 +21,10 @@ from secretariat.features.mail.rows import Addressee, Enclosure
 from secretariat.features.mail.text.member_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.features.mail.ui import drafts_folder_form
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog
+from secretariat.features.mail.ui.composer import base_page as composer_sending
 from secretariat.features.mail.ui.composer.email_preview import EmailPreview, MailAttachmentTile
 from secretariat.features.mail.ui.composer.page import MailComposerPage
-from secretariat.features.mail.ui.shared import composer_page as composer_sending
-from secretariat.features.mail.ui.shared.recipients import EMAIL_AND_PAPER
+from secretariat.features.mail.ui.composer.recipients import EMAIL_AND_PAPER
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.members.models import Contact
 from secretariat.features.members.rules.members import Channel

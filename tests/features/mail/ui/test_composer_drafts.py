@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QLabel
 from secretariat.features.mail.routes import ComposerRoute, MailRoute, WriteToMembersRoute
 from secretariat.features.mail.ui import drafts_folder_form
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
+from secretariat.features.mail.ui.composer import base_page as composer_sending
 from secretariat.features.mail.ui.composer.page import MailComposerPage
-from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.members.rules.members import Channel
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.mail_page import write_to

@@ -15,10 +15,10 @@ from secretariat.features.association.default_letter_texts import load_stock_par
 from secretariat.features.mail.text.member_templates import LETTER
 from secretariat.features.mail.text.template_engine import CompiledTemplate
 from secretariat.features.mail.text.template_types import TemplateType
+from secretariat.features.mail.ui.composer.letter_editor import LetterTemplateEditor
 from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList
 from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
 from secretariat.features.mail.ui.composer.popups import FieldOriginPopup
-from secretariat.features.mail.ui.shared.letter_editor import LetterTemplateEditor
 from secretariat.features.meetings.documents.sample_convocation import build_sample_convocation_values
 from secretariat.features.meetings.text.letter_templates import CONVOCATION, MERGE_FIELDS, PROXY
 from secretariat.ui import theme
@@ -383,7 +383,6 @@ def test_a_stock_paragraph_replaces_a_hint_or_an_empty_paragraph(
 def test_a_merge_field_opens_a_popup_with_its_value_without_taking_the_focus(
     letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
-    letter_editor.shows_origins = True
     text = _place_cursor(letter_editor, "Vous êtes")
     requested_fields: list[str] = []
     letter_editor.origin_requested.connect(requested_fields.append)

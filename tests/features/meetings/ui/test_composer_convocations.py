@@ -14,10 +14,10 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import SetTemplate
+from secretariat.features.mail.ui.composer import base_page as composer_sending
 from secretariat.features.mail.ui.composer.email_body_view import EmailBodyView
 from secretariat.features.mail.ui.composer.page import MailComposerPage
-from secretariat.features.mail.ui.shared import composer_page as composer_sending
-from secretariat.features.mail.ui.shared.recipients import format_exclusion_reason
+from secretariat.features.mail.ui.composer.recipients import format_exclusion_reason
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.routes import SendConvocationRoute
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState

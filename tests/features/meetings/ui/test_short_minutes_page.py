@@ -13,7 +13,7 @@ from secretariat import bootstrap
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.mail.ui.shared import composer_page
+from secretariat.features.mail.ui.composer import base_page
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, NewShortMinutesRoute
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.ui.page import MeetingsPage
@@ -104,7 +104,7 @@ def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
         counting_user.count += 2  # the system's dialog: a folder, then OK
         return home
 
-    monkeypatch.setattr(composer_page, "ask_folder", choose_folder)
+    monkeypatch.setattr(base_page, "ask_folder", choose_folder)
     app = club.context.opened
 
     # The first time, the members of the bureau have to be named.

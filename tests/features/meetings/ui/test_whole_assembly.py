@@ -23,9 +23,9 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.mail.ui.composer import base_page as composer_sending
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.page import MailPage
-from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute
 from secretariat.features.meetings.rules.presence import MovementKind

@@ -14,8 +14,8 @@ from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
 from secretariat.features.mail.templates import get_letter_template
 from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin
-from secretariat.features.mail.ui.shared.composer_page import list_accounts_without_password
-from secretariat.features.mail.ui.shared.recipients import ComposerRecipient, build_composer_recipients
+from secretariat.features.mail.ui.composer.base_page import list_accounts_without_password
+from secretariat.features.mail.ui.composer.recipients import ComposerRecipient, build_composer_recipients
 from secretariat.features.members.rows import PayerRow
 
 

@@ -39,12 +39,12 @@ from secretariat.features.mail.ui.composer.drafts import (
 from secretariat.features.mail.ui.composer.header import ComposerHeader
 from secretariat.features.mail.ui.composer.options_panel import ComposerOptionsPanel
 from secretariat.features.mail.ui.composer.preview import MailPreviewPane
-from secretariat.features.mail.ui.composer.recipients_panel import RecipientsPanel
-from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor, confirm_template_overwrite
-from secretariat.features.mail.ui.shared.recipients import (
+from secretariat.features.mail.ui.composer.recipients import (
     ComposerRecipient,
     RecipientSelection,
 )
+from secretariat.features.mail.ui.composer.recipients_panel import RecipientsPanel
+from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor, confirm_template_overwrite
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery

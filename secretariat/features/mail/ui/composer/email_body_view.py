@@ -7,7 +7,6 @@ from math import ceil
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import (
-    QImage,
     QKeyEvent,
     QMouseEvent,
     QResizeEvent,
@@ -24,21 +23,21 @@ from PySide6.QtWidgets import QFrame, QSizePolicy, QTextBrowser
 from secretariat.core.i18n import _
 from secretariat.pdf.letter_content import (
     Letter,
-    LetterImage,
     LetterLink,
     LetterList,
-    LetterNews,
     LetterParagraphs,
     LetterPart,
     LetterTable,
     PaymentInstructions,
     ReplyCoupon,
+    ReplyLink,
 )
 from secretariat.ui import theme
 
 _LINE_HEIGHT = 130  # per cent
 
-_MAX_IMAGE_WIDTH = 480
+
+_LINE_SEPARATOR = "\u2028"  # Qt would start a new paragraph at a line feed
 
 _GAP = 10
 
@@ -46,7 +45,6 @@ _INDENT = 28
 
 _LABEL_WIDTH = 144
 
-_DATE_WIDTH = 100
 
 _BOLD = re.compile(r"<b>(.*?)</b>", re.S)
 
@@ -143,12 +141,9 @@ class EmailBodyView(QTextBrowser):
         elif isinstance(part, LetterLink):
             self._insert_paragraph(cursor, part.label, gap=0)
             self._insert_paragraph(cursor, part.address)
-        elif isinstance(part, LetterNews):
-            self._insert_news(cursor, part)
-        elif isinstance(part, LetterImage):
-            self._insert_paragraph(cursor, "")
-            picture = QImage.fromData(part.content)
-            cursor.insertImage(picture.scaledToWidth(min(_MAX_IMAGE_WIDTH, picture.width())))
+        elif isinstance(part, ReplyLink):
+            _start_paragraph(cursor, gap=0)
+            cursor.insertText(part.subject, _build_char_format(token="accent_text"))
         elif isinstance(part, ReplyCoupon):
             self._insert_paragraph(cursor, part.title, strong=True, gap=2)
             for name in part.labels:
@@ -165,36 +160,12 @@ class EmailBodyView(QTextBrowser):
                 is_last = number == len(part.points) and rank == len(lines)
                 self._insert_paragraph(cursor, line, gap=_GAP if is_last else 0, indent=_INDENT)
 
-    def _insert_news(self, cursor: QTextCursor, part: LetterNews) -> None:
-        if part.title:
-            self._insert_paragraph(cursor, part.title, strong=True, gap=2)
-        for rank, item in enumerate(part.items, start=1):
-            continues = item.detail or (item.day and rank < len(part.items))
-            _start_paragraph(cursor, gap=0 if continues else _GAP, indent=_DATE_WIDTH if item.day and item.text else 0)
-
-            if item.day:
-                cursor.insertText(item.day + ("\t" if item.text else " "), _build_char_format(token="text2"))
-
-            for index, (text, address) in enumerate(item.pieces):
-                if address:
-                    token = "accent_text"
-                elif text == item.note:
-                    token = "ok"
-                else:
-                    token = "text"
-                cursor.insertText(" · " if index else "", _build_char_format(token="text2"))
-                cursor.insertText(text, _build_char_format(token=token, strong=bool(item.detail)))
-
-            if item.detail:
-                _start_paragraph(cursor, gap=_GAP)
-                cursor.insertText(item.detail, _build_char_format(token="text2"))
-
     def _insert_paragraph(
         self, cursor: QTextCursor, text: str, *, strong: bool = False, gap: int = _GAP, indent: int = 0
     ) -> None:
         """Insert a paragraph, with ``<b>…</b>`` in bold."""
         _start_paragraph(cursor, gap=gap, indent=indent)
-        for rank, piece in enumerate(_BOLD.split(text)):
+        for rank, piece in enumerate(_BOLD.split(text.replace("\n", _LINE_SEPARATOR))):
             if piece:
                 is_bold = rank % 2 == 1  # the pattern's group gives every second piece
                 cursor.insertText(piece, _build_char_format(strong=strong or is_bold))

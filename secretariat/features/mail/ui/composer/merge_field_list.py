@@ -142,11 +142,6 @@ class MergeFieldMenu(MergeFieldList):
         self._editor: ParagraphEditor | None = None
         self._typed = ""
 
-    def set_container(self, container: QWidget) -> None:
-        """Reparent the menu to a larger widget, because the editor may be too short to contain it."""
-        self._container = container
-        self.setParent(container)
-
     def open_at(self, text: ParagraphEditor) -> None:
         """Show the menu below the cursor of the editor in which « / » was just typed."""
         self._editor = text

@@ -15,9 +15,9 @@ from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.mail.rows import Addressee, Enclosure, format_shortened_names
 from secretariat.features.mail.sender_details import format_missing_sender_details
+from secretariat.features.mail.ui.composer.recipients import DeliveryChannels
 from secretariat.features.mail.ui.composer.recipients_panel import format_channels
-from secretariat.features.mail.ui.shared.recipients import DeliveryChannels
-from secretariat.features.mail.ui.shared.validation import MailValidationResult
+from secretariat.features.mail.ui.composer.validation import MailValidationResult
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
     clear_layout,

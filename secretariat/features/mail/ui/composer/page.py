@@ -24,6 +24,7 @@ from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, W
 from secretariat.features.mail.rows import Addressee, ExtraRecipient, MailAttachment
 from secretariat.features.mail.rules.recipient_ids import find_unused_stand_in_id, has_party_record
 from secretariat.features.mail.templates import load_correspondence
+from secretariat.features.mail.ui.composer.base_page import NARROW_COMPOSER_WIDTH, BaseComposerPage
 from secretariat.features.mail.ui.composer.data import (
     ComposerData,
     can_add_recipients,
@@ -42,16 +43,15 @@ from secretariat.features.mail.ui.composer.edit_mode import ComposerEditMode
 from secretariat.features.mail.ui.composer.header import ComposerHeader
 from secretariat.features.mail.ui.composer.options_panel import OPTIONS_WIDTH, ComposerOptionsPanel
 from secretariat.features.mail.ui.composer.preview import PREVIEW_HEADER_HEIGHT
-from secretariat.features.mail.ui.composer.recipients_panel import RecipientsPanel
-from secretariat.features.mail.ui.composer.rendering import MailPreviewRequest, list_enclosures
-from secretariat.features.mail.ui.shared.composer_page import NARROW_COMPOSER_WIDTH, BaseComposerPage
-from secretariat.features.mail.ui.shared.recipients import (
+from secretariat.features.mail.ui.composer.recipients import (
     ComposerRecipient,
     DeliveryChannels,
     RecipientExclusion,
     format_exclusion_reason,
 )
-from secretariat.features.mail.ui.shared.validation import MailValidationResult
+from secretariat.features.mail.ui.composer.recipients_panel import RecipientsPanel
+from secretariat.features.mail.ui.composer.rendering import MailPreviewRequest, list_enclosures
+from secretariat.features.mail.ui.composer.validation import MailValidationResult
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members.ui.shared.member_choices import describe_payer
 from secretariat.ui.actions import act

@@ -57,16 +57,13 @@ class ParagraphRow(QFrame):
         hints: Sequence[str],
         *,
         is_boxed: bool,
-        is_small: bool = False,
     ) -> None:
-        """Build the row; ``is_small`` leaves no margin for the checkbox."""
         super().__init__()
         self.paragraph = paragraph
         self.text: ParagraphEditor | None = None
         self.box: QCheckBox | None = None
 
-        margin = 0 if is_small else _MARGIN
-        layout = column(spacing=2, margins=() if is_small else (0, 2, 0, 2))
+        layout = column(spacing=2, margins=(0, 2, 0, 2))
         self.setLayout(layout)
 
         if (placeholder := paragraph.placeholder) is not None:
@@ -75,7 +72,7 @@ class ParagraphRow(QFrame):
                 return
             card = Panel("card", margins=(12, 8, 12, 8), spacing=0)
             card.add(row(label(_(placeholder.label), "strong"), label(_(placeholder.origin), "muted"), None))
-            layout.addLayout(row(card, margins=(margin, 0, 0, 0)))
+            layout.addLayout(row(card, margins=(_MARGIN, 0, 0, 0)))
             return
 
         body = column(spacing=2)
@@ -91,7 +88,7 @@ class ParagraphRow(QFrame):
 
         edge = BoxedTextBar(is_shown=is_boxed)
         side = QWidget()
-        side.setFixedWidth(margin)
+        side.setFixedWidth(_MARGIN)
         if self.box is not None:
             side.setLayout(column(self.box, None, spacing=0))
         layout.addLayout(row(side, edge, 9 if is_boxed else 0, body, spacing=0))

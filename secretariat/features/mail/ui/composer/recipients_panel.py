@@ -15,9 +15,8 @@ from secretariat.core.identifier_validation import InvalidIdentifierError
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.name_matching import NameChoice, NameMatches
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.mail.ui.shared.delivery_status_text import CHANNEL_ICONS
-from secretariat.features.mail.ui.shared.excluded_recipients_panel import ExcludedRecipientsPanel
-from secretariat.features.mail.ui.shared.recipients import (
+from secretariat.features.mail.ui.composer.excluded_recipients_panel import ExcludedRecipientsPanel
+from secretariat.features.mail.ui.composer.recipients import (
     EMAIL_AND_PAPER,
     IMMEDIATE_REMEDIES,
     ComposerRecipient,
@@ -26,6 +25,7 @@ from secretariat.features.mail.ui.shared.recipients import (
     RecipientSelection,
     format_exclusion_reason,
 )
+from secretariat.features.mail.ui.shared.delivery_status_text import CHANNEL_ICONS
 from secretariat.features.members.rules.members import Channel
 from secretariat.ui.theme import with_tabular_figures
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu

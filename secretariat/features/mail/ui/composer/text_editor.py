@@ -15,10 +15,10 @@ from secretariat.core.locale_formatting import format_time
 from secretariat.features.association.service import TemplateConflictError
 from secretariat.features.mail.text.template_parser import parse_template
 from secretariat.features.mail.text.template_types import TemplateType
+from secretariat.features.mail.ui.composer.footer import FOOT_HEIGHT
+from secretariat.features.mail.ui.composer.letter_editor import LetterTemplateEditor
 from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList
 from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
-from secretariat.features.mail.ui.shared.composer_footer import FOOT_HEIGHT
-from secretariat.features.mail.ui.shared.letter_editor import LetterTemplateEditor
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -138,7 +138,6 @@ class ComposerTextEditor(QFrame):
         self.fields_panel.setFixedWidth(_FIELDS_WIDTH)
 
         self.body_editor.connect_field_list(self.fields)
-        self.body_editor.shows_origins = True
 
     def _build_warnings(self) -> None:
         self.fault = ResultStrip("bad", "")

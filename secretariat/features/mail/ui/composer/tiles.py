@@ -17,6 +17,7 @@ from PySide6.QtGui import (
 
 from secretariat.core.i18n import _
 from secretariat.core.tones import Tone
+from secretariat.features.mail.text.template_engine import MergeLines
 from secretariat.features.mail.text.template_parser import (
     TemplateFieldNode,
     TemplateRawNode,
@@ -39,6 +40,9 @@ def describe_tile(part: TemplateFieldNode | TemplateRawNode, values: Mapping[str
         return _("Read-only passage"), "warn"
     if field.is_personal:
         return field.sign or _(field.label), "accent"
+
+    if isinstance(values.get(part.name), MergeLines):  # a list does not fit in a tile
+        return _(field.label), "neutral"
 
     value = str(values.get(part.name, "")) or _(field.label)
     if "|lower" in part.raw:

@@ -1,9 +1,9 @@
-"""Provide the page that checks, previews and sends a mailing, on which the composer and the newsletter build."""
+"""Provide the page that checks, previews and sends a mailing."""
 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -29,15 +29,15 @@ from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.rules.message_states import SEND_DELAY_S
 from secretariat.features.mail.sender_details import SenderDetail, format_missing_sender_details
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
+from secretariat.features.mail.ui.composer.footer import ComposerFooter
 from secretariat.features.mail.ui.composer.page_counter import LetterPageCounter
 from secretariat.features.mail.ui.composer.preview import MailPreviewPane
+from secretariat.features.mail.ui.composer.recipients import ComposerRecipient, RecipientSelection
 from secretariat.features.mail.ui.composer.rendering import MailPreviewRequest
 from secretariat.features.mail.ui.composer.sender_dialog import ask_missing_sender
 from secretariat.features.mail.ui.composer.sender_selection import SenderSettings
+from secretariat.features.mail.ui.composer.validation import MailValidationResult, MailValidator
 from secretariat.features.mail.ui.send_summary_text import build_send_summary, format_queued_notice, format_send_label
-from secretariat.features.mail.ui.shared.composer_footer import ComposerFooter
-from secretariat.features.mail.ui.shared.recipients import ComposerRecipient, RecipientSelection
-from secretariat.features.mail.ui.shared.validation import MailValidationResult, MailValidator
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import Notice, UiContext
@@ -49,7 +49,7 @@ NARROW_COMPOSER_WIDTH = 1100
 
 
 class BaseComposerPage(Page):
-    """Preview one recipient's message and send all of them. Subclasses choose the previewed recipient."""
+    """Preview one recipient's message and send all of them. ``MailComposerPage`` adds the panels and editing."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -82,7 +82,7 @@ class BaseComposerPage(Page):
             key.setAutoRepeat(keys.startswith("Alt"))
             key.activated.connect(call)
 
-    # Hooks for subclasses
+    # To implement
 
     def current_recipient(self) -> ComposerRecipient | None:
         """Return the recipient being previewed, or None."""
@@ -106,19 +106,27 @@ class BaseComposerPage(Page):
 
     def show_empty_state(self, reader: ComposerRecipient | None) -> None:
         """Explain why there is no message to preview."""
-        self.message.set_empty_state(_("No recipients"), "")
+        raise NotImplementedError
 
     def show_test_sent(self, sent_at: str) -> None:
         """Show the time at which a test e-mail was sent."""
+        raise NotImplementedError
 
     def list_proof_recipients(self) -> list[ComposerRecipient]:
-        """Return the recipients for a printed proof: those who get paper, or else all selected ones."""
-        selected = self.recipients.selected()
-        return list(filter(self.recipients.gets_letter, selected)) or selected
+        """Return the recipients for a printed proof."""
+        raise NotImplementedError
 
-    def order_variants(self, versions: Mapping[str, int]) -> Mapping[str, int]:
-        """Return the recipient counts by text variant, in display order."""
-        return versions
+    def pick_sample_recipient(self, readers: list[ComposerRecipient]) -> ComposerRecipient:
+        """Choose which recipient of a text variant to preview."""
+        raise NotImplementedError
+
+    def wants_parent_copies(self) -> bool:
+        """Return whether second parents get their copy of news."""
+        raise NotImplementedError
+
+    def run_default_action(self) -> None:
+        """Handle Ctrl+Enter."""
+        raise NotImplementedError
 
     # Keys and buttons
 
@@ -129,10 +137,6 @@ class BaseComposerPage(Page):
     def send(self) -> None:
         """Queue the mailing in the outbox."""
         self.sending.send()
-
-    def run_default_action(self) -> None:
-        """Handle Ctrl+Enter by sending the mailing."""
-        self.send()
 
     def print_rows(self) -> None:
         """Handle Ctrl+P by previewing a proof of the letters."""
@@ -217,7 +221,7 @@ class BaseComposerPage(Page):
 
         versions = self.validation.versions if self.validation is not None else {}
         counts = Counter(versions[recipient.id] for recipient in selected if recipient.id in versions)
-        self.message.versions.show_variants(self.order_variants(counts), text.versions_title)
+        self.message.versions.show_variants(counts, text.versions_title)
 
         _emails, envelopes = self.recipients.group_deliveries()
         postal_addressees = [addressee for group in envelopes for addressee in group]
@@ -284,10 +288,6 @@ class BaseComposerPage(Page):
             self.message.versions.set_current(self.validation.versions.get(reader.id, ""))
         self.message.show_preview(self.build_preview_request(text, reader))
 
-    def wants_parent_copies(self) -> bool:
-        """Return whether second parents get their copy of news."""
-        return True
-
     def build_preview_request(self, text: Correspondence, reader: ComposerRecipient) -> MailPreviewRequest:
         """Build the request to preview a recipient's message with the selected channels and enclosures."""
         by_email = self.recipients.gets_email(reader)
@@ -306,10 +306,6 @@ class BaseComposerPage(Page):
         ]
         if readers:
             self.preview_recipient(self.pick_sample_recipient(readers).id)
-
-    def pick_sample_recipient(self, readers: list[ComposerRecipient]) -> ComposerRecipient:
-        """Choose which recipient of a text variant to preview."""
-        return readers[0]
 
     def show_senders(self) -> None:
         """Show the sender in the preview, and the test button if a test can be sent."""

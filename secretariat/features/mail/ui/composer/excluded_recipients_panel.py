@@ -9,7 +9,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.mail.ui.shared.recipients import RecipientExclusion, format_exclusion_reason
+from secretariat.features.mail.ui.composer.recipients import RecipientExclusion, format_exclusion_reason
 from secretariat.ui.widgets.basic_controls import button, clear_layout, column, label, row, set_shown, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel

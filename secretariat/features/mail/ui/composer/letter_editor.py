@@ -49,7 +49,7 @@ _PARAGRAPH_STEPS = {
 class LetterTemplateEditor(ScrollColumn):
     """Edit a letter template and emit ``changed`` after each edit.
 
-    If ``shows_origins`` is set, ``origin_requested`` carries the name of a field whose value the user wants to edit.
+    ``origin_requested`` carries the name of a field whose value the user wants to edit.
     """
 
     has_own_height = True
@@ -58,14 +58,12 @@ class LetterTemplateEditor(ScrollColumn):
     # true after typing in e-mail-only or paper-only text; false once both are shown
     single_channel_edited = Signal(bool)
 
-    def __init__(self, parent: QWidget | None = None, *, is_small: bool = False) -> None:
-        """Build the editor; with ``is_small`` it fits its height to the text, for use in a form."""
-        self._is_small = is_small
+    def __init__(self, parent: QWidget | None = None) -> None:
         self.surface = QFrame()
         super().__init__(self.surface, parent)
         self.surface.setProperty("panel", "surface")
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self._rows_layout = column(spacing=0) if is_small else column(margins=(16, 12, 16, 16))
+        self._rows_layout = column(margins=(16, 12, 16, 16))
         self.surface.setLayout(self._rows_layout)
 
         self._paragraph_rows: list[ParagraphRow] = []
@@ -79,7 +77,6 @@ class LetterTemplateEditor(ScrollColumn):
         self._channel_edit_position = 0, 0
         self._hints: tuple[str, ...] = (_EMPTY,)
 
-        self.shows_origins = False
         self.menu = MergeFieldMenu(self)
         self.connect_field_list(self.menu)
 
@@ -201,9 +198,7 @@ class LetterTemplateEditor(ScrollColumn):
         for paragraph in parse_paragraphs(text) or (Paragraph(()),):
             if paragraph.placeholder is BOX_END:
                 is_boxed = False
-            row = ParagraphRow(
-                paragraph, self._values, self._people, self._hints, is_boxed=is_boxed, is_small=self._is_small
-            )
+            row = ParagraphRow(paragraph, self._values, self._people, self._hints, is_boxed=is_boxed)
             is_boxed = is_boxed or paragraph.placeholder is BOX
 
             self._paragraph_rows.append(row)
@@ -295,10 +290,7 @@ class LetterTemplateEditor(ScrollColumn):
             self.changed.emit()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Handle undo, redo, menu and cross-paragraph keys, and fit a small editor to its content."""
-        if self._is_small and watched is self.surface and event.type() == QEvent.Type.LayoutRequest:
-            self.setFixedHeight(self.surface.sizeHint().height())
-
+        """Handle undo, redo, menu and cross-paragraph keys."""
         if isinstance(event, QKeyEvent) and event.type() in (QEvent.Type.KeyPress, QEvent.Type.ShortcutOverride):
             if self._handle_undo_keys(event):
                 return True
@@ -403,8 +395,6 @@ class LetterTemplateEditor(ScrollColumn):
 
     def _open_origin(self, text: ParagraphEditor, name: str) -> None:
         """Show a field's value and origin in a popup that closes when the cursor moves."""
-        if not self.shows_origins:
-            return
         popup = FieldOriginPopup(name, self._values, self)
         popup.edit_requested.connect(self.origin_requested)
         popup.open_at(get_global_cursor_rect(text))

@@ -1,1 +1,0 @@
-"""Provide the newsletter page: block editor on the left, per-reader preview on the right."""
