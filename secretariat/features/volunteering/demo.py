@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import calendar
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from random import Random
 from typing import NamedTuple
 
 from secretariat.application import Application
-from secretariat.core.field_copying import copy_fields
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.context import DemoContext
 from secretariat.demo.schedule import iter_monthly_dates
@@ -123,11 +121,11 @@ def create_demo_hours(
 ) -> None:
     """Record the volunteer hours that members gave at events and the board gave between meetings."""
     rate = Decimal(12 if profile.currency == "EUR" else 1_000)
-    entries = (*_iter_event_hours(app, events), *_iter_board_hours(profile, board, today))
-    app.service(VolunteeringService).add_hours_in_bulk([replace(entry, hourly_rate=rate) for entry in entries])
+    entries = [*_iter_event_hours(app, events, rate), *_iter_board_hours(profile, board, today, rate)]
+    app.service(VolunteeringService).add_hours_in_bulk(entries)
 
 
-def _iter_event_hours(app: Application, events: Mapping[int, BulkEvent]) -> Iterator[SaveHours]:
+def _iter_event_hours(app: Application, events: Mapping[int, BulkEvent], rate: Decimal) -> Iterator[SaveHours]:
     joined: dict[int | None, date] = {
         row.party_id: row.joined_on or date.min
         for row in app.members.current_memberships()
@@ -145,24 +143,32 @@ def _iter_event_hours(app: Application, events: Mapping[int, BulkEvent]) -> Iter
             if registration.state is RegistrationState.PRESENT and joined.get(registration.organisation_id, day) < day
         ]
         for registration in attendees[: task.volunteer_count]:
-            yield copy_fields(
-                SaveHours, registration, given_on=day, minutes=task.minutes_each, task=task.task, event_id=event_id
+            yield SaveHours(
+                person_id=registration.person_id,
+                organisation_id=registration.organisation_id,
+                given_on=day,
+                minutes=task.minutes_each,
+                task=task.task,
+                event_id=event_id,
+                hourly_rate=rate,
             )
 
 
-def _iter_board_hours(profile: DemoProfile, board: DemoBoard, today: date) -> Iterator[SaveHours]:
+def _iter_board_hours(profile: DemoProfile, board: DemoBoard, today: date, rate: Decimal) -> Iterator[SaveHours]:
     random = Random(_SEED)
     for year in range(today.year - 2, today.year + 1):
         for duty in _DUTIES:
+            person = board.people[duty.board_seat]
             for day in iter_monthly_dates(profile, duty.day_of_month, year):
                 if day < today:
-                    yield copy_fields(
-                        SaveHours,
-                        board.people[duty.board_seat],
+                    yield SaveHours(
+                        person_id=person.person_id,
+                        organisation_id=person.organisation_id,
                         given_on=day,
                         task=duty.task,
                         body_id=board.committees[duty.committee_kind],
                         minutes=duty.approximate_minutes + 30 * random.randint(-2, 2),
+                        hourly_rate=rate,
                     )
 
 

@@ -19,9 +19,9 @@ from secretariat.db.model_base import Base
 from secretariat.features.association.export_service import FullExportService
 from secretariat.features.association.models import AssociationSignatory
 from secretariat.formats.table_reader import read_table
+from tests.helpers.services.association import image
 
 MEMBERS = "Adhérents/Adhérents.xlsx"
-SIGNATURE = b"picture of a signature"
 
 
 def unzip(content: bytes) -> dict[str, bytes]:
@@ -63,7 +63,7 @@ def export_demonstration(demonstration: Path, folder: Path) -> Iterator[Exported
         for feature in list_optional_features():
             app.association.set_feature_enabled(feature.name, False)
         with app.store.write("Signature added") as unit:
-            digest = store_attachment(unit.session, SIGNATURE, file_name="signature.png", media_type="image/png")
+            digest = store_attachment(unit.session, image(), file_name="signature.png", media_type="image/png")
             unit.add(AssociationSignatory(name="Anne Roy", title="", position=9, signature_digest=digest))
 
         tables = hash_tables(app)
