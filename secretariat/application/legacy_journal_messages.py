@@ -11,6 +11,8 @@ RETIRED_MESSAGES = (
     N_("Label rules changed"),
     N_("Letter of week {week} begun"),
     N_("Letter of week {week} changed"),
+    N_("Lobbying contact deleted"),
+    N_("Lobbying contact recorded"),
     N_("No letter in week {week}"),
     N_("Notes on the upgrade read"),
     N_("Opinion on “{title}” written"),
@@ -26,4 +28,8 @@ RETIRED_MESSAGES = (
     N_("Update on “{title}” deleted"),
     N_("Update on “{title}” saved"),
     N_("{time} recorded from attendance"),
+    N_("“{file}” attached"),
+    N_("“{title}” corrected, signatures kept"),
+    N_("“{title}”: version {number} recorded"),
+    N_("“{title}”: version {number} removed"),
 )

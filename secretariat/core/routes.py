@@ -192,12 +192,14 @@ class MembersImportRoute(WindowRoute):
     """Import members, from ``file`` if given. For a file of orders, only ``payers`` are imported.
 
     With ``is_kind_unknown``, the user did not say that the file lists members: another kind goes to its own screen.
+    ``then`` is shown after the import, instead of the members.
     """
 
     permission = Permission.COMMON
 
     file: Path | None = None
     payers: tuple[str, ...] = ()
+    then: Route | None = None
     is_kind_unknown: bool = False
 
 

@@ -17,11 +17,14 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class MemberDateField:
-    """Hold a date on which member lists can filter, by party id. Saved lists store ``key``."""
+    """Hold a date on which member lists can filter, by party id. Saved lists store ``key``.
+
+    None stands for an event whose date is not known: the field is filled in, but is in no period.
+    """
 
     key: str
     title: str
-    dates: Mapping[int, date]
+    dates: Mapping[int, date | None]
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,8 +48,19 @@ class MemberRecordSection:
     load: Callable[[Application, int], Sequence[tuple[ListEntry, Route]]]
 
 
+@dataclass(frozen=True, slots=True)
+class MemberSelectionAction:
+    """A menu entry for the selected members. ``title`` is untranslated, and ``build_route`` takes their party ids."""
+
+    title: str
+    build_route: Callable[[tuple[int, ...]], Route]
+
+
 MEMBER_DATE_FILTERS = Hook[MemberDateSource]()
 """Dates that other features know about members, offered as criteria of member lists."""
 
 MEMBER_RECORD_SECTIONS = Hook[MemberRecordSection]()
 """Sections shown below the dues in a member's record."""
+
+MEMBER_SELECTION_ACTIONS = Hook[MemberSelectionAction]()
+"""Entries of the menus of one member and of several."""

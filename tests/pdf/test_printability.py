@@ -12,7 +12,6 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.db.store import Store
-from secretariat.features.charters.documents import SignatoryPoster, write_signatory_poster
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes_docx
 from secretariat.features.members.membership_card_pdf import CardIssuer, write_card
 from secretariat.features.projects.certificate import LabelCertificate, write_label_certificate
@@ -32,11 +31,6 @@ from tests.helpers.pdf.batches import (
 )
 from tests.helpers.pdf.other_documents import BODY, SIGNATORIES, build_listing_pdf, build_sample_minutes_pdf
 from tests.helpers.pdf.pdf_samples import HEAD, card
-
-
-def _poster() -> bytes:
-    poster = SignatoryPoster(title="Charte", subtitle="2027", count="1", names=[("Pixel", "1er juin", "Alice")])
-    return write_to_bytes(write_signatory_poster, HEAD, poster)
 
 
 def _attestation() -> bytes:
@@ -71,7 +65,6 @@ def _single_card() -> bytes:
         *OTHER_BATCHES,
         build_listing_pdf,
         build_sample_minutes_pdf,
-        _poster,
         _attestation,
         _annual_report,
         _single_card,

@@ -150,9 +150,10 @@ def test_users_signatures_and_photos(app: Application, tmp_path: Path) -> None:
     create_club(app)
     service = app.service(ChartersService)
     charter = charters.write(app)
-    service.remove_signature(charters.sign(app, charter, add_person(app, "Anne Roy")))
-    line_ids = tuple(line.id for line in service.detail(charter).lines)
-    service.record_signatures(RecordSignatures(pledge_id=charter, line_ids=line_ids, signed_on=app.today))
+    member = add_person(app, "Anne Roy")
+    service.remove_signature(charters.sign(app, charter, member))
+    service.record_signatures(RecordSignatures(pledge_id=charter, party_ids=(member,), signed_on=app.today))
+    service.remove_charter(charter)
 
     app.service(PressService).remove_contact(press.contact(app, "Montagne"))
 

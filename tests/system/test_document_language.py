@@ -22,7 +22,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.questions import ActionQuestion
 from secretariat.core.registry import get_features
 from secretariat.db.store import Store
-from secretariat.features.charters.letters import CharterDocumentsService
+from secretariat.features.charters.service import ChartersService
 from secretariat.features.dashboard.handover import prepare_handover
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.documents.badges import write_badges
@@ -114,9 +114,7 @@ PAPERS: dict[str, Callable[[Application, Path], object]] = {
     "hours annex.pdf": lambda app, file: app.service(VolunteeringService).print_hours_annex(file, YEAR),
     "grant.zip": lambda app, file: app.service(GrantsService).save_dossier(1, file),
     "label.pdf": lambda app, file: app.service(ProjectsService).print_certificate(find_project(app), file),
-    "charter forms.pdf": lambda app, file: app.service(CharterDocumentsService).write_signing_forms(1, file, number=1),
-    "charter poster.pdf": lambda app, file: app.service(CharterDocumentsService).write_poster(1, file),
-    "signatories.html": lambda app, file: app.service(CharterDocumentsService).export_for_website(1, file),
+    "signatories.html": lambda app, file: app.service(ChartersService).export_public_list(1, file),
 }
 TEMPLATES = [kind.template.name for kind in list_letter_templates(get_features())]
 

@@ -111,9 +111,7 @@ _COUNTS = {
         AND date(at, :utc_offset) BETWEEN :first AND :last""",
     "labelled": "count(*) FROM project WHERE granted_on BETWEEN :first AND :last",
     "signatories": """count(DISTINCT coalesce(party_id, name)) FROM pledge_signature
-        JOIN pledge_edition AS edition ON edition.id = edition_id
-        WHERE NOT is_person AND signed_on <= :last AND coalesce(withdrawn_on, '9') > :last AND number = (
-            SELECT max(number) FROM pledge_edition WHERE pledge_id = edition.pledge_id AND dated_on <= :last)""",
+        WHERE signed_on <= :last AND coalesce(withdrawn_on, '9') > :last""",
     "press": "count(*) FROM press_coverage WHERE published_on BETWEEN :first AND :last",
     "press_messages": """count(DISTINCT mailing_id) FROM mailing JOIN message ON mailing_id = mailing.id
         WHERE kind = 'press_release' AND sent_on BETWEEN :first AND :last""",

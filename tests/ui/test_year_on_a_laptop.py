@@ -43,15 +43,12 @@ def test_documents_of_a_grant_dossier_wrap_to_the_height_that_they_need(demo_win
     until(demo_window, is_whole, qtbot)
 
 
-def test_a_low_window_keeps_the_legend_of_the_charters_and_the_button_of_a_signature(
-    demo_window: MainWindow, qtbot: QtBot
-) -> None:
+def test_a_low_window_keeps_the_button_of_a_signature(demo_window: MainWindow, qtbot: QtBot) -> None:
     page = show_page_at_size(demo_window, ChartersRoute(), ENLARGED)
-    until(demo_window, lambda: page.detail is not None and page.card.legend.isVisible(), qtbot)
-    assert "Ancienne version" in page.card.legend.accessibleName()
+    until(demo_window, lambda: bool(page.rows), qtbot)
 
     page.edit_record()
-    save_button = page.split.form().record
+    save_button = page.pane.form().record
     until(demo_window, lambda: save_button.visibleRegion().boundingRect() == save_button.rect(), qtbot)
 
 

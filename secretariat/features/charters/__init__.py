@@ -1,4 +1,4 @@
-"""Manage charters and manifestos, their editions and their signatures."""
+"""Keep the register of charters and of those who signed them."""
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
@@ -6,9 +6,9 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "closing", "ledger", "mail", "meetings", "members", "reports", "tasks"),
+    depends_on=("association", "ledger", "member_import", "members", "reports"),
     permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Charters"),
-    summary=N_("Have a charter signed and see who has signed it."),
+    summary=N_("Keep the list of those who signed a charter or a manifesto."),
 )

@@ -5,7 +5,7 @@ from sqlalchemy import func, select
 from secretariat.core.i18n import N_, _
 from secretariat.features.association.export_archive import FULL_EXPORT, ArchivePath, ExportArchive
 from secretariat.features.charters import FEATURE
-from secretariat.features.charters.models import Charter, CharterEdition, CharterSignature, LobbyingApproach
+from secretariat.features.charters.models import Charter, CharterSignature
 from secretariat.features.members.models import Party
 
 
@@ -15,32 +15,22 @@ def _export_charters(archive: ExportArchive) -> None:
     archive.add_records(
         (folder, _("Charters")),
         {
-            N_("Title"): CharterEdition.pledge_id,
-            N_("Version"): CharterEdition.number,
-            N_("Date"): CharterEdition.dated_on,
-            N_("Adopted by"): CharterEdition.adopted_by,
-            N_("Text"): CharterEdition.text,
+            N_("Title"): Charter.title,
+            N_("Kind"): Charter.kind,
+            N_("Adopted on"): Charter.dated_on,
+            N_("No longer in force from"): Charter.ended_on,
+            N_("Text"): Charter.text,
+            N_("Note"): Charter.note,
         },
     )
-    archive.add_records(
-        (folder, _("Approaches")),
-        {
-            N_("Title"): LobbyingApproach.pledge_id,
-            N_("Date"): LobbyingApproach.made_on,
-            N_("Author"): LobbyingApproach.made_by,
-            N_("Recipient"): LobbyingApproach.official,
-        },
-    )
-
-    editions = select(CharterEdition, Charter.title).join(Charter).order_by(CharterEdition.id)
-    for edition, title in archive.session.execute(editions):
-        _add_edition(archive, (folder, f"{edition.dated_on} {title}"), edition)
+    for charter in archive.session.scalars(select(Charter).order_by(Charter.id)):
+        _add_charter(archive, (folder, charter.title), charter)
 
 
-def _add_edition(archive: ExportArchive, folder: ArchivePath, edition: CharterEdition) -> None:
-    archive.add_attachment((*folder, _("Text")), edition.digest, adds_extension=True)
+def _add_charter(archive: ExportArchive, folder: ArchivePath, charter: Charter) -> None:
+    archive.add_attachment((*folder, _("Text")), charter.digest, adds_extension=True)
 
-    of_edition = CharterSignature.edition_id == edition.id
+    of_charter = CharterSignature.pledge_id == charter.id
     archive.add_records(
         (*folder, _("Signatories")),
         {
@@ -52,9 +42,11 @@ def _add_edition(archive: ExportArchive, folder: ArchivePath, edition: CharterEd
             N_("Date"): CharterSignature.signed_on,
             N_("Name may be published"): CharterSignature.is_public,
             N_("Signer may be published"): CharterSignature.is_signer_public,
+            N_("Consent to record this opinion"): CharterSignature.has_consented,
             N_("Withdrawn on"): CharterSignature.withdrawn_on,
+            N_("Note"): CharterSignature.note,
         },
-        of_edition,
+        of_charter,
     )
 
     proofs = (
@@ -62,5 +54,5 @@ def _add_edition(archive: ExportArchive, folder: ArchivePath, edition: CharterEd
         .select_from(CharterSignature)
         .outerjoin(Party)
     )
-    for name, digest in archive.session.execute(proofs.where(of_edition).order_by(CharterSignature.id)):
+    for name, digest in archive.session.execute(proofs.where(of_charter).order_by(CharterSignature.id)):
         archive.add_attachment((*folder, name), digest, adds_extension=True)

@@ -2,26 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.features.charters import FEATURE
-from secretariat.features.charters.routes import (
-    ChartersRoute,
-    NewCharterSignatureRoute,
-    RequestSignaturesRoute,
-    SendSignatureCertificatesRoute,
-)
-from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
-from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
-from secretariat.features.mail.routes import ComposerRoute
+from secretariat.features.charters.routes import ChartersRoute, NewCharterSignatureRoute
 from secretariat.hookspecs.members_tab import (
     MEMBER_DATE_FILTERS,
     MEMBER_RECORD_SECTIONS,
+    MEMBER_SELECTION_ACTIONS,
     MemberDateField,
     MemberDateSource,
     MemberRecordSection,
+    MemberSelectionAction,
 )
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE, ExternalPerson
@@ -34,7 +28,6 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.core.routes import Route
-    from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
     from secretariat.ui.widgets.inspector_items import ListEntry
@@ -51,17 +44,23 @@ def _load_signature_dates(app: Application) -> list[MemberDateField]:
     from secretariat.features.charters.member_filters import build_date_fields
     from secretariat.features.charters.service import ChartersService
 
-    return build_date_fields(app.service(ChartersService).signature_dates())
+    return build_date_fields(app.service(ChartersService).signature_dates(), app.today)
 
 
 def _load_record_entries(app: Application, party_id: int) -> list[tuple[ListEntry, Route]]:
-    from secretariat.features.charters.ui.signatories import load_record_entries
+    from secretariat.features.charters.ui.member_section import load_record_entries
 
     return load_record_entries(app, party_id)
 
 
 MEMBER_DATE_FILTERS.add(FEATURE, MemberDateSource("charter", _load_signature_dates))
 MEMBER_RECORD_SECTIONS.add(FEATURE, MemberRecordSection(FEATURE.title, _load_record_entries))
+MEMBER_SELECTION_ACTIONS.add(
+    FEATURE,
+    MemberSelectionAction(
+        N_("Record the signature of a charter…"), lambda ids: NewCharterSignatureRoute(party_ids=ids)
+    ),
+)
 
 
 def _load_page() -> Callable[[UiContext], Page]:
@@ -77,27 +76,12 @@ PAGES.add(
 )
 
 
-@COMPOSER_LETTERS.implement(FEATURE)
-def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
-    if not isinstance(route, RequestSignaturesRoute):
-        return None
-    from secretariat.features.charters.letters import CharterDocumentsService
-
-    documents = app.service(CharterDocumentsService)
-    if isinstance(route, SendSignatureCertificatesRoute):
-        return documents.build_certificates(route.pledge_id, route.line_ids)
-    return documents.build_requests(route.pledge_id, route.line_ids)
-
-
-MAILING_TOPICS.add(FEATURE, MailingTopic(table="pledge_edition"))
-
-
 @PALETTE_COMMANDS.implement(FEATURE, order=95)
 def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
             title=N_("Charters"),
-            keywords=N_("charter manifesto signatories versions wall certificate"),
+            keywords=N_("charter manifesto signatories public list"),
             icon="sign",
             route=ChartersRoute(),
         ),

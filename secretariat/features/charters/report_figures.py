@@ -4,39 +4,43 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from secretariat.core.i18n import N_, ngettext
-from secretariat.core.text_normalization import name_key
+from secretariat.core.i18n import N_
 from secretariat.features.charters import FEATURE
-from secretariat.features.charters.queries import load_charter_detail, load_charters, load_signatory_organisations
+from secretariat.features.charters.queries import load_charter_details
 from secretariat.features.charters.routes import ChartersRoute
+from secretariat.features.charters.rules import SignatoryKey, build_signatory_key
+from secretariat.features.charters.text import format_signatory_count
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
-from secretariat.features.reports.queries.figure_builders import CountedFigure, build_count_figure, group_by_key
+from secretariat.features.reports.queries.figure_builders import CountedFigure, build_count_figure
 from secretariat.features.reports.queries.report_context import ReportContext
 from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard
 from secretariat.features.reports.text import format_bullets, format_entry
 
 
 def count_signatories(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    """Yield the number of distinct organisations with a valid charter signature at the period's end."""
-    signed = group_by_key(
-        load_signatory_organisations(context.session, span.last_on),
-        lambda signatory: signatory.party_id or name_key(signatory.name),
-    )
-    yield build_count_figure(
-        "signatories",
-        (FigureSourceLine(signatures[0].name, "pledge", signatures[0].pledge_id) for signatures in signed.values()),
-    )
+    """Yield the number of distinct organisations whose signature of a charter counts at the period's end."""
+    lines: dict[SignatoryKey, FigureSourceLine] = {}
+    for detail in load_charter_details(context.session, span.last_on):
+        for signature in detail.signatories:
+            if not signature.is_person:
+                line = FigureSourceLine(signature.name, "pledge", signature.pledge_id)
+                lines.setdefault(build_signatory_key(signature), line)
+    yield build_count_figure("signatories", lines.values())
 
 
 def list_charters(context: ReportContext, span: AccountingPeriod) -> str:
-    """List the charters and manifestos in force at the period's end, with their numbers of signatories."""
+    """List the charters and manifestos in force at the period's end, with their numbers of signatories.
+
+    One without a date of adoption is listed from its first signature.
+    """
     entries = []
-    for charter in load_charters(context.session):
-        if charter.editions[0].dated_on <= span.last_on:
-            count = len(load_charter_detail(context.session, charter.id, span.last_on).signatories)
-            signatories = ngettext("{count} signatory", "{count} signatories", count) if count else ""
-            entries.append(format_entry(charter.title, signatories))
+    for detail in load_charter_details(context.session, span.last_on):
+        charter = detail.charter
+        count = len(detail.signatories)
+        is_adopted = charter.dated_on is not None and charter.dated_on <= span.last_on
+        if count or (is_adopted and not charter.has_ended(span.last_on)):
+            entries.append(format_entry(charter.title, format_signatory_count(count) if count else ""))
     return format_bullets(entries)
 
 
@@ -45,7 +49,7 @@ REPORT_CONTRIBUTION = ReportContribution(
         "signatories": Indicator(
             ReportCard.NETWORK,
             N_("Signatories of the charters"),
-            N_("Signatories of the current version of at least one charter, at the end of the period."),
+            N_("Organisations that have signed at least one charter in force, at the end of the period."),
         ),
     },
     sources=(count_signatories,),

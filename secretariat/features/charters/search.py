@@ -10,16 +10,13 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.features.charters import FEATURE
-from secretariat.features.charters.models import Charter, CharterEdition
+from secretariat.features.charters.models import Charter
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry, build_work_entry
 
 
 @SEARCH_SOURCES.implement(FEATURE, order=75)
 def iter_charter_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
-    """Yield a search entry for each charter, with the text of its latest edition."""
-    texts = dict(
-        session.execute(select(CharterEdition.pledge_id, CharterEdition.text).order_by(CharterEdition.number)).all()
-    )
-    for id_, title, kind in session.execute(select(Charter.id, Charter.title, Charter.kind)):
-        yield build_work_entry(ChartersRoute(id_), title, _(kind.label), text=texts.get(id_, ""))
+    """Yield a search entry for each charter, with its text."""
+    for id_, title, kind, text in session.execute(select(Charter.id, Charter.title, Charter.kind, Charter.text)):
+        yield build_work_entry(ChartersRoute(id_), title, _(kind.label), text=text)

@@ -3,21 +3,16 @@
 from __future__ import annotations
 
 import json
+from datetime import date
 from html import escape
 from pathlib import Path
-from typing import Any
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, get_language
+from secretariat.core.i18n import N_, _, get_language, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.charters.rows import CharterDetail
-from secretariat.features.charters.text import (
-    format_edition,
-    format_public_signer,
-    format_signatory_count,
-    format_unnamed_count,
-)
+from secretariat.features.charters.text import format_public_signer
 
 _PAGE = """<!DOCTYPE html>
 <html lang="{language}">
@@ -35,25 +30,6 @@ _PAGE = """<!DOCTYPE html>
 """
 
 
-def build_public_signatory_data(detail: CharterDetail) -> dict[str, Any]:
-    """Build the publishable data of a charter as a JSON-ready dict with stable English keys."""
-    return {
-        "title": detail.charter.title,
-        "version": detail.charter.edition.number,
-        "dated_on": detail.charter.edition.dated_on.isoformat(),
-        "on": detail.on.isoformat(),
-        "count": len(detail.signatories),
-        "signatories": [
-            {
-                "name": line.name,
-                "signed_on": line.latest_signature.signed_on.isoformat(),
-                "signer": format_public_signer(line),
-            }
-            for line in detail.published
-        ],
-    }
-
-
 def export_signatories(target: Path, detail: CharterDetail) -> int:
     """Write the published signatories as HTML, JSON or a spreadsheet; return their number.
 
@@ -63,13 +39,10 @@ def export_signatories(target: Path, detail: CharterDetail) -> int:
     if suffix in (".csv", ".xlsx", ".ods"):
         from secretariat.formats.table_writer import write_table
 
-        rows = [(line.name, line.latest_signature.signed_on, format_public_signer(line)) for line in detail.published]
+        rows = [(row.name, row.signed_on, format_public_signer(row)) for row in detail.published]
         write_table(target, (_("Name"), _("Signature date"), _("Signer and position")), rows)
     elif suffix in (".html", ".json"):
-        if suffix == ".html":
-            text = _render_html(detail)
-        else:
-            text = json.dumps(build_public_signatory_data(detail), ensure_ascii=False, indent=2)
+        text = _render_html(detail) if suffix == ".html" else _render_json(detail)
         with write_atomically(target) as file:
             file.write_text(text, encoding="utf-8")
     else:
@@ -77,24 +50,39 @@ def export_signatories(target: Path, detail: CharterDetail) -> int:
     return len(detail.published)
 
 
+def _render_json(detail: CharterDetail) -> str:
+    """Render the list with stable English keys. An unknown date is null."""
+    signatories = [
+        {"name": row.name, "signed_on": row.signed_on, "signer": format_public_signer(row)} for row in detail.published
+    ]
+    data = {
+        "title": detail.charter.title,
+        "dated_on": detail.charter.dated_on,
+        "on": detail.on,
+        "count": len(detail.signatories),
+        "signatories": signatories,
+    }
+    return json.dumps(data, ensure_ascii=False, indent=2, default=date.isoformat)
+
+
 def _render_html(detail: CharterDetail) -> str:
     items = []
-    for line in detail.published:
-        day = line.latest_signature.signed_on
-        signer = format_public_signer(line)
-        fragments = (
-            f"<strong>{escape(line.name)}</strong>",
-            escape(signer),
-            f'<time datetime="{day}">{format_date(day)}</time>',
-        )
+    for row in detail.published:
+        fragments = [f"<strong>{escape(row.name)}</strong>", escape(format_public_signer(row))]
+        if row.signed_on is not None:
+            fragments.append(f'<time datetime="{row.signed_on}">{format_date(row.signed_on)}</time>')
         items.append(f"<li>{' · '.join(filter(None, fragments))}</li>")
 
-    counted = format_signatory_count(detail)
-    note = format_unnamed_count(detail)
+    count = len(detail.signatories)
+    subtitle = ngettext(
+        "{count} signatory on {date}", "{count} signatories on {date}", count, date=format_date(detail.on)
+    )
+    unnamed_count = count - len(detail.published)
+    note = ngettext("{count} signatory is not named here.", "{count} signatories are not named here.", unnamed_count)
     return _PAGE.format(
         language=get_language(),
         title=escape(detail.charter.title),
         items="\n".join(items),
-        subtitle=escape(f"{format_edition(detail.charter.edition)} · {counted}"),
-        note=f"<p>{escape(note)}</p>\n" if note else "",
+        subtitle=escape(subtitle),
+        note=f"<p>{escape(note)}</p>\n" if unnamed_count else "",
     )

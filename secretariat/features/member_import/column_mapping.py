@@ -41,6 +41,8 @@ class MemberColumnMapping:
     """Custom field filled by an otherwise unmapped column, by position. It is created if necessary."""
     roles: Dictionary[int, ColumnRole] = field(default_factory=dict)
     """Use of the otherwise unmapped columns that hold dues, a household or a guardian, by position."""
+    charter_columns: Dictionary[int, str] = field(default_factory=dict)
+    """Title of the charter whose signatures a column holds, by position. Such a column has no field key."""
     unsure: frozenset[int] = field(default=frozenset(), compare=False)
     """Positions of the columns whose detected field should be checked."""
     asked: frozenset[int] = field(default=frozenset(), compare=False)
@@ -74,11 +76,17 @@ class MemberColumnMapping:
             records_dues=self.records_dues,
             custom_columns=custom_fields,
             roles=roles,
+            charter_columns={index: title for index, title in self.charter_columns.items() if index != position},
             unsure=self.unsure - {position},
             asked=self.asked - settled,
             schedule=self.schedule - settled,
             activity_candidates={index: use for index, use in self.activity_candidates.items() if index not in settled},
         )
+
+    def with_charter(self, position: int, title: str) -> MemberColumnMapping:
+        """Return a copy in which one column holds the signatures of a charter."""
+        mapping = self.with_column(position, "")
+        return replace(mapping, charter_columns={**mapping.charter_columns, position: title})
 
     def list_answered_positions(self, position: int) -> list[int]:
         """Return the columns that the question on a column is about."""
@@ -126,6 +134,7 @@ def describe_mapping(table: ParsedTable, mapping: MemberColumnMapping) -> list[t
     """Return ``(column title, field title)`` for each column. The field title is empty for a skipped column."""
     titles = {index: _(COLUMN_ROLE_LABELS[role]) for index, role in mapping.roles.items()}
     titles.update(mapping.custom_columns)
+    titles |= {index: _("Signature of “{title}”", title=title) for index, title in mapping.charter_columns.items()}
     return [
         (get_column_title(table, index), titles.get(index) or (BY_KEY[key].label if key in BY_KEY else ""))
         for index, key in enumerate(mapping.keys)
@@ -142,7 +151,8 @@ def list_skipped_columns(table: ParsedTable, mapping: MemberColumnMapping) -> li
 
     titles = []
     for index, key in enumerate(mapping.keys):
-        if key or index not in table.first_filled or table.headers[index] in computed:
+        is_used = key or index in mapping.charter_columns
+        if is_used or index not in table.first_filled or table.headers[index] in computed:
             continue
         title = get_column_title(table, index)
         if table.headers.count(title) > 1:

@@ -10,6 +10,7 @@ from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_detection import detect_column_mapping
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.dues_columns import DuesColumnDetector
+from secretariat.features.member_import.hookspecs import SignatureColumns
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.rows import ImportAnswers, MemberImportAction
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
@@ -41,11 +42,17 @@ class MemberImportSource:
     """Names of the sheets that can be read as one list, this one included."""
     sheet_column: int | None = None
     """Position of the column that names each line's sheet; None unless they are read as one list."""
+    charters: SignatureColumns | None = None
+    """None if charters are switched off, or if the user's role may not record signatures."""
 
     def detect_mapping(self) -> MemberColumnMapping:
         """Detect the field of each column, as suits the association's kind of members."""
         rate_names = self.rate_names if self.has_own_rates else ()
         mapping = detect_column_mapping(self.table, self.custom_fields, self.member_kind, rate_names)
+        if self.charters is not None and self.table.has_header:
+            for position, title in self.charters.detect(self.table, self.custom_fields).items():
+                mapping = mapping.with_charter(position, title)
+
         last = len(mapping.keys) - 1
         if self.has_payment_sheet:
             mapping = mapping.with_column(last, KEPT_AS_EXTRA)

@@ -18,7 +18,9 @@ if TYPE_CHECKING:
 def _open_import(window: QWidget, context: UiContext, route: MembersImportRoute) -> None:
     from secretariat.features.member_import.ui.shared.import_wizard import open_member_import
 
-    open_member_import(window, context, route.file, route.payers, is_kind_unknown=route.is_kind_unknown)
+    wizard = open_member_import(window, context, route.file, route.payers, is_kind_unknown=route.is_kind_unknown)
+    if route.then is not None:
+        wizard.next_route = route.then
 
 
 DIALOGS.add(FEATURE, DialogSpec(MembersImportRoute, _open_import))

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.features.member_import.club_columns import ColumnRole
+    from secretariat.features.member_import.imported_lines import ImportedLines
     from secretariat.features.member_import.order_columns import OrderColumns
     from secretariat.features.member_import.rate_matching import RateMatcher
     from secretariat.features.member_import.rows import (
@@ -233,3 +234,37 @@ class ListedPayments(Protocol):
 
 LISTED_PAYMENTS: Hook[Callable[[Session, ListedDuesSource], ListedPayments]] = Hook()
 """Return the reader of the dues in a member list. Raises ``UserError`` if the named season takes no enrolments."""
+
+
+class ListedSignatures(Protocol):
+    """The signatures of charters that a list adds. Members are given by reference; see ``member_refs``."""
+
+    def describe(self, ref: int) -> Iterable[Difference]:
+        """Return one change for each signature that a member gains."""
+
+    def iter_notes(self) -> Iterator[str]:
+        """Yield the sentences that count the signatures and announce the new charters."""
+
+    def write(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
+        """Record the signatures, and create the missing charters. ``new_ids`` are the new party ids by reference."""
+
+
+class SignatureColumns(Protocol):
+    """The charters whose signatures a column may hold. A charter is given by its title, and need not exist yet."""
+
+    @property
+    def titles(self) -> Sequence[str]:
+        """Return the titles of the existing charters."""
+
+    def propose_title(self, header: str) -> str:
+        """Return the title of a new charter for a column."""
+
+    def detect(self, table: ParsedTable, custom_titles: Collection[str]) -> dict[int, str]:
+        """Return the charter of each column of signatures, by position. A custom field's column creates none."""
+
+    def read(self, session: Session, lines: ImportedLines) -> ListedSignatures:
+        """Read the mapping's ``charter_columns``, and add a warning to each draft whose cell cannot be used."""
+
+
+SIGNATURE_COLUMNS: Hook[Callable[[Session, date], SignatureColumns]] = Hook("signature_import")
+"""Load the charters, given today's date."""

@@ -52,6 +52,7 @@ from secretariat.features.member_import.hookspecs import (
     ListedDuesSource,
     ListedMember,
     ListedPayments,
+    ListedSignatures,
     NewPrices,
     UnchangedChoices,
 )
@@ -179,6 +180,7 @@ class MemberImporter:
         self._assign_refs(session)
         self._date_outdated_headcounts()
         self._load_consents(session)
+        self._signatures = self._read_signatures(session)
         self._read_prices(session, command)
         self._links = self._plan_links(session)
         self._compare_dues(unit)
@@ -309,6 +311,11 @@ class MemberImporter:
         outdated_ids = self._lines.outdated_ids
         self._consents = StoredNewsletterConsents(session, outdated_ids)
         self._image_consents = StoredImageConsents(session, outdated_ids, was_imported=self._source.was_imported)
+
+    def _read_signatures(self, session: Session) -> ListedSignatures | None:
+        if self._source.charters is None or not self._mapping.charter_columns or self._is_opt_out:
+            return None
+        return self._source.charters.read(session, self._lines)
 
     def _read_prices(self, session: Session, command: ImportMembers) -> None:
         """Read the rate, the activities and the discount of each member."""
@@ -446,11 +453,12 @@ class MemberImporter:
         return bool(member.values.get("street")) and "street" in change.values
 
     def _describe_links(self, index: int) -> list[Difference]:
-        """Return the changes to a member's household, guardian, activities and discount."""
+        """Return the changes to a member's household, guardian, activities, discount and signatures."""
         if index not in self._refs:
             return []
         links = self._links.describe(self._refs[index]) if self._links else []
-        return [*links, *self._options.describe(self._refs[index])]
+        signatures = self._signatures.describe(self._refs[index]) if self._signatures else ()
+        return [*links, *self._options.describe(self._refs[index]), *signatures]
 
     def _plan_custom_fields(self) -> dict[str, ExtraKind]:
         """Return the type of each custom field to create, by name, and convert the imported values to it."""
@@ -808,6 +816,8 @@ class MemberImporter:
     def _list_report_notes(self, proposals: Sequence[ImportProposal]) -> list[str]:
         """Return the notes on the whole file."""
         notes = [*self._source.table.warnings, *self._file_warnings]
+        if self._signatures:
+            notes = [*self._signatures.iter_notes(), *notes]
         if self._dues:
             notes += self._dues.notes
         notes += self._iter_decision_notes()
@@ -1042,6 +1052,8 @@ class MemberImporter:
         if self._links:
             self._links.write(unit, new_ids)
         self._options.write(unit, new_ids)
+        if self._signatures:
+            self._signatures.write(unit, new_ids)
 
         if self._dues:
             self._party_ids.update(created_ids.values())

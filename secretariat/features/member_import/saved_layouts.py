@@ -55,6 +55,19 @@ def apply_saved_layout(
     )
 
 
+def apply_saved_charters(
+    mapping: MemberColumnMapping, detected: MemberColumnMapping, saved: dict[str, Any], titles: Collection[str]
+) -> MemberColumnMapping:
+    """Return a mapping with its columns of signatures. Each keeps the charter of the last import, if it exists."""
+    declined = {*saved.get("declined_charters", ()), *mapping.custom_columns}
+    columns = {index: title for index, title in detected.charter_columns.items() if index not in declined}
+    columns |= {int(index): title for index, title in saved.get("charters", {}).items() if title in titles}
+
+    for position, title in columns.items():
+        mapping = mapping.with_charter(position, title)
+    return mapping
+
+
 def save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporter) -> None:
     """Save the mapping, file digest, user's matches and value hashes for the next file of the same layout."""
     source = command.source
@@ -72,6 +85,8 @@ def save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporte
         "own": {str(index): title for index, title in mapping.custom_columns.items()},  # the columns of custom fields
         "roles": {str(index): str(role) for index, role in mapping.roles.items()},
         "declined_roles": sorted(detected.roles.keys() - mapping.roles.keys()),
+        "charters": {str(index): title for index, title in mapping.charter_columns.items()},
+        "declined_charters": sorted(detected.charter_columns.keys() - mapping.charter_columns.keys()),
         RATE_NAMES_KEY: saved.get(RATE_NAMES_KEY, {}) | importer.prices.rates.list_choices(),
         ACTIVITY_NAMES_KEY: saved.get(ACTIVITY_NAMES_KEY, {}) | importer.prices.activities.list_choices(),
         MERGED_LINES_KEY: saved.get(MERGED_LINES_KEY, {}) | importer.chosen_party_ids,

@@ -228,8 +228,11 @@ def _get_other_value(index: int, row: MemberRow) -> Any:
     return row.others[index]
 
 
-def _get_date(date_field: MemberDateField, row: MemberRow) -> date | None:
-    return date_field.dates.get(row.id)
+def _get_date(date_field: MemberDateField, row: MemberRow) -> date | bool | None:
+    """Return a member's date, True if it is not known, or None if the member has none."""
+    if row.id not in date_field.dates:
+        return None
+    return date_field.dates[row.id] or True
 
 
 def _get_custom_value(name: str, row: MemberRow) -> Any:

@@ -17,9 +17,6 @@ from secretariat.core import credentials
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import _
 from secretariat.db.change_feed import Changes
-from secretariat.features.charters.commands import WithdrawSignature
-from secretariat.features.charters.letters import CharterDocumentsService
-from secretariat.features.charters.service import ChartersService
 from secretariat.features.dues.commands import CancelPayment
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.mail.correspondence import Correspondence
@@ -33,8 +30,8 @@ from secretariat.features.members.models import Headcount
 from secretariat.features.members.rules.members import Channel, State
 from secretariat.features.newsletter.service import NewsletterService
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
-from tests.helpers.services import charters, newsletter_sample, press
 from tests.helpers.services import newsletter as letter
+from tests.helpers.services import newsletter_sample, press
 from tests.helpers.services.dues_letters_sample import create_debtors, pay
 from tests.helpers.services.events import TODAY, draft, edited
 from tests.helpers.services.mail_sample import account, add_association, states
@@ -335,36 +332,6 @@ def deliver_after_change(app: Application, text: Correspondence, meanwhile: Call
     meanwhile()
     app.deliver()
     return sorted("" if row.sent_on else row.reply or "waits" for row in app.outbox.messages(mailing))
-
-
-@pytest.mark.usefixtures("smtp_server")
-def test_requests_to_sign_are_withdrawn_if_the_charter_changes(app: Application) -> None:
-    newsletter_sample.add_newsletter_readers(app)
-    charter = charters.write(app)
-    requests = app.service(CharterDocumentsService).build_requests(charter)
-    reasons = deliver_after_change(app, requests, lambda: charters.write(app, charter))
-    assert reasons == [StaleReason.TEXT] * 2
-
-
-@pytest.mark.usefixtures("smtp_server")
-def test_a_request_to_sign_is_withdrawn_if_its_recipient_signs(app: Application) -> None:
-    signer = newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN]
-    charter = charters.write(app)
-    requests = app.service(CharterDocumentsService).build_requests(charter)
-    reasons = deliver_after_change(app, requests, lambda: charters.sign(app, charter, signer))
-    assert reasons == ["", StaleReason.ANSWERED]
-
-
-@pytest.mark.usefixtures("smtp_server")
-def test_the_certificate_of_a_withdrawn_signature_is_not_sent(app: Application) -> None:
-    first = newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN]
-    charter = charters.write(app, is_open=True)
-    charters.sign(app, charter, first)
-    gone, _stays = (charters.sign(app, charter, name=name, email=f"a@{name}.example") for name in ("aube", "brise"))
-    withdrawal = WithdrawSignature(id=gone, withdrawn_on=app.today)
-    text = app.service(CharterDocumentsService).build_certificates(charter)
-    reasons = deliver_after_change(app, text, lambda: app.service(ChartersService).withdraw(withdrawal))
-    assert reasons == ["", "", StaleReason.SIGNATURE]
 
 
 @pytest.mark.usefixtures("smtp_server")

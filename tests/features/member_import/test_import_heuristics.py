@@ -194,12 +194,12 @@ def test_hidden_rows_are_left_out_with_a_note(app: Application, tmp_path: Path) 
 
 
 def test_an_unknown_date_column_is_imported_and_exported_as_a_custom_field(app: Application, tmp_path: Path) -> None:
-    _import_rows(app, tmp_path, ("Société", "Charte signée le"), ("Alpha", "01/03/2026"))
-    assert _load_member(app, "Alpha").extra == {"Charte signée le": "01/03/2026"}
+    _import_rows(app, tmp_path, ("Société", "Visite faite le"), ("Alpha", "01/03/2026"))
+    assert _load_member(app, "Alpha").extra == {"Visite faite le": "01/03/2026"}
 
     app.overview.export_members(tmp_path / "fiches.csv")
     headers, line = (tmp_path / "fiches.csv").read_text("utf-8-sig").splitlines()
-    assert dict(zip(headers.split(";"), line.split(";"), strict=True))["Champ\u00a0: Charte signée le"] == "01/03/2026"
+    assert dict(zip(headers.split(";"), line.split(";"), strict=True))["Champ\u00a0: Visite faite le"] == "01/03/2026"
 
 
 def test_a_row_named_by_an_uncalculated_formula_creates_no_member(app: Application, tmp_path: Path) -> None:

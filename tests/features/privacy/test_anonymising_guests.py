@@ -10,7 +10,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.charters.models import Charter, CharterEdition, CharterSignature
+from secretariat.features.charters.models import Charter, CharterSignature
 from secretariat.features.events.commands.tickets import EditRegistration, ImportParticipants
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.press.models import PressContact
@@ -108,6 +108,5 @@ def test_the_yearly_reminder_counts_people_without_a_record(app: Application, ki
             unit.add(PressContact(name="Pim Zwolle", medium="Le Courrier", heard_on=long_ago))
         else:
             charter = unit.add(Charter(title="Charte"))
-            edition = unit.add(CharterEdition(pledge_id=charter.id, number=1, dated_on=long_ago, text="Texte"))
-            unit.add(CharterSignature(edition_id=edition.id, name="Pim Zwolle", is_person=True, signed_on=long_ago))
+            unit.add(CharterSignature(pledge_id=charter.id, name="Pim Zwolle", is_person=True, signed_on=long_ago))
     assert app.privacy.reminders().lapsed_count == len(app.privacy.expired_people()) == 1

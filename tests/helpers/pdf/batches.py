@@ -13,7 +13,6 @@ from reportlab.pdfgen.canvas import Canvas
 
 from secretariat.application import Application
 from secretariat.core.registry import get_features
-from secretariat.features.charters.documents import CharterSigningForm, write_signing_forms
 from secretariat.features.dues.documents.deposit_slips import DepositSlipContent, DepositSlipCopy, write_deposit_slip
 from secretariat.features.events.documents.badges import Badge, EventBadges, write_badges
 from secretariat.features.events.documents.certificates import (
@@ -105,16 +104,6 @@ def _build_training_certificates() -> bytes:
     return write_to_bytes(write_certificates, document)
 
 
-def _build_signing_forms() -> bytes:
-    forms = [
-        CharterSigningForm(
-            title="Charte", subtitle="2027", text="Texte", undertaking=name, blanks=("Date",), choices=()
-        )
-        for name in _NAMES
-    ]
-    return write_to_bytes(write_signing_forms, HEAD, forms)
-
-
 def _build_deposit_slips() -> bytes:
     copies = tuple(DepositSlipCopy(name=name, columns=_COLUMNS, rows=_ROWS) for name in ("Banque", "Association"))
     slip = DepositSlipContent(
@@ -131,7 +120,7 @@ def _build_deposit_slips() -> bytes:
 
 
 SHEETS_TO_CUT = (build_cards, build_badges, build_labels, _build_ballots)
-OTHER_BATCHES = (_build_training_certificates, _build_signing_forms, _build_deposit_slips)
+OTHER_BATCHES = (_build_training_certificates, _build_deposit_slips)
 
 
 def find_print_defects(content: bytes) -> set[str]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import fields
 from datetime import date
 from typing import Any
 
@@ -14,15 +15,25 @@ SECOND = date(2027, 1, 15)
 TODAY = date(2027, 6, 1)
 
 
-def write(app: Application, pledge_id: int | None = None, **overrides: Any) -> int:
-    """Save a new charter, or the second version of the charter ``pledge_id``, and return its id."""
+def write(app: Application, **overrides: Any) -> int:
+    """Save a charter, and return its id."""
     usual = {"title": "Charte", "text": "Nous payons à temps.", "dated_on": FIRST}
-    if pledge_id:
-        usual |= {"text": "Nous payons à temps.\nNous réparons.", "dated_on": SECOND}
-    return app.service(ChartersService).save_charter(SaveCharter(id=pledge_id, **usual | overrides))
+    return app.service(ChartersService).save_charter(SaveCharter(**usual | overrides))
 
 
 def sign(app: Application, pledge_id: int, party_id: int | None = None, **overrides: Any) -> int:
     return app.service(ChartersService).save_signature(
         SaveSignature(pledge_id=pledge_id, party_id=party_id, **{"signed_on": SECOND} | overrides)
     )
+
+
+def change_signature(app: Application, pledge_id: int, signature_id: int, **changes: Any) -> None:
+    """Save a signature again with some changes, as its form does."""
+    service = app.service(ChartersService)
+    (row,) = (row for row in service.detail(pledge_id).signatures if row.id == signature_id)
+    values = {field.name: getattr(row, field.name) for field in fields(SaveSignature) if field.name != "file"}
+    service.save_signature(SaveSignature(**values | changes))
+
+
+def list_signatories(app: Application, pledge_id: int, on: date | None = None) -> list[str]:
+    return [row.name for row in app.service(ChartersService).detail(pledge_id, on).signatories]

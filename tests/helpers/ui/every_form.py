@@ -32,9 +32,7 @@ from secretariat.features.accounts_tab.ui.refund_form import RefundForm
 from secretariat.features.accounts_tab.ui.transaction_form import TransactionForm
 from secretariat.features.accounts_tab.ui.transfer_form import TransferForm
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.charters.ui.approach_form import build_approach_form
-from secretariat.features.charters.ui.charter_dialog import open_charter_dialog
-from secretariat.features.charters.ui.forms import build_signature_form
+from secretariat.features.charters.ui.forms import SignatureForm, build_charter_form
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.committees.ui.committee_editor import CommitteeEditor
 from secretariat.features.committees.ui.mandate_editor import MandateEditor
@@ -567,12 +565,8 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     ],
     "mail": [(FailedDeliveryRow._open_form, a_refused_address)],
     "pledges": [
-        (open_charter_dialog, lambda window: click_button(open_charters_page(window).add_charter_button)),
-        (
-            build_signature_form,
-            lambda window: (page := open_charters_page(window)).open_signature_form(page.detail.to_ask[0]),
-        ),
-        (build_approach_form, lambda window: click_button(open_charters_page(window, 2).card.approaches)),
+        (build_charter_form, lambda window: click_button(open_charters_page(window).new_charter_button)),
+        (SignatureForm, lambda window: click_button(open_charters_page(window).new_button)),
     ],
     "mail, press": [
         (PressContactList.edit, new_on_page(PressRoute("contacts"))),

@@ -14,7 +14,8 @@ from typing import Any
 from secretariat.core.routes import DuesRoute
 from secretariat.features.accounts_tab.ui.accountant_page import open_account_numbers_dialog
 from secretariat.features.accounts_tab.ui.financial_report_page import open_treasurer_comment_dialog
-from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
+from secretariat.features.charters.routes import NewCharterSignatureRoute
+from secretariat.features.charters.ui.forms import build_signatures_form
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import NewDepositSlipRoute, PaymentRoute
@@ -168,9 +169,10 @@ def _open_new_contact(window: MainWindow) -> None:
 
 
 def _open_signatures(window: MainWindow) -> None:
-    page: Any = open_charters_page(window)
-    page.ticked_ids = {line.id for line in page.detail.to_ask[:2]}
-    page.open_bulk_signature_form()
+    page = open_charters_page(window)
+    signed_ids = {row.party_id for row in page.rows}
+    party_ids = [row.party_id for row in page.data.members if row.party_id not in signed_ids]
+    window.go_to(NewCharterSignatureRoute(party_ids=tuple(party_ids[:2])))
 
 
 def open_treasurer_comment(window: MainWindow) -> None:
@@ -241,11 +243,7 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_become_contact_dialog, _open_new_contact),
         (open_ticket_refund_form, _with_values(_open_refund, amount=Decimal(10))),
         (open_change_date_form, _with_values(_open_dated_withdrawal, changed_on=date(2026, 12, 1))),
-        (build_bulk_signature_form, _open_signatures),
-        (
-            build_withdrawal_form,
-            lambda window: (page := open_charters_page(window)).open_withdrawal_form(page.detail.signatories[0]),
-        ),
+        (build_signatures_form, _open_signatures),
     ],
     "dues, means": [(NewPaymentMeansDialog, lambda window: NewPaymentMeansDialog(window, window.context).open())],
 }

@@ -151,8 +151,7 @@ def put_away() -> None:
 def charters_and_press(window: MainWindow) -> Iterator[None]:
     page = open_charters_page(window, 2)
     yield
-    page.list.table.selectAll()
-    for open_form in (page.open_bulk_signature_form, page.open_approach_form, lambda: page.open_signature_form(None)):
+    for open_form in (page.edit_charter, page.new_record):
         open_form()
         yield
     for part in ("contacts", "coverage"):

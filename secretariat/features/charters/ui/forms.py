@@ -1,204 +1,124 @@
-"""Build the side forms that record, correct and withdraw signatures."""
+"""Build the forms of a charter, of one signature and of several."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from datetime import date
-from typing import Any
+from collections.abc import Callable, Sequence
 
 from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import _, get_choice_labels, ngettext
-from secretariat.core.locale_formatting import format_date, format_list
-from secretariat.features.charters.commands import (
-    RecordSignatures,
-    SaveSignature,
-    WithdrawSignature,
-)
-from secretariat.features.charters.rows import CharterRow, SignatoryLine, SignatureRow
-from secretariat.features.charters.rules import CharterKind, SigningMethod
-from secretariat.features.charters.text import format_edition
+from secretariat.core.i18n import _
+from secretariat.core.name_matching import NameChoice
+from secretariat.features.charters.commands import RecordSignatures, SaveCharter, SaveSignature
+from secretariat.features.charters.rows import CharterRow, SignatureRow
+from secretariat.features.charters.rules import CharterKind
+from secretariat.features.members.rows import PayerRow
+from secretariat.features.members.ui.shared.member_choices import describe_payer
 from secretariat.ui.context import UiContext
-from secretariat.ui.widgets.combo_field import ComboField, EnumField
-from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form_panel import FormPanel
+from secretariat.ui.kit.file_button import FileButton
+from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-_MAX_LISTED_NAMES = 4
+_TEXT_HEIGHT = 130
+_NOTE_HEIGHT = 60
 
 
-def _add_signing_fields(form: FormWidget, context: UiContext) -> None:
-    form.add("signed_on", _("Signed on"), DateEdit(DateTense.PAST, today=context.today), 6, required=True)
-    form.add_checkbox("is_public", _("Publication allowed"), text=_("Yes"), span=6)
-    form.add("means", _("Signing method"), EnumField(SigningMethod, get_choice_labels(SigningMethod)))
+def build_charter_form(context: UiContext, row: CharterRow | None) -> tuple[FormWidget, Callable[[], SaveCharter]]:
+    """Build the form of a charter, or of a new one, with the function that reads its command."""
+    form = FormWidget(context, "charter", row)
+    form.add_text("title", _("Title"), row.title if row else "", required=True)
+    form.add_paragraphs("text", _("Text"), row.text if row else "", height=_TEXT_HEIGHT)
+    form.add("file", _("Attached file"), FileButton(context, _("Attach a file"), row.file_name if row else ""))
+
+    form.add_enum("kind", _("Kind"), row.kind if row else CharterKind.CHARTER, span=6)
+    form.add_date("dated_on", _("Adopted on"), row.dated_on if row else None, tense=DateTense.PAST, span=6)
+    if row is not None:
+        hint = _("Optional. Its signatures no longer count from that day.")
+        form.add_date("ended_on", _("No longer in force from"), row.ended_on, tense=DateTense.ENTRY, help=hint)
+    form.add_paragraphs("note", _("Note"), row.note if row else "", height=_NOTE_HEIGHT)
+
+    return form, lambda: SaveCharter(id=form.record_id, version=form.version, **form.values())
 
 
-def _add_consent(form: FormWidget) -> None:
-    form.add_checkbox("has_consented", _("Consent to record this opinion"), text=_("The person gave express consent"))
+class SignatureForm(FormWidget):
+    """The form of a signature. A name that is not a member's is that of an outside signatory."""
 
+    def __init__(
+        self,
+        context: UiContext,
+        charter: CharterRow,
+        members: Sequence[PayerRow],
+        row: SignatureRow | None,
+        party_id: int | None,
+    ) -> None:
+        """Fill the form with ``row``, or else start the signature of ``party_id``, if it is given."""
+        super().__init__(context, f"signature:{charter.id}:{party_id or ''}", row)
+        self._charter = charter
 
-def _add_signatory_fields(
-    form: FormWidget, charter: CharterRow, signatory: SignatoryLine | None, *, is_name_typed: bool
-) -> None:
-    """Add the fields for an organisation or for a person; both if the user types who signs."""
-    is_person = signatory is not None and signatory.is_person
-    may_be_organisation = is_name_typed or not is_person
-    may_be_person = is_name_typed or is_person
-
-    if may_be_organisation:
-        form.add_text("signer", _("Signed by"))
-    form.add_text("capacity", _("In the capacity of"))
-    if may_be_organisation:
-        form.add_checkbox("is_signer_public", _("Name of the signer"), text=_("May also be published"))
-    if signatory is None or signatory.is_outsider:
-        form.add_text("email", _("E-mail"), help=_("Used to request a signature for each new version."))
-    if charter.kind is CharterKind.MANIFESTO and may_be_person:
-        _add_consent(form)
-
-
-def _build_new_signature_values(
-    charter: CharterRow, signatory: SignatoryLine | None, today: date, defaults: Mapping[str, Any]
-) -> dict[str, Any]:
-    values = {"signed_on": today, "means": SigningMethod.PAPER, "number": charter.edition.number, **defaults}
-    if signatory is not None:
-        values |= {
-            "signer": signatory.representative,
-            "capacity": signatory.function,
-            "email": signatory.signature.email if signatory.signature else "",
-        }
-    return values
-
-
-def build_signature_form(
-    context: UiContext,
-    charter: CharterRow,
-    signatory: SignatoryLine | None,
-    existing: SignatureRow | None,
-    defaults: Mapping[str, Any],
-) -> FormPanel:
-    """Build the form that records or corrects one signature.
-
-    Consent to publication is never assumed.
-
-    Args:
-        signatory: The listed signatory, or None for a new outsider.
-        existing: The signature to correct, if any.
-        defaults: The date and signing method entered last.
-    """
-    form = FormWidget()
-    person_box = QCheckBox(_("An individual, in their own name"))
-
-    is_name_typed = signatory is None or (existing is not None and existing.party_id is None)
-    if is_name_typed:
-        form.add_text("name", _("Organisation or person"), required=True)
-        form.add("is_person", _("Type of signatory"), person_box)
-    _add_signing_fields(form, context)
-    _add_signatory_fields(form, charter, signatory, is_name_typed=is_name_typed)
-
-    if len(charter.editions) > 1:
-        editions = [(edition.number, format_edition(edition)) for edition in reversed(charter.editions)]
-        form.add("number", _("Signed version"), ComboField(editions))
-
-    if existing:
-        form.set_values({key: getattr(existing, key) for key in form.fields})
-    else:
-        form.set_values(_build_new_signature_values(charter, signatory, context.today(), defaults))
-
-    def update_fields() -> None:
-        """Show the signer fields for an organisation, and the consent field for a person."""
-        if is_name_typed:
-            for key in ("signer", "is_signer_public"):
-                form.fields[key].setVisible(not person_box.isChecked())
-            if "has_consented" in form.fields:
-                form.fields["has_consented"].setVisible(person_box.isChecked())
-
-    def build_command(typed: Mapping[str, Any]) -> SaveSignature:
-        arguments: dict[str, Any] = {"name": signatory.name, "is_person": signatory.is_person} if signatory else {}
-        arguments.update(typed)
-        if person_box.isChecked():
-            arguments |= {"signer": "", "is_signer_public": False}
-
-        if existing:
-            party_id = existing.party_id
-        elif signatory:
-            party_id = signatory.party_id
-        else:
-            party_id = None
-        return SaveSignature(
-            id=existing.id if existing else None,
-            version=existing.version if existing else None,
-            pledge_id=charter.id,
-            party_id=party_id,
-            **arguments,
+        self.picker = NamePicker(map(describe_payer, members), Outsiders.AS_TYPED, hint=_("Member, or any other name"))
+        if row is not None and row.party_id is not None:
+            self.picker.add_choice(NameChoice(row.party_id, row.name))
+        self.add(
+            "name", _("Signatory"), self.picker, value=(row.party_id or row.name) if row else party_id, required=True
         )
 
-    if existing:
-        draft_name = f"signature:{existing.id}"
-    else:
-        draft_name = f"signature:new:{charter.edition.id}:{signatory.id if signatory else ''}"
-    side_form = FormPanel(
-        form,
-        build_command,
-        title=_("Change the signature") if existing else _("Record the signature"),
-        hint=signatory.name if signatory else charter.title,
-        verb=_("Save"),
-        drafts=context.drafts,
-        draft_name=draft_name,
-    )
-    person_box.toggled.connect(lambda _is_on: update_fields())
-    update_fields()
-    return side_form
+        signed_on = row.signed_on if row else context.today()
+        self.add_date("signed_on", _("Signed on"), signed_on, tense=DateTense.PAST, span=6)
+        if row is not None:
+            self.add_date("withdrawn_on", _("Withdrawn on"), row.withdrawn_on, tense=DateTense.PAST, span=6)
+
+        self.add_checkbox("is_person", _("Outside signatory"), text=_("An individual, in their own name"))
+        self.add_text("email", _("E-mail"))
+        _add_consent_fields(self, asks_opinion=charter.kind is CharterKind.MANIFESTO)
+        self.add_text("signer", _("Signed by"), span=6)
+        self.add_text("capacity", _("In the capacity of"), span=6)
+        self.add_checkbox("is_signer_public", _("Name of that person"), text=_("May also be published"))
+        self.add("file", _("Signed copy"), FileButton(context, _("Attach a file"), row.file_name if row else ""))
+        self.add_paragraphs("note", _("Note"), height=_NOTE_HEIGHT)
+
+        if row is not None:
+            self.set_values({key: getattr(row, key) for key in self.fields if key not in ("name", "file")})
+        self._had_consented = bool(row and row.has_consented)
+        self.picker.textChanged.connect(self._show_outsider_fields)
+        self._show_outsider_fields()
+
+    def _show_outsider_fields(self) -> None:
+        for key in ("is_person", "email"):
+            self.fields[key].setVisible(bool(self.picker.outsider()))
+
+    def build_command(self) -> SaveSignature:
+        values = {"has_consented": self._had_consented} | self.values() | {"name": self.picker.outsider()}
+        return SaveSignature(
+            id=self.record_id,
+            version=self.version,
+            pledge_id=self._charter.id,
+            party_id=self.picker.known_value(),
+            **values,
+        )
 
 
-def build_bulk_signature_form(
-    context: UiContext, charter: CharterRow, lines: Sequence[SignatoryLine], defaults: Mapping[str, Any]
-) -> FormPanel:
-    """Build the form that records several signatures with one date, method and consent."""
-    form = FormWidget()
-    names = [line.name for line in lines]
-    _add_signing_fields(form, context)
-    if charter.kind is CharterKind.MANIFESTO and any(line.is_person for line in lines):
-        _add_consent(form)
-    form.set_values({"signed_on": context.today(), "means": SigningMethod.PAPER, **defaults})
+def build_signatures_form(
+    context: UiContext, charters: Sequence[CharterRow], pledge_id: int, party_ids: tuple[int, ...]
+) -> tuple[FormWidget, Callable[[], RecordSignatures]]:
+    """Build the form of several members' signatures of one of ``charters``, with the function that reads it."""
+    form = FormWidget(context, f"signatures:{hash(party_ids)}")
+    form.add_choice("pledge_id", _("Charter"), pledge_id, [(charter.id, charter.title) for charter in charters])
+    form.add_date("signed_on", _("Signed on"), tense=DateTense.PAST, help=_("Leave empty if you do not know the date."))
 
-    if len(names) > _MAX_LISTED_NAMES + 1:
-        names[_MAX_LISTED_NAMES:] = [_("{count} more signatories", count=len(names) - _MAX_LISTED_NAMES)]
-    subtitle = _(
-        "{names}: version {number}, signed by their representatives.",
-        names=format_list(names),
-        number=charter.edition.number,
-    )
-    return FormPanel(
-        form,
-        lambda typed: RecordSignatures(pledge_id=charter.id, line_ids=tuple(line.id for line in lines), **typed),
-        title=ngettext("Record {count} signature", "Record {count} signatures", len(lines)),
-        hint=subtitle,
-        verb=_("Save"),
-        drafts=context.drafts,
-        draft_name=f"signatures:new:{charter.edition.id}",
-    )
+    manifesto_ids = {charter.id for charter in charters if charter.kind is CharterKind.MANIFESTO}
+    _add_consent_fields(form, asks_opinion=True)
+
+    def show_opinion_field() -> None:
+        form.fields["has_consented"].setVisible(form.value("pledge_id") in manifesto_ids)
+
+    form.changed.connect(show_opinion_field)
+    show_opinion_field()
+    return form, lambda: RecordSignatures(party_ids=party_ids, **form.values())
 
 
-def build_withdrawal_form(context: UiContext, signatory: SignatoryLine) -> FormPanel:
-    """Build the form that withdraws a signatory's latest signature."""
-    form = FormWidget()
-    signature = signatory.latest_signature
-    day = DateEdit(DateTense.PAST, context.today(), today=context.today)
-    form.add("withdrawn_on", _("Withdrawn on"), day, 7, required=True)
-
-    subtitle = _(
-        "{name} will be removed from published lists and will get no more requests. The signature of {date} stays in "
-        "the history.",
-        name=signatory.name,
-        date=format_date(signature.signed_on),
-    )
-    return FormPanel(
-        form,
-        lambda typed: WithdrawSignature(id=signature.id, version=signature.version, **typed),
-        title=_("Withdraw the signature"),
-        hint=subtitle,
-        verb=_("Save"),
-        drafts=context.drafts,
-        draft_name=f"signature-withdrawn:{signature.id}",
-    )
+def _add_consent_fields(form: FormWidget, *, asks_opinion: bool) -> None:
+    """Add the consents, which are never ticked in advance (NET-43)."""
+    form.add_checkbox("is_public", _("Public list"), text=_("Agrees to be named publicly"))
+    if asks_opinion:
+        box = QCheckBox(_("The person gave express consent"))
+        form.add("has_consented", _("Consent to record this opinion"), box, help=_("Required for an individual."))

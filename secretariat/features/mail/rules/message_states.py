@@ -75,7 +75,7 @@ class StaleReason(TextChoices):
     CONTACT = "contact", N_("Not sent: the contact has left the organisation")
     FAMILY = "family", N_("Not sent: the household or the legal guardian has changed since")
     TEXT = "text", N_("Not sent: the text has changed since")
-    SIGNATURE = "signature", N_("Not sent: the signature is no longer valid")
+    SIGNATURE = "signature", N_("Not sent: the signature is no longer valid")  # stored by version 1.2.0
     RELEASE = "release", N_("Not sent: no longer accepts such releases")
     MERGED = "merged", N_("Not sent: this record was merged with another")
     GIVEN_UP = "given_up", N_("Not sent: the rest of the mailing was cancelled")

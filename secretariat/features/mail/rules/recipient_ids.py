@@ -4,7 +4,7 @@ Mail knows a recipient by one integer, which it calls ``party_id``. It is one of
 
 - the id of a party, which is positive;
 - a **stand-in id**, which is negative. In the composer it tells apart the recipients who have no record of their own:
-  guests, donors, journalists, outside signatories, typed addresses and an organisation's further contacts;
+  guests, donors, journalists, typed addresses and an organisation's further contacts;
 - ``NO_PARTY_ID``, once the message of somebody without a record is stored. Only the address then identifies them.
 
 Drafts store stand-in ids, so the way in which they are built must not change.

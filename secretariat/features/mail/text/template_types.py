@@ -22,7 +22,6 @@ class MergeFieldOrigin(TextChoices):
     EVENT = "event", N_("Taken from the event")
     DUES = "dues", N_("Taken from the dues")
     TENDERS = "tenders", N_("Taken from the calls for tenders")
-    PLEDGE = "pledge", N_("Taken from the charters")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

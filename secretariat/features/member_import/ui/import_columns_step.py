@@ -32,6 +32,8 @@ from secretariat.ui.widgets.result_strip import ResultStrip
 _SAMPLE_ROWS = 50
 _KEYS_BY_ROLE = {role: f"role:{role}" for role in ColumnRole}
 _ROLES_BY_KEY = {key: role for role, key in _KEYS_BY_ROLE.items()}
+_CHARTER_PREFIX = "charter:"
+_NEW_CHARTER_KEY = "new_charter"
 _ORGANISATION_ROLES = (
     ColumnRole.PAYMENT,
     ColumnRole.AMOUNT_DUE,
@@ -60,6 +62,22 @@ class ListReadOptions:
 def _build_custom_key(name: str) -> str:
     """Return the key of a custom field in the list of choices, which cannot be that of a field or a role."""
     return f"own:{name}"
+
+
+def _build_charter_key(title: str) -> str:
+    return f"{_CHARTER_PREFIX}{title}"
+
+
+def _build_charter_choices(source: MemberImportSource) -> list[FieldChoice]:
+    """Build the group of the charters, including those that the mapping would create; none if they are off."""
+    if source.charters is None:
+        return []
+    titles = dict.fromkeys((*source.charters.titles, *source.mapping.charter_columns.values()))
+    return [
+        FieldChoice(None, _("Charters")),
+        *(FieldChoice(_build_charter_key(title), _("Signature of “{title}”", title=title)) for title in titles),
+        FieldChoice(_NEW_CHARTER_KEY, _("Signature of a new charter")),
+    ]
 
 
 def _build_field_choices(
@@ -163,7 +181,8 @@ class ImportColumnsStep(QWidget):
         self.review.set_table(
             table.headers,
             [sample.cells for sample in islice(table.rows, _SAMPLE_ROWS)],
-            _build_field_choices(self._mapping.keys, source.custom_fields, source.member_kind),
+            _build_field_choices(self._mapping.keys, source.custom_fields, source.member_kind)
+            + _build_charter_choices(source),
             [
                 ColumnMatch(self._compute_combo_key(position), is_sure=position not in self._mapping.unsure)
                 for position in range(len(table.headers))
@@ -233,6 +252,11 @@ class ImportColumnsStep(QWidget):
         custom_names = {_build_custom_key(name): name for name in self._custom_field_names}
         if key in _ROLES_BY_KEY:
             self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, role=_ROLES_BY_KEY[key])
+        elif key.startswith(_CHARTER_PREFIX):
+            self._mapping = self._mapping.with_charter(position, key.removeprefix(_CHARTER_PREFIX))
+        elif key == _NEW_CHARTER_KEY and self._source.charters is not None:
+            title = self._source.charters.propose_title(self._source.table.headers[position])
+            self._mapping = self._mapping.with_charter(position, title)
         elif key in custom_names:
             self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, custom_names[key])
         else:
@@ -261,7 +285,15 @@ class ImportColumnsStep(QWidget):
     def _compute_combo_key(self, position: int) -> str:
         """Return the key to select for a column. An extra column selects the custom field of the same name."""
         key = self._mapping.keys[position]
-        if key != KEPT_AS_EXTRA or self._source is None:
+        if self._source is None:
+            return key
+
+        if charter_title := self._mapping.charter_columns.get(position):
+            is_offered = any(
+                choice.key == _build_charter_key(charter_title) for choice in _build_charter_choices(self._source)
+            )
+            return _build_charter_key(charter_title) if is_offered else _NEW_CHARTER_KEY
+        if key != KEPT_AS_EXTRA:
             return key
 
         if position in self._mapping.roles:
@@ -275,7 +307,7 @@ class ImportColumnsStep(QWidget):
     def format_counts(self) -> str:
         """Format the numbers of lines and mapped columns, as in « 184 lignes, 12 colonnes importées »."""
         lines = len(self._source.table.rows) if self._source is not None else 0
-        mapped_count = sum(1 for key in self._mapping.keys if key)
+        mapped_count = sum(1 for key in self._mapping.keys if key) + len(self._mapping.charter_columns)
         return _(
             "{lines}, {columns}",
             lines=ngettext("{count} line", "{count} lines", lines),

@@ -28,6 +28,7 @@ from secretariat.features.members_tab.ui.notes_controller import MemberNotesCont
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.features.members_tab.ui.table_columns import build_exported_season_columns
 from secretariat.features.privacy.routes import PersonalDataRoute
+from secretariat.hookspecs.members_tab import MEMBER_SELECTION_ACTIONS
 from secretariat.ui.actions import act
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
 from secretariat.ui.permissions import needs, restrict
@@ -106,6 +107,7 @@ class MemberActions(QObject):
         if self._has_organisations:
             exports.addAction(_("Export full records…"), partial(self.export_records, rows))
         exports.addAction(_("Copy for Excel"), self.page.view.copy_selection)
+        self._add_feature_actions(menu, rows)
 
         menu.addSeparator()
         if self._filtering.is_archived:
@@ -113,6 +115,12 @@ class MemberActions(QObject):
         elif len(rows) <= _MAX_MERGED:
             menu.addAction(_("Merge…"), self.merge)
         menu.addAction(pgettext("member", "Remove…"), partial(self.choose_removal, rows))
+
+    def _add_feature_actions(self, menu: PlainMenu, rows: Sequence[MemberRow]) -> None:
+        context = self.page.context
+        party_ids = tuple(row.id for row in rows)
+        for action in MEMBER_SELECTION_ACTIONS.enabled(context.features):
+            menu.addAction(_(action.title), partial(context.go_to, action.build_route(party_ids)))
 
     def _add_bulk_changes(self, menu: PlainMenu, rows: Sequence[MemberRow]) -> None:
         if self._has_organisations:
@@ -192,6 +200,7 @@ class MemberActions(QObject):
         elif self._has_organisations:
             menu.addAction(_("Convert to an organisation"), partial(self.toggle_party_kind, row))
             menu.addAction(_("Convert to a contact of an organisation…"), partial(self.convert_to_contact, row))
+        self._add_feature_actions(menu, (row,))
         menu.addAction(_("Merge with…"), partial(self.merge_with, row)).setData(_("merging duplicates twins twice"))
         menu.addAction(_("Personal data…"), lambda: self.page.context.go_to(PersonalDataRoute(row.id)))
         menu.addAction(_("Copy for Excel"), self.page.view.copy_selection)

@@ -33,7 +33,7 @@ def list_template_groups(window: MainWindow) -> set[str]:
 
 
 def test_the_templates_of_features_that_are_off_are_not_listed(demo_window: MainWindow) -> None:
-    assert {"Presse", "Chartes"} < list_template_groups(demo_window)
+    assert "Presse" in list_template_groups(demo_window)
     switch_all_off(demo_window)
     assert list_template_groups(demo_window) == {"Réunions", "Cotisations", "Événements", "Adhérents"}
 

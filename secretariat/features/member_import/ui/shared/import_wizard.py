@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QPushButton, QStackedWidget, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.progress import Progress
-from secretariat.core.routes import BankLinesRoute, MembersRoute
+from secretariat.core.routes import BankLinesRoute, MembersRoute, Route
 from secretariat.features.member_import.commands import ImportMembers, MemberImportSource
 from secretariat.features.member_import.errors import NotMemberListError, TicketListError
 from secretariat.features.member_import.rows import ImportReport, MemberImportAction
@@ -88,6 +88,7 @@ class MemberImportWizard(ModalDialog):
         super().__init__(window, _("Add the members who ordered") if payers else _("Import members"), size=_SIZE)
         self.context = context
         self._payers = payers
+        self.next_route: Route = BankLinesRoute() if payers else MembersRoute()
         self.source: MemberImportSource | None = None
         self.job: Job | None = None
         """The job in progress. Meanwhile no other one starts, and closing the dialog only cancels it."""
@@ -336,7 +337,7 @@ class MemberImportWizard(ModalDialog):
         if notes:
             # This notification replaces the one that offers Undo, so it offers Undo too.
             self.context.notify(" ".join(notes), kind="warning", undo=True)
-        self.context.go_to(BankLinesRoute() if self._payers else MembersRoute())
+        self.context.go_to(self.next_route)
 
     def _format_undecided_warning(self) -> str:
         """Return the warning that undecided lines are not imported, or "" if there are none."""
