@@ -39,6 +39,7 @@ EARLIER_DATA: tuple[tuple[str, str], ...] = (
     ("registration", "price_source IS NULL"),
     # Meetings
     # Other features
+    ("report_figure", "\"key\" IN ('budget', 'funding')"),
 )
 
 _OLDER_MESSAGE = N_(

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.importing.cells import SAMPLE_ROW_COUNT
-from secretariat.importing.columns import ImportColumn
 from secretariat.importing.fields import ColumnMatch, ImportField
 from secretariat.importing.headers import normalize_header
 from secretariat.importing.matcher import match_columns
@@ -82,17 +81,9 @@ class ColumnProposal(NamedTuple):
 
 
 def propose_columns(
-    headers: Sequence[str],
-    rows: Sequence[Sequence[str]],
-    fields: Sequence[ImportField],
-    hints: Sequence[ImportField] = (),
-    refine: Callable[[list[ImportColumn]], None] | None = None,
+    headers: Sequence[str], rows: Sequence[Sequence[str]], fields: Sequence[ImportField]
 ) -> ColumnProposal:
-    """Match the columns of a table. ``hints`` are fields that ``refine`` looks at, but that are not imported."""
+    """Match the columns of a table with the fields to import."""
     sample = rows[:SAMPLE_ROW_COUNT]
-    offered = {field.key for field in fields}
     marked = [_REVERSING_MARKS.sub(" qualified ", header) for header in headers]
-    matches = match_columns(marked, sample, (*fields, *hints), refine)
-    return ColumnProposal(
-        headers, sample, fields, [match if match.key in offered else ColumnMatch() for match in matches]
-    )
+    return ColumnProposal(headers, sample, fields, match_columns(marked, sample, fields))

@@ -15,7 +15,6 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from datetime import date
 from email.message import EmailMessage
-from functools import partial
 from pathlib import Path
 from pkgutil import resolve_name
 from random import Random
@@ -32,7 +31,6 @@ from sqlalchemy import func, select
 import secretariat.features.bank.reading.sandboxed_statement_reader
 import secretariat.features.dues.service.declared_headcounts
 import secretariat.features.events.service.participant_import
-import secretariat.features.grants.service
 import secretariat.features.member_import.service
 import secretariat.formats.bounce_parser
 import secretariat.formats.eml_reader
@@ -56,7 +54,6 @@ from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.evoting.rules.import_analysis import preview_vote_import
 from secretariat.features.evoting.rules.import_preview import VoteImportOptions
 from secretariat.features.evoting.service import EvotingService
-from secretariat.features.grants.service import GrantsService
 from secretariat.features.members.models import Membership
 from secretariat.features.newsletter.service import NewsletterService, UnknownReaderError
 from secretariat.formats.sandboxed_readers import open_list_file, open_table, open_votes
@@ -77,7 +74,6 @@ from tests.helpers.services import tickets_sample
 from tests.helpers.services.dues_sample import prepare
 from tests.helpers.services.evoting_sample import FILES, load_sample_votes, prepare_evoting
 from tests.helpers.services.evoting_sample import parse_vote_file as read_votes
-from tests.helpers.services.grants import granted
 from tests.helpers.services.import_files import create_association
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.stress_rounds import rounds
@@ -272,15 +268,6 @@ def _prepare_ticket_import(app: Application) -> ImportCase:
     return "\n".join((tickets_sample.HELLOASSO, *tickets_sample.TWELVE_TICKETS[:4])), import_table
 
 
-def _prepare_expense_import(app: Application) -> ImportCase:
-    create_association(app)
-    table = (
-        "Date;Compte;Libellé;Réalisé 2026;Prévu\n12/03/2026;641;Salaires;1 000,50;900\n"
-        "01/04/2026;6132;Loyer;300;\n;;;1 300,50;900\n;756;Cotisations;9;9\n"
-    )
-    return table, partial(app.service(GrantsService).import_expenses, granted(app))
-
-
 def _prepare_headcount_import(app: Application) -> ImportCase:
     prepare(app)
     table = "N° adhérent;Nom;Effectif\n;atelier brume;30\n2;;10 salariés\n;Inconnue;5\n;Nacelle;6\n"
@@ -291,7 +278,6 @@ def _prepare_headcount_import(app: Application) -> ImportCase:
 
 TABLE_IMPORTS = {
     secretariat.features.events.service.participant_import: _prepare_ticket_import,
-    secretariat.features.grants.service: _prepare_expense_import,
     secretariat.features.dues.service.declared_headcounts: _prepare_headcount_import,
 }
 

@@ -14,7 +14,6 @@ import secretariat.features.association.export_archive
 import secretariat.features.association.export_service
 import secretariat.features.association.ui.image_field
 import secretariat.features.closing.documents.accountant_archive
-import secretariat.features.grants.dossier_files
 import secretariat.features.mail.message_spool
 import secretariat.features.reports.ui.photo_line
 import secretariat.formats.bounce_parser
@@ -135,7 +134,6 @@ EXEMPT_MODULES = {
     secretariat.pdf.writer: "pictures drawn anew when they were chosen",
     secretariat.formats.facturx_xml_writer: "writes XML, and reads none",
     secretariat.startup.selftest: "PDFs written here",
-    secretariat.features.grants.dossier_files: "writes an archive, and reads none",
     secretariat.ui.theme: "the program's own fonts",
     secretariat.features.association.ui.image_field: "pictures drawn anew when they were chosen",
 }

@@ -25,7 +25,6 @@ from tests.helpers.past.readers import (
     DAY_READERS,
     READERS,
     read_deposit_slip,
-    read_grant_figures,
     read_receipts,
     read_report,
 )
@@ -82,7 +81,7 @@ def test_the_running_season_keeps_its_names_when_the_next_has_others(sample: Pas
 def test_a_season_that_has_ended_keeps_its_towns_and_areas_after_a_move(sample: PastSample) -> None:
     sample.set_address("Anne", "2 rue du Port", "79000", "Niort")
     sample.go_to(OCTOBER)
-    check_stable(sample, [read_report, read_grant_figures], [move_to_mazamet])
+    check_stable(sample, [read_report], [move_to_mazamet])
 
 
 @pytest.mark.parametrize("sample", [MemberKind.PERSONS], indirect=True)

@@ -22,9 +22,6 @@ from secretariat.features.dues.models import Scale
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.rows.events import AttendanceListRow
-from secretariat.features.grants.commands import SaveActionBudget
-from secretariat.features.grants.rules import GrantDocumentKind, GrantStepKind
-from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.ledger.commands import (
     RecordRefund,
@@ -35,7 +32,7 @@ from secretariat.features.ledger.commands import (
     SplitDraft,
     WaiveClaim,
 )
-from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind, PaymentMethod
+from secretariat.features.ledger.rules.kinds import CategoryKind, PaymentMethod
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import HoldReason, MessageState
 from secretariat.features.meetings.commands import RecordPresence
@@ -49,7 +46,7 @@ from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.press.service import PressService
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
-from tests.helpers.services import charters, event_tickets, grants, mail_sample, press, voting_elections
+from tests.helpers.services import charters, event_tickets, mail_sample, press, voting_elections
 from tests.helpers.services.association import image
 from tests.helpers.services.bank_sample import import_bank_lines
 from tests.helpers.services.board_sample import prepare_board
@@ -136,14 +133,6 @@ def test_accounts_bank_and_budgets(app: Application) -> None:
     ledger.save_accounts([SaveAccount(name="Compte courant")])
     ledger.delete_account(ledger.save_account(SaveAccount(name="Livret")))
     ledger.delete_category(ledger.save_category(SaveFinanceCategory(name="Partitions", kind=CategoryKind.EXPENSE)))
-
-    amounts = {grants.category_id(app, CategoryKey.GRANTS): Decimal(500)}
-    service = app.service(GrantsService)
-    grant_id = grants.asked(app)
-    service.attach_contents(grant_id, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, [("bail.png", image())])
-    service.remove_file(service.detail(grant_id).files[0].id)
-    service.save_budget(SaveActionBudget(subsidy_id=grant_id, year=2026, amounts=amounts))
-    service.copy_last_year_budget(grants.asked(app, year_from=2027))
 
 
 def test_users_signatures_and_photos(app: Application, tmp_path: Path) -> None:

@@ -28,7 +28,6 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.documents.badges import write_badges
 from secretariat.features.evoting.rules.voter_list_export import VotingTool
 from secretariat.features.evoting.service import EvotingService
-from secretariat.features.grants.service import GrantsService
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.templates import build_template_sample, list_letter_templates
@@ -112,7 +111,6 @@ PAPERS: dict[str, Callable[[Application, Path], object]] = {
     "minute book.pdf": lambda app, file: app.minute_book.print_minute_book(file),
     "officers.pdf": lambda app, file: app.committees.print_officers(file, LAST_DAY),
     "hours annex.pdf": lambda app, file: app.service(VolunteeringService).print_hours_annex(file, YEAR),
-    "grant.zip": lambda app, file: app.service(GrantsService).save_dossier(1, file),
     "label.pdf": lambda app, file: app.service(ProjectsService).print_certificate(find_project(app), file),
     "signatories.html": lambda app, file: app.service(ChartersService).export_public_list(1, file),
 }

@@ -55,7 +55,6 @@ import secretariat.features.closing.service
 import secretariat.features.dashboard.handover
 import secretariat.features.evoting.service
 import secretariat.features.evoting.ui.export_import_dialog
-import secretariat.features.grants.service
 import secretariat.features.grants.ui.files_dialog
 import secretariat.features.invoices.service
 import secretariat.features.mail.sent_mail_log
@@ -147,7 +146,6 @@ OPENERS = {
     secretariat.db.engines: "a file that does not exist yet",
     secretariat.db.backup_restore: "a file that nobody has open",
     secretariat.db.checksum: "a new copy; the file itself only in another process",
-    secretariat.features.grants.service: "a new file, made by replacing",
     secretariat.features.evoting.service: "a new file of voters, put in its place when it is whole",
     secretariat.core.draft_storage: "the drafts of the workstation",
     secretariat.core.error_trace: "the logs of this computer",

@@ -17,6 +17,7 @@ from secretariat.db.journal_actions import JournalAction
 from secretariat.db.missing_actions import MissingActionsReport
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.importing.headcount_spreadsheet import HEADCOUNT_FIELDS
 from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute
 from secretariat.features.dues.rows.deposits import PaymentBatchLine
 from secretariat.features.dues.ui.activity_prices_dialog import ActivityPricesDialog, open_activities_dialog
@@ -37,8 +38,6 @@ from secretariat.features.events.ui.participant_import.dialog import Participant
 from secretariat.features.events.ui.shared.event_picker import WhichEventDialog
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
-from secretariat.features.grants.expense_import import propose_expense_columns
-from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
 from secretariat.features.grants.ui.files_dialog import GrantFilesDialog
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog
@@ -76,6 +75,7 @@ from secretariat.features.members_tab.ui.unmerge_dialog import UnmergeDialog, op
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.privacy.ui.erasure_dialog import ErasureDialog, open_erasure_dialog
 from secretariat.features.related_members.ui import RelatedVotersDialog
+from secretariat.importing.proposal import propose_columns
 from secretariat.importing.ui.column_dialog import ColumnReviewDialog
 from secretariat.startup.ui.about_dialog import AboutDialog
 from secretariat.startup.ui.main_window import MainWindow
@@ -100,7 +100,7 @@ from tests.helpers.discovery import (
     find_subclasses,
 )
 from tests.helpers.ui import registration_forms
-from tests.helpers.ui.grants import grants
+from tests.helpers.ui.grants import open_grant_files
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.mail_page import write_to
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -262,8 +262,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     RelatedVotersDialog: on_meeting(lambda page, _detail: page.record_actions.open_step_tool(MeetingStep.ROLL)),
     FormDialog: on_members(lambda actions, _rows: actions.change_state()),
     MemberConflictDialog: open_conflict_dialog,
-    GrantDossierDialog: lambda window: grants(window, 5).open_dossier(),
-    GrantFilesDialog: lambda window: grants(window, 1).open_files(),
+    GrantFilesDialog: open_grant_files,
     TimelineEntryDialog: on_members(
         lambda actions, rows: actions.page.note_actions.open_line(
             next(line for row in rows for line in actions.page.app.overview.load_record(row.id).journal if line.note)
@@ -330,7 +329,11 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     ParticipantImportDialog: registration_forms.open_pasted_list,
     ColumnReviewDialog: opened_by(
         lambda window: ColumnReviewDialog(
-            window, window.context, "frais.csv", propose_expense_columns(["Libellé", "Payé"], [["Eau", "1"]]), print
+            window,
+            window.context,
+            "a.csv",
+            propose_columns(["Effectif"], [["1"]], HEADCOUNT_FIELDS),
+            print,
         )
     ),
     WhichEventDialog: registration_forms.open_event_chooser,

@@ -45,7 +45,8 @@ EXPECTED_TENSES = {
     "voted_on": DateTense.PAST,
     "deposit_from": DateTense.COMING,
     "closes_on": DateTense.COMING,
-    "done_on": DateTense.PAST,
+    **dict.fromkeys(("done_on", "decided_on", "reported_on", "given_up_on"), DateTense.PAST),
+    **dict.fromkeys(("report_due_on", "task_due_on"), DateTense.COMING),
     "died_on": DateTense.PAST,
     "left_on": DateTense.EITHER,  # a departure may be planned
     "withdrawn_on": DateTense.PAST,

@@ -109,7 +109,7 @@ def _write_letter(app: Application) -> None:
 
 def _apply_for_grant(app: Application) -> None:
     app.service(GrantsService).save_grant(
-        SaveGrant(funder="Ville de Niort", action="Cafés du port", asked=Decimal(9_000), year_from=_today(app).year)
+        SaveGrant(funder="Ville de Niort", purpose="Cafés du port", asked=Decimal(9_000), year_from=_today(app).year)
     )
 
 

@@ -10,8 +10,6 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.core.routes import Route, YearReportRoute
 from secretariat.features.charters.routes import ChartersRoute
-from secretariat.features.grants.routes import GrantsRoute
-from secretariat.features.grants.ui.grant_detail_cards import GrantDossierCard
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button
@@ -29,18 +27,6 @@ def show_page_at_size(window: MainWindow, route: Route, size: tuple[int, int]) -
     window.go_to(route)
     settle(window)
     return window.current_page()
-
-
-def test_documents_of_a_grant_dossier_wrap_to_the_height_that_they_need(demo_window: MainWindow, qtbot: QtBot) -> None:
-    card = show_page_at_size(demo_window, GrantsRoute(5), LAPTOP).findChild(GrantDossierCard)
-
-    def is_whole() -> bool:
-        lines = [line for line in card.entries.lines() if line.isVisible()]
-        return len({line.height() for line in lines}) > 1 and all(
-            line.height() >= line.heightForWidth(line.width()) for line in lines
-        )
-
-    until(demo_window, is_whole, qtbot)
 
 
 def test_a_low_window_keeps_the_button_of_a_signature(demo_window: MainWindow, qtbot: QtBot) -> None:

@@ -1,4 +1,4 @@
-"""Track grants from the application to the final payment."""
+"""Keep the list of grants, with their payments, deadlines and files."""
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
@@ -6,9 +6,9 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "committees", "dues", "ledger", "meetings", "members", "reports", "tasks"),
+    depends_on=("association", "dues", "ledger", "members", "reports"),
     permission=Permission.MONEY,
     is_optional=True,
     title=N_("Grants"),
-    summary=N_("Follow your applications, their expenses and their deadlines."),
+    summary=N_("Follow your applications, their payments and their deadlines."),
 )

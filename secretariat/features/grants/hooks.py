@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.features.association.hookspecs import FINANCIAL_YEAR_CHANGES
 from secretariat.features.grants import FEATURE
 from secretariat.features.grants.routes import GrantsRoute, NewGrantRoute
-from secretariat.hookspecs.database import NOTICES
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
@@ -22,11 +20,6 @@ if TYPE_CHECKING:
     from secretariat.ui.page_base import Page
 
 
-@NOTICES.implement(FEATURE, order=70)
-def _iter_notices(unit: WriteUnit) -> Iterator[str]:
-    yield from unit.session.info.get("grant_notices", ())
-
-
 @FINANCIAL_YEAR_CHANGES.implement(FEATURE)
 def _follow_financial_years(unit: WriteUnit) -> None:
     from secretariat.features.grants.awards import follow_financial_years
@@ -35,16 +28,15 @@ def _follow_financial_years(unit: WriteUnit) -> None:
 
 
 def _count_near_deadlines(app: Application) -> int:
-    from secretariat.features.grants.rules import NEAR_DAYS
     from secretariat.features.grants.service import GrantsService
 
-    return len(app.service(GrantsService).deadlines(NEAR_DAYS))
+    return app.service(GrantsService).count_near_deadlines()
 
 
 def _load_page() -> Callable[[UiContext], Page]:
-    from secretariat.features.grants.ui.view import GrantsView
+    from secretariat.features.grants.ui.page import GrantsPage
 
-    return GrantsView
+    return GrantsPage
 
 
 PAGES.add(
@@ -66,12 +58,12 @@ def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
             title=N_("Grants"),
-            keywords=N_("grants funders convention financial account dossier cerfa"),
+            keywords=N_("grants funders payments agreement report"),
             icon="folder",
             route=GrantsRoute(),
         ),
         PaletteCommand(
-            title=N_("New grant application"),
+            title=N_("New grant"),
             keywords=N_("grants funders ask"),
             icon="folder",
             route=NewGrantRoute(),

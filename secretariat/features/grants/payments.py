@@ -1,121 +1,119 @@
-"""Record in the ledger the payments that a funder makes for a grant."""
+"""Correct or delete a grant's payment, which is a transaction of the ledger."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import date
+from dataclasses import replace
 from decimal import Decimal
 
 from sqlalchemy import select
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_money
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.grants.awards import load_grant_receivables
+from secretariat.features.grants.awards import keep_given_up, load_grant_receivables
+from secretariat.features.grants.commands import CorrectGrantPayment
+from secretariat.features.grants.queries import load_grant
 from secretariat.features.grants.rows import GrantRow
+from secretariat.features.ledger.bank_matches import release_lines
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
-from secretariat.features.ledger.duplicates import check_not_duplicate_payment
-from secretariat.features.ledger.models import GrantReceivable, Split, Transaction
-from secretariat.features.ledger.mutations import replace_splits
+from secretariat.features.ledger.models import Split, Transaction
+from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.recording import record_transaction
-from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.ledger.recording import record_transaction, withdraw_transaction
+from secretariat.features.ledger.rules.kinds import CategoryKey
 
 
-def record_grant_payment(
-    unit: WriteUnit,
-    row: GrantRow,
-    transaction_id: int | None,
-    account_id: int | None,
-    amount: Decimal,
-    on: date,
-    *,
-    is_another: bool,
-) -> int:
-    """Make a new or existing transaction pay a grant, oldest year first, and return its id.
-
-    Raises ``UserError`` for a change to a transaction that holds something else too, or was seen on a statement.
-    """
-    receivables = load_grant_receivables(unit, row)
-    existing = None if transaction_id is None else unit.get(Transaction, transaction_id)
-
-    # The payment replaces what already pays this grant, or else the income in the category of grants.
-    splits = unit.session.scalars(select(Split).filter_by(transaction_id=transaction_id)).all()  # none if it is new
-    grant_splits = [split for split in splits if split.receivable_id in {receivable.id for receivable in receivables}]
-    replaced = grant_splits or [split for split in splits if split.category_id == receivables[0].finance_category_id]
-    drafts = [
+def correct_payment(unit: WriteUnit, command: CorrectGrantPayment) -> None:
+    """Change the amount, date or grant of a payment; the rest of its transaction stays. Raises ``UserError``."""
+    transaction = unit.load(Transaction, command.transaction_id, command.version)
+    own_splits, other_splits = _divide_splits(unit, transaction.id, command.former_subsidy_id)
+    kept = tuple(
         SplitDraft(split.amount, split.receivable_id, split.category_id, split.account_id, split.event_id)
-        for split in splits
-        if split not in replaced
-    ]
-    is_shared = bool(drafts)
-    drafts += _allocate_payment(unit, amount, receivables, grant_splits)
+        for split in other_splits
+    )
 
-    if existing is None:
-        new = SaveTransaction(
-            paid_on=on,
-            splits=tuple(drafts),
-            account_id=account_id,
-            description=row.title,
-            payer=row.funder,
-            is_another=is_another,
-        )
-        return record_transaction(unit, new).id
-
-    if not grant_splits:
-        share = Transaction(id=existing.id, amount=amount, paid_on=on)
-        check_not_duplicate_payment(unit, share, [receivables[0].id], is_another=is_another)
-
-    _update_payment(unit, existing, replaced, amount=amount, on=on, account_id=account_id, is_shared=is_shared)
-    replace_splits(unit, existing, drafts)
-    return existing.id
-
-
-def _update_payment(
-    unit: WriteUnit,
-    payment: Transaction,
-    replaced_splits: Sequence[Split],
-    *,
-    amount: Decimal,
-    on: date,
-    account_id: int | None,
-    is_shared: bool,
-) -> None:
-    """Change a transaction's amount, date and account if they differ. Raises ``UserError`` if it cannot change."""
-    # A transaction without an account is not given one.
-    if not payment.account_id or not account_id:
-        account_id = payment.account_id
-
-    old_amount = sum(split.amount for split in replaced_splits)
-    if (amount, on, account_id) == (old_amount, payment.booked_on, payment.account_id):
+    category_id = load_category_id(unit.session, CategoryKey.GRANTS)
+    income = SplitDraft(command.amount, category_id=category_id, event_id=own_splits[0].event_id)
+    correction = SaveTransaction(
+        id=transaction.id,
+        paid_on=command.paid_on,
+        splits=(*kept, income),
+        account_id=transaction.account_id,
+        description=transaction.description,
+        party_id=transaction.party_id,
+        payer=transaction.payer,
+        method=transaction.method,
+        cheque_number=transaction.cheque_number,
+        bank=transaction.bank,
+        note=transaction.note,
+    )
+    if command.subsidy_id is None:
+        record_transaction(unit, correction)
         return
 
-    check_changeable(unit, payment, is_shared=is_shared)
-    payment.amount = amount
-    payment.paid_on = on
-    payment.booked_on = on
-    payment.account_id = account_id
+    grant = load_grant(unit.session, command.subsidy_id)
+    if command.former_subsidy_id not in (None, grant.id) and not kept:
+        correction = _rename_after_grant(unit, correction, command.former_subsidy_id, grant)
+    with keep_given_up(unit, grant):
+        settlements = _allocate(unit, grant, command.amount, own_splits)
+        record_transaction(unit, replace(correction, splits=(*kept, *settlements)))
 
 
-def _allocate_payment(
-    unit: WriteUnit, amount: Decimal, receivables: Sequence[GrantReceivable], replaced_splits: Sequence[Split]
-) -> list[SplitDraft]:
-    """Split an amount among receivables in order, as if the replaced splits had not paid them."""
+def _rename_after_grant(
+    unit: WriteUnit, correction: SaveTransaction, former_subsidy_id: int, grant: GrantRow
+) -> SaveTransaction:
+    """Replace the payer and the label that a transaction took from the wrong grant."""
+    former = load_grant(unit.session, former_subsidy_id)
+    if correction.payer == former.funder:
+        correction = replace(correction, payer=grant.funder)
+    if correction.description.startswith(former.purpose):
+        correction = replace(correction, description=grant.title)
+    return correction
+
+
+def _allocate(unit: WriteUnit, grant: GrantRow, amount: Decimal, replaced: Sequence[Split]) -> list[SplitDraft]:
+    """Split an amount among a grant's years, oldest first, as if the replaced splits had not paid them."""
     drafts = []
     left = amount
-    for receivable in receivables:
+    for receivable in load_grant_receivables(unit, grant.id):
         owed, paid = load_amount_and_paid(unit.session, receivable.id)
-        freed = sum(split.amount for split in replaced_splits if split.receivable_id == receivable.id)
+        freed = sum(split.amount for split in replaced if split.receivable_id == receivable.id)
         part = min(left, owed - paid + freed)
         if part > 0:
             drafts.append(SplitDraft(part, receivable.id))
             left -= part
+
+    if left:
+        message = N_("Only {left} remains to be received. Correct this payment or the amount granted.")
+        raise ValidationError({"amount": UserError(message, left=format_money(amount - left, grant.currency))})
     return drafts
 
 
-def check_changeable(unit: WriteUnit, transaction: Transaction, *, is_shared: bool) -> None:
-    """Raise ``UserError`` unless a transaction is simple enough to be changed from a grant."""
-    is_followed = unit.session.scalar(select(Transaction.id).filter_by(payment_id=transaction.id).limit(1))
-    is_cheque = transaction.number and transaction.method is PaymentMethod.CHEQUE
-    if is_shared or is_followed or is_cheque or transaction.is_cleared or transaction.payment_id:
-        raise UserError(N_("This transaction is cleared, numbered or split. Edit it in “Accounts”, “Transactions”."))
+def withdraw_payment(unit: WriteUnit, transaction_id: int, subsidy_id: int | None) -> None:
+    """Delete a payment's transaction, or cancel it if it is numbered. Raises ``UserError`` if it pays anything else."""
+    _own_splits, other_splits = _divide_splits(unit, transaction_id, subsidy_id)
+    if other_splits:
+        raise UserError(N_("This transaction also pays something else. Edit it in Accounts › Transactions."))
+
+    release_lines(unit, [transaction_id])
+    withdraw_transaction(unit, {"id": transaction_id})
+
+
+def _divide_splits(unit: WriteUnit, transaction_id: int, subsidy_id: int | None) -> tuple[list[Split], list[Split]]:
+    """Return a transaction's splits that pay a grant, or without one those in the category of grants, then the others.
+
+    Raises ``NotFoundError`` if there is none of the first kind.
+    """
+    splits = unit.session.scalars(select(Split).filter_by(transaction_id=transaction_id).order_by(Split.id)).all()
+    if subsidy_id is None:
+        category_id = load_category_id(unit.session, CategoryKey.GRANTS)
+        own_splits = [split for split in splits if split.category_id == category_id]
+    else:
+        receivable_ids = {receivable.id for receivable in load_grant_receivables(unit, subsidy_id)}
+        own_splits = [split for split in splits if split.receivable_id in receivable_ids]
+
+    if not own_splits:
+        raise NotFoundError(N_("This payment no longer exists. Open the grant again."))
+    return own_splits, [split for split in splits if split not in own_splits]

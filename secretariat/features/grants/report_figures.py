@@ -14,10 +14,10 @@ from secretariat.core.locale_formatting import format_list, format_short_money, 
 from secretariat.features.association.queries import load_association
 from secretariat.features.grants import FEATURE
 from secretariat.features.grants.models import Grant
-from secretariat.features.grants.queries.book import load_grant_income
-from secretariat.features.grants.queries.grants import load_grants
+from secretariat.features.grants.queries import load_grant_income
 from secretariat.features.grants.routes import GrantsRoute
-from secretariat.features.grants.rows import GrantIncomeRow
+from secretariat.features.grants.rows import GrantPaymentRow
+from secretariat.features.grants.rules import AidType
 from secretariat.features.ledger.queries.financial_report import load_category_totals
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
@@ -36,24 +36,19 @@ _OTHER_FUNDERS_ID = 0  # in the key of the figure for the income that is tied to
 _RECEIVED = N_("Grants received: the payments received during the period, whichever year they were granted for.")
 
 
-def _load_received(session: Session, span: AccountingPeriod) -> list[GrantIncomeRow]:
-    """Load the public money received in a period, named by funder and grant where it is tied to one.
-
-    If the period has a payment from an earlier version, which is in no account, income tied to no grant is left out:
-    it may be the same money.
-    """
-    rows = {row.id: row for row in load_grants(session, span.last_on)}
-    income = [payment for payment in load_grant_income(session) if span.contains(payment.on)]
-    has_memo = any(payment.account_id is None and payment.payment_id is None for payment in income)
+def _load_received(session: Session, span: AccountingPeriod) -> list[GrantPaymentRow]:
+    """Load the public money received in a period. What is linked to no grant is named by its payer and its label."""
+    public_ids = set(session.scalars(select(Grant.id).filter_by(aid=AidType.MONEY)))
 
     received = []
-    for payment in income:
-        row = None if payment.subsidy_id is None else rows.get(payment.subsidy_id)
-        if row is None:
-            if not has_memo:
-                received.append(replace(payment, name=payment.name or _("Other funders")))
-        elif row.aid.is_counted:
-            received.append(replace(payment, name=row.funder, description=row.title))
+    for payment in load_grant_income(session):
+        if not span.contains(payment.paid_on):
+            continue
+        if not payment.grant:
+            funder = payment.payer or _("Other funders")
+            received.append(replace(payment, funder=funder, grant=payment.description))
+        elif payment.subsidy_id in public_ids:
+            received.append(payment)
     return received
 
 
@@ -62,10 +57,10 @@ def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
     received = _load_received(context.session, span)
     lines = {
         receipt: FigureSourceLine(
-            join_details(receipt.name, receipt.description),
+            join_details(receipt.funder, receipt.grant),
             "subsidy" if receipt.subsidy_id else None,
             receipt.subsidy_id,
-            receipt.on,
+            receipt.paid_on,
             to_hundredths(receipt.amount),
         )
         for receipt in received
@@ -84,26 +79,26 @@ def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
 
     funder_ids = dict(context.session.execute(select(Grant.id, Grant.funder_id)).all())
 
-    def get_funder_id(receipt: GrantIncomeRow) -> int:
+    def get_funder_id(receipt: GrantPaymentRow) -> int:
         if receipt.subsidy_id is None:
             return _OTHER_FUNDERS_ID
         return funder_ids.get(receipt.subsidy_id, _OTHER_FUNDERS_ID)
 
     for funder_id, receipts in group_by_key(received, get_funder_id).items():
-        name = _("Other funders") if funder_id == _OTHER_FUNDERS_ID else receipts[0].name
+        name = _("Other funders") if funder_id == _OTHER_FUNDERS_ID else receipts[0].funder
         yield build_sum_figure(f"funder:{funder_id}", (lines[receipt] for receipt in receipts), name=name)
 
 
 def list_funders(context: ReportContext, span: AccountingPeriod) -> str:
     """List the funders who paid in a period, the largest first, with the amounts received and what they were for."""
     received = _load_received(context.session, span)
-    by_funder = group_by_key(received, lambda receipt: receipt.name)
+    by_funder = group_by_key(received, lambda receipt: receipt.funder)
     currency = load_association(context.session).currency
     totals = {funder: sum((receipt.amount for receipt in paid), Decimal(0)) for funder, paid in by_funder.items()}
 
     entries = []
     for funder in sorted(totals, key=lambda funder: totals[funder], reverse=True):
-        purposes = dict.fromkeys(receipt.description for receipt in by_funder[funder] if receipt.description)
+        purposes = dict.fromkeys(receipt.grant for receipt in by_funder[funder] if receipt.grant)
         entries.append(
             format_entry(funder, format_short_money(totals[funder], currency), note=format_list(list(purposes)))
         )
@@ -119,21 +114,6 @@ REPORT_CONTRIBUTION = ReportContribution(
             N_("Grants received as a share of all the income of the period."),
             FigureUnit.RATE,
             FigureUnit.MONEY,
-        ),
-        "funding": Indicator(
-            ReportCard.MONEY,
-            N_("Share of grants"),
-            N_("Grants received as a share of grants plus dues. Other income is not included."),
-            FigureUnit.RATE,
-            FigureUnit.MONEY,
-            is_retired=True,
-        ),
-        "budget": Indicator(
-            ReportCard.MONEY,
-            N_("Expenses of funded actions"),
-            N_("Total of the year’s expenses linked to grants, each counted once. Other expenses are not included."),
-            FigureUnit.MONEY,
-            is_retired=True,
         ),
         "funder": Indicator(ReportCard.FUNDERS, N_("Grants received"), _RECEIVED, FigureUnit.MONEY),
     },

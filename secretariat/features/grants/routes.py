@@ -16,6 +16,6 @@ class GrantsRoute(Route):
 
 
 class NewGrantRoute(GrantsRoute):
-    """Open the form for a new grant application."""
+    """Open the form for a new grant."""
 
     permission = Permission.MONEY

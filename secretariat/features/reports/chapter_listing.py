@@ -34,8 +34,6 @@ _WORKING_FIGURES = frozenset(
         "resolutions",
         "called",
         "collection",
-        "funding",
-        "budget",
         "enrolled",
     }
 )

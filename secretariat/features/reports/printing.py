@@ -1,4 +1,4 @@
-"""Assemble a report for printing, and render it as a PDF for an assembly or a funder."""
+"""Assemble a report for printing, and render it as a PDF for an assembly."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _, document_language, for_document
+from secretariat.core.i18n import _, for_document
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association
@@ -22,16 +22,6 @@ from secretariat.features.reports.text import format_report_file_name
 
 if TYPE_CHECKING:
     from secretariat.features.reports.documents import AnnualReportDocument
-
-
-@document_language()
-def render_frozen_report(session: Session, year: int) -> tuple[str, bytes] | None:
-    """Return the file name and PDF of the frozen report on the whole season starting in ``year``, or None."""
-    version = report_versions.find_official_version(session, year)
-    if version is None or version.frozen_at is None:
-        return None
-    report = report_versions.load_frozen_report(session, version)
-    return format_report_file_name(report), _render_pdf(build_printed_report(session, version.frozen_at, report))
 
 
 def load_report_chapters(session: Session, now: datetime, report: AnnualReport) -> tuple[ReportChapterRow, ...]:
@@ -49,18 +39,13 @@ def build_printed_report(session: Session, now: datetime, report: AnnualReport) 
     return build_report_document(for_document(report), load_report_chapters(session, now, report), detail, logo)
 
 
-def _render_pdf(document: AnnualReportDocument) -> bytes:
-    from secretariat.features.reports.documents import write_report_pdf
-
-    pdf = BytesIO()
-    write_report_pdf(pdf, document)
-    return pdf.getvalue()
-
-
 def store_meeting_report(unit: WriteUnit, meeting: Meeting, report: AnnualReport) -> None:
     """Store a report's PDF as the meeting's activity report, adding that document if it is not announced."""
+    from secretariat.features.reports.documents import write_report_pdf
+
     session = unit.session
-    pdf = _render_pdf(build_printed_report(session, unit.now, report))
+    pdf = BytesIO()
+    write_report_pdf(pdf, build_printed_report(session, unit.now, report))
 
     document = find_report_document(session, meeting.id)
     if document is None:
@@ -69,7 +54,7 @@ def store_meeting_report(unit: WriteUnit, meeting: Meeting, report: AnnualReport
         document = MeetingDocument(meeting_id=meeting.id, position=position, title=_("Activity report"))
 
     file_name = format_report_file_name(report)
-    document.digest = store_attachment(session, pdf, file_name=file_name, media_type="application/pdf")
+    document.digest = store_attachment(session, pdf.getvalue(), file_name=file_name, media_type="application/pdf")
     document.file_name = file_name
     document.state = DocumentState.ATTACHED
     unit.add(document)

@@ -149,17 +149,15 @@ def _create_demo_notes(demo: DemoContext) -> None:
 
 @DEMO_STEPS.implement(FEATURE, order=82)
 def _create_demo_objectives(demo: DemoContext) -> None:
-    """Create three objectives and their tasks, assigned in turn to the board's members; funded tasks already exist."""
+    """Create three objectives and their tasks, assigned in turn to the board's members."""
     today = demo.today
     notes = demo.app.notes
     assignees = cycle(demo.board.people)
-    existing_ids = {task.text: task.id for task in notes.tasks()}
 
     for objective in _OBJECTIVES:
         for task in objective.tasks:
             notes.save_task(
                 SaveTask(
-                    id=existing_ids.get(task.text),
                     text=task.text,
                     due_on=today + timedelta(days=task.days_to_deadline),
                     assignee=next(assignees).name,

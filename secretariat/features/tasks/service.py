@@ -256,11 +256,9 @@ class NotesService(PartyFileActions):
             task.is_dropped = False
 
     def remove_task(self, task_id: int) -> None:
-        """Delete a task. Raises ``UserError`` if it does not exist, or if a grant funds it."""
+        """Delete a task. Raises ``NotFoundError`` if it is gone."""
         with self._store.write(N_("Task removed")) as unit:
-            task = unit.get(Task, task_id)
-            message = N_("“{name}” cannot be deleted, because it has grants or expenses. Mark it as dropped instead.")
-            unit.delete(task, while_used=UserError(message, name=task.text))
+            unit.delete(unit.get(Task, task_id))
 
     def edit_objective(self, command: EditObjective) -> None:
         """Change an objective. Raises ``ValidationError`` if another one has the same title."""

@@ -16,7 +16,6 @@ _TEXT_LEFT = 26
 _AVATAR_TEXT_LEFT = 42
 _MIN_TITLE_WIDTH = 90
 _PADDING = 2  # above and below an entry, for its focus ring
-_WRAPPED = int(Qt.TextFlag.TextWordWrap)
 
 
 class FactButton(QAbstractButton):
@@ -204,70 +203,11 @@ class ListEntryButton(QAbstractButton):
         return pills
 
 
-class WrappedEntryButton(ListEntryButton):
-    """Paint an entry for a narrow card, wrapping its text instead of eliding it."""
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        policy = QSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
-        policy.setHeightForWidth(True)
-        self.setSizePolicy(policy)
-
-    def heightForWidth(self, width: int) -> int:
-        _title_rect, detail_rect = self._compute_text_rects(width)
-        return max(self.sizeHint().height(), detail_rect.bottom() + 1 + _PADDING)
-
-    def _compute_text_rects(self, width: int) -> tuple[QRect, QRect]:
-        """Return the rectangles of the title (beside the pills) and of the detail (below), less the focus inset."""
-        look = theme.current()
-        entry = self._entry
-        text_width = width - _TEXT_LEFT - 3 * _PADDING
-        title_width = max(40, text_width - _measure_pills(entry.pills) - 4 - 3 * _PADDING)
-
-        def measure_height(role: str, text: str, max_width: int) -> int:
-            if not text:
-                return 0
-            return QFontMetrics(look.font(role)).boundingRect(0, 0, max_width, 0, _WRAPPED, text).height()
-
-        title = QRect(_TEXT_LEFT, 2 * _PADDING, title_width, measure_height("bodym", entry.title, title_width))
-        detail_top = title.bottom() + 1 + _PADDING
-        return title, QRect(_TEXT_LEFT, detail_top, text_width, measure_height("small", entry.detail, text_width))
-
-    def paintEvent(self, event: QPaintEvent) -> None:
-        """Paint the icon, the badges, and the word-wrapped title and detail."""
-        look = theme.current()
-        entry = self._entry
-        ratio = self.devicePixelRatioF()
-        painter = QPainter(self)
-        _draw_focus_ring(painter, self)
-        inset = 3 * _PADDING if self.hasFocus() else 0
-        painter.translate(inset, 0)
-
-        painter.drawPixmap(0, 2 * _PADDING, icon_pixmap(entry.icon, entry.icon_tone, 16, ratio))
-        left = self.width() - 2 * inset - _measure_pills(entry.pills)
-        for pill in entry.pills:
-            painter.drawPixmap(QPoint(left, _PADDING), indicator_painting.pill_pixmap(pill, ratio, small=True))
-            left += indicator_painting.pill_size(pill, small=True).width() + 4
-
-        title, detail = self._compute_text_rects(self.width())
-        for role, token, text, rect in (
-            ("bodym", "accent_text" if self.underMouse() else "text", entry.title, title),
-            ("small", "text2", entry.detail, detail),
-        ):
-            painter.setFont(look.font(role))
-            painter.setPen(look.color(token))
-            painter.drawText(rect, _WRAPPED, text)
-        painter.end()
-
-
 class EntryList(QWidget):
     """Show a vertical list of entries, reusing its widgets from one record to the next."""
 
-    def __init__(
-        self, spacing: int = 6, parent: QWidget | None = None, *, line: type[ListEntryButton] = ListEntryButton
-    ) -> None:
+    def __init__(self, spacing: int = 6, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._line = line
         self._lines: list[ListEntryButton] = []
         self._box = QVBoxLayout(self)
         self._box.setContentsMargins(0, 0, 0, 0)
@@ -276,7 +216,7 @@ class EntryList(QWidget):
     def set_entries(self, entries: Sequence[ListEntry]) -> None:
         """Replace the entries shown."""
         while len(self._lines) < len(entries):
-            line = self._line()
+            line = ListEntryButton()
             self._lines.append(line)
             self._box.addWidget(line)
         for line, entry in zip(self._lines, entries, strict=False):

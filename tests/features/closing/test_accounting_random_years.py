@@ -24,7 +24,7 @@ from secretariat.features.closing.rows import AccountingDocumentKind
 from secretariat.features.closing.rules.errors import PeriodLockedError
 from secretariat.features.dues import commands
 from secretariat.features.events.commands.events import RegisterParticipant
-from secretariat.features.grants.commands import RecordGrantDecision, SaveGrant, SaveGrantInstalment
+from secretariat.features.grants.commands import SaveGrant
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
@@ -412,9 +412,8 @@ class Treasurer:
         service = self.app.service(GrantsService)
         day = self._choose_day()
         amount = self._choose_amount(5000)
-        command = SaveGrant(funder="Région", action=f"Action {amount}", asked=amount, year_from=day.year)
-        service.record_decision(
-            RecordGrantDecision(subsidy_id=service.save_grant(command), done_on=day, granted=amount)
+        service.save_grant(
+            SaveGrant(funder="Région", purpose=f"Action {amount}", year_from=day.year, granted=amount, decided_on=day)
         )
         open_on = (self.app.closing.locked_until() or date.min) + timedelta(days=1)
         self.notes.billed.append((max(day, open_on), amount))  # counted on the first day that is not locked
@@ -423,8 +422,8 @@ class Treasurer:
         row = self._choose_receivable(ReceivableKind.GRANT)
         day = self._choose_day()
         amount = min(row.balance, self._choose_amount(3000))
-        command = SaveGrantInstalment(subsidy_id=row.grant_id or 0, amount=amount, done_on=day, is_another=True)
-        self.app.service(GrantsService).save_instalment(command)
+        command = SaveTransaction(paid_on=day, splits=(SplitDraft(amount, row.id),), payer=row.name, is_another=True)
+        self.app.ledger.save_transaction(command)
         self._note(("grant", row.id), day, self.bank, amount)
 
     # Plain transactions

@@ -21,7 +21,6 @@ from secretariat.features.closing.rules.closing_dates import ClosingSettings, mo
 from secretariat.features.closing.rules.errors import PeriodLockedError
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.gifts.service import GiftsService
-from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.report_text import describe_basis
 from secretariat.features.ledger.rules.kinds import AccountingBasis, CategoryKey, PaymentMethod
 from secretariat.features.ledger.rules.periods import AccountingPeriod
@@ -188,7 +187,7 @@ def test_the_deadlines_of_grants_and_gifts_follow_the_closing(app: Application, 
 
     close_in_december(app, SHORT_YEAR)
 
-    assert grants.row(app, grant_id).report_due_on == date(2027, 6, 30)
+    assert grants.row(app, grant_id).report_deadline == date(2027, 6, 30)
     assert app.service(GiftsService).book(2026).declaration.deadline == date(2027, 5, 4)
 
 
@@ -198,14 +197,6 @@ def test_a_grant_awarded_before_the_change_is_earned_in_its_new_year(app: Applic
     close_in_december(app, SHORT_YEAR)
 
     assert app.ledger.report(2027, AccountingBasis.ACCRUAL).income == 500
-
-
-def test_a_grant_for_a_long_year_is_renewed_for_the_year_after(app: Application, anne: int) -> None:
-    close_in_december(app, LONG_YEAR)
-
-    renewed_id = app.service(GrantsService).renew_grant(grants.asked(app))
-
-    assert grants.row(app, renewed_id).years == "2028"
 
 
 def test_an_assembly_votes_on_a_seasons_activity_and_a_financial_years_accounts(app: Application, anne: int) -> None:

@@ -77,8 +77,6 @@ TABLES_OUTSIDE_THE_ACCOUNTS = {
     "event_option",
     "registration",
     "subsidy",
-    "subsidy_step",
-    "action_budget",
     "tax_receipt",
     "tax_receipt_line",
     "project",

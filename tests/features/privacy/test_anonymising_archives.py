@@ -12,7 +12,6 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.attachments import attachment
-from secretariat.features.grants.rules import GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import set_clock_date
@@ -43,7 +42,7 @@ def files_kept_by_law(app: Application, guest_id: int, tmp_path: Path) -> None:
     attendance_list = tmp_path / "présents.txt"
     attendance_list.write_text(GUEST, "utf-8")
     grant_id = granted(app)
-    app.service(GrantsService).attach_files(grant_id, GrantStepKind.REPORT, GrantDocumentKind.OTHER, [attendance_list])
+    app.service(GrantsService).attach_files(grant_id, [attendance_list])
 
 
 def list_stored_files(app: Application) -> set[str]:

@@ -21,7 +21,6 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
 from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, EventFields
 from secretariat.features.events.rules.events import EventKind, EventState, RegistrationState
-from secretariat.features.grants.queries.activity_figures import load_grant_year_figures
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.rules.agenda_titles import parse_report_year
@@ -33,8 +32,6 @@ from secretariat.features.reports.card_sentences import has_outdated_numbers
 from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.reports.models import ReportVersion
 from secretariat.features.reports.mutations import ReportFrozenError
-from secretariat.features.reports.printing import render_frozen_report
-from secretariat.features.reports.queries.headlines import load_frozen_headlines
 from secretariat.features.reports.rows import AnnualReport
 from secretariat.features.reports.rules import ReportCard
 from secretariat.features.tasks.models import Note
@@ -338,11 +335,6 @@ def test_a_frozen_report_keeps_its_figures_and_lists_those_that_changed_since(
     assert sentence_text(second, ReportCard.AREAS) == "Depuis l’antenne."
     assert app.reports.report(2026, number=1) == frozen.report
 
-    # Other features read the frozen figure or the current one, as they ask.
-    with app.store.read() as unit:
-        assert (load_frozen_headlines(unit.session, 2026) or {})["jobs"] == 12
-        assert render_frozen_report(unit.session, 2025) is None
-
 
 def test_a_year_that_has_not_begun_can_be_neither_read_nor_frozen(app: Application, firms: list[int]) -> None:
     with pytest.raises(UserError, match="n’a pas commencé"):
@@ -541,10 +533,6 @@ def test_a_report_frozen_before_its_year_ended_needs_a_new_version_to_be_attache
     app.reports.freeze(2026)
     clock.instant = now
 
-    with app.store.read() as unit:
-        assert load_frozen_headlines(unit.session, 2026) is None
-        assert render_frozen_report(unit.session, 2026) is None
-
     meeting = app.meetings.save_meeting(build_assembly())
     with pytest.raises(UserError, match="Créer une nouvelle version"):
         app.reports.attach_to_assembly(2026, meeting)
@@ -588,14 +576,12 @@ def test_anonymised_guests_are_still_counted_separately(app: Application, firms:
     assert app.reports.report(2026).value("people") == before
 
 
-def test_a_grant_dossier_and_the_report_count_the_same_attending_members(app: Application) -> None:
+def test_a_member_who_came_and_left_is_not_among_the_members_who_came(app: Application) -> None:
     party_ids = create_with_members(
         app, {}, {"state": State.RESIGNED, "left_on": date(2026, 7, 1), "state_since": date(2026, 7, 1)}
     )
     add_event(app, date(2026, 3, 5), [build_attendee(f"P{party_id}", party_id) for party_id in party_ids])
-    with app.store.read() as unit:
-        _is_frozen, figures = load_grant_year_figures(unit.session, 2026, app.store.clock.now())
-    assert figures["came"] == app.reports.report(2026).value("came") == 1
+    assert app.reports.report(2026).value("came") == 1
 
 
 def test_a_corrected_sentence_is_known_to_be_outdated_once_its_figure_moves(app: Application, firms: list[int]) -> None:
@@ -689,8 +675,6 @@ def test_events_entered_for_an_earlier_year_do_not_make_its_members_known(app: A
     assert [
         figure.key for figure in report.get_card_figures(ReportCard.HEAD) + report.get_card_figures(ReportCard.COMERS)
     ] == ["events", "participations"]
-    with app.store.read() as unit:
-        assert load_grant_year_figures(unit.session, 2026, app.clock.now())[1]["came"] == 1
 
 
 def test_departures_are_compared_with_the_year_in_which_the_file_began(app: Application) -> None:

@@ -45,13 +45,13 @@ def test_retired_figure_is_shown_without_details_and_is_not_called_changed(run: 
         "cluster",
         tmp_path,
         "INSERT INTO report_figure (report_id, key, name, value, version) "
-        "SELECT id, 'budget', '', 123400, 1 FROM report WHERE year = 2025",
+        "SELECT id, 'aids', '', 123400, 1 FROM report WHERE year = 2025",
     )
 
     report = json.loads(run("--db", file, *REPORT, "--json").out)
-    details = run("--db", file, *REPORT, "--lines", "budget")
+    details = run("--db", file, *REPORT, "--lines", "aids")
 
-    assert report["figures"]["budget"]["value"] == "1234.00"
-    assert "budget" not in report["changed_since"]
+    assert report["figures"]["aids"]["value"] == "1234.00"
+    assert "aids" not in report["changed_since"]
     assert details.code != 0
     assert "plus disponible" in details.err

@@ -6,7 +6,6 @@ from secretariat.features.dues.documents.deposit_slips import build_deposit_slip
 from secretariat.features.dues.queries.payment_batches import load_slip_lines
 from secretariat.features.events.models import Event
 from secretariat.features.events.queries.tickets import load_event_prices, load_price_categories
-from secretariat.features.grants.queries.activity_figures import load_grant_year_figures
 from secretariat.features.members.queries.membership_cards import load_cards_draft, load_default_card_ids
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.pdf.letter_to_email import render_letter_text
@@ -145,11 +144,6 @@ def read_report(sample: PastSample) -> list[object]:
     return [*detail.report.figures, *detail.report.sentences.values(), *detail.lines.items(), *chapters]
 
 
-def read_grant_figures(sample: PastSample) -> list[object]:
-    with sample.app.store.read() as unit:
-        return list(load_grant_year_figures(unit.session, YEAR, sample.app.store.clock.now())[1].items())
-
-
 DAY_READERS = (
     read_member_list,
     read_member_counts,
@@ -175,6 +169,5 @@ READERS = (
     read_deposit_slip,
     read_receipts,
     read_report,
-    read_grant_figures,
 )
 """All readers, with those of the whole season."""

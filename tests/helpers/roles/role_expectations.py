@@ -59,7 +59,6 @@ _PERFORMERS = {
 _EITHER_WAY = {
     "closing/service:export_archive": SECRETARY | {Role.READ_ONLY},
     "dues/service/collection:record_debtor_note": SECRETARY,
-    "grants/service:save_dossier": SECRETARY | {Role.READ_ONLY},
     "merge/service:change_firm": TREASURER,
     "merge/service:record_death": TREASURER,
 }

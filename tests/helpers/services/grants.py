@@ -1,4 +1,4 @@
-"""Record sample grants, their instalments and other transactions."""
+"""Record sample grants, their payments and other transactions."""
 
 from __future__ import annotations
 
@@ -7,10 +7,12 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.features.grants.commands import RecordGrantDecision, SaveGrant, SaveGrantInstalment
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.grants.commands import SaveGrant
 from secretariat.features.grants.rows import GrantRow
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.rows.book import ReceivableFilter
 from secretariat.features.ledger.rules.kinds import CategoryKey
 
 NOTIFIED = date(2026, 1, 12)
@@ -20,26 +22,30 @@ TODAY = date(2027, 6, 1)
 
 def asked(app: Application, amount: int = 120_000, **other: Any) -> int:
     """Record a grant requested from the region for 2026, and return its id."""
-    values = {"funder": "Région", "action": "Animation", "year_from": 2026} | other
+    values = {"funder": "Région", "purpose": "Animation", "year_from": 2026} | other
     return app.service(GrantsService).save_grant(SaveGrant(asked=Decimal(amount), **values))
 
 
 def granted(app: Application, amount: int = 120_000, **other: Any) -> int:
     """Record a grant that was requested and granted in full, and return its id."""
-    id_ = asked(app, amount, **other)
-    app.service(GrantsService).record_decision(
-        RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(amount))
-    )
-    return id_
+    return asked(app, amount, granted=Decimal(amount), decided_on=NOTIFIED, **other)
 
 
 def row(app: Application, id_: int) -> GrantRow:
-    return app.service(GrantsService).detail(id_).row
+    return app.service(GrantsService).grant(id_)
 
 
-def pay(app: Application, id_: int, amount: int | str, **other: Any) -> None:
-    values = {"done_on": PAID_ON} | other
-    app.service(GrantsService).save_instalment(SaveGrantInstalment(subsidy_id=id_, amount=Decimal(amount), **values))
+def pay(app: Application, id_: int, amount: int, paid_on: date = PAID_ON) -> int:
+    """Record a grant's payment as the payment form does, oldest year first, and return its id."""
+    allocation = {}
+    left = Decimal(amount)
+    for receivable in sorted(app.ledger.receivables(ReceivableFilter(grant_id=id_)), key=lambda owed: owed.id):
+        if part := min(left, receivable.balance):
+            allocation[receivable.id] = part
+            left -= part
+
+    command = RecordPayment(payer=row(app, id_).funder, paid_on=paid_on, amount=Decimal(amount), allocation=allocation)
+    return app.dues.record_payment(command)
 
 
 def category_id(app: Application, key: CategoryKey) -> int:

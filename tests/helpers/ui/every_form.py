@@ -52,9 +52,9 @@ from secretariat.features.events.ui.event_form import EventForm
 from secretariat.features.events.ui.half_day_form import open_half_day_form
 from secretariat.features.events.ui.ticket_types_form import open_ticket_types_form
 from secretariat.features.grants.routes import GrantsRoute
-from secretariat.features.grants.ui.answer_forms import open_grant_answers_form
-from secretariat.features.grants.ui.expense_forms import _build_shares_form, open_action_budget_form
-from secretariat.features.grants.ui.forms import open_grant_form, open_grant_step_form
+from secretariat.features.grants.ui.grant_form import GrantForm
+from secretariat.features.grants.ui.grant_list import GrantList
+from secretariat.features.grants.ui.payment_list import GrantPaymentList
 from secretariat.features.invoices.ui.invoice_form import build_invoice_form
 from secretariat.features.ledger.routes import NewTransactionRoute
 from secretariat.features.ledger.rules.kinds import CategoryKind
@@ -139,7 +139,7 @@ from tests.helpers.ui.forms import (
     open_charters_page,
     show_meeting,
 )
-from tests.helpers.ui.grants import grants, pick_expense
+from tests.helpers.ui.grants import correct_grant_payment, give_up_grant_remainder
 from tests.helpers.ui.mail_page import SENDER, write_to
 from tests.helpers.ui.rare_forms import RARE
 from tests.helpers.ui.signing_steps import header_of
@@ -483,11 +483,9 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (build_adjust_due_form, edit_a_due),
     ],
     "dues, subsidies": [
-        (open_grant_form, new_on_page(GrantsRoute())),
-        (open_grant_step_form, lambda window: click_button(grants(window, 5).dossier_card.sent_button)),
-        (_build_shares_form, pick_expense),
-        (open_action_budget_form, lambda window: grants(window, 5).edit_budget()),
-        (open_grant_answers_form, lambda window: grants(window, 5).dossier_card.entries.lines()[0].click()),
+        (GrantForm, new_on_page(GrantsRoute())),
+        (GrantList.give_up_remainder, give_up_grant_remainder),
+        (GrantPaymentList.edit, correct_grant_payment),
     ],
     "dues, instalments": [(build_instalments_form, instalments)],
     "dues, exchange": [(build_debtor_note_form, an_exchange)],

@@ -1,25 +1,45 @@
-"""Open the grants page and its choice of expenses."""
+"""Open the grants page and its forms."""
 
 from __future__ import annotations
 
 from secretariat.features.grants.routes import GrantsRoute
-from secretariat.features.grants.ui.view import GrantsView
-from secretariat.features.ledger.rules.kinds import CategoryKey
+from secretariat.features.grants.ui.page import GrantsPage
 from secretariat.startup.ui.main_window import MainWindow
-from secretariat.ui.widgets.table_checkable import CheckableTableView
-from tests.helpers.services.grants import book
 from tests.helpers.ui.windows import settle
 
+_LAST_YEARS_GRANT_ID = 1  # in the demonstration, it has a file and an advance on any date
 
-def grants(window: MainWindow, subsidy_id: int | None = None) -> GrantsView:
+
+def show_grants(window: MainWindow, subsidy_id: int | None = None) -> GrantsPage:
     """Show the grants page, on one grant if an id is given, and return it."""
     window.go_to(GrantsRoute(subsidy_id))
     settle(window)
-    return window.current_page()  # type: ignore[no-any-return,union-attr]
+    page = window.current_page()
+    assert isinstance(page, GrantsPage)
+    return page
 
 
-def pick_expense(window: MainWindow) -> None:
-    """Open the choice of expenses of this year's grant, and tick them."""
-    book(window.context.opened, -90, CategoryKey.SUPPLIES, window.context.today())
-    grants(window, 4).edit_expense()
-    next(table for table in window.findChildren(CheckableTableView) if table.isVisible()).selectAll()
+def show_grant_payments(window: MainWindow) -> GrantsPage:
+    page = show_grants(window)
+    page.choice.choose("payments")
+    return page
+
+
+def edit_grant(window: MainWindow) -> None:
+    show_grants(window, _LAST_YEARS_GRANT_ID).edit_record()
+
+
+def open_grant_files(window: MainWindow) -> None:
+    grants = show_grants(window, _LAST_YEARS_GRANT_ID).grants
+    grants.open_files(grants.list.table.current_row())
+
+
+def give_up_grant_remainder(window: MainWindow) -> None:
+    grants = show_grants(window).grants
+    grants.give_up_remainder(next(row for row in grants.rows if row.awaited))
+
+
+def correct_grant_payment(window: MainWindow) -> None:
+    """Open the form of the first payment of last year's grant."""
+    payments = show_grant_payments(window).payments
+    payments.edit(next(row for row in reversed(payments.rows) if row.subsidy_id == _LAST_YEARS_GRANT_ID))

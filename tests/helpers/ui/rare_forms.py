@@ -33,11 +33,6 @@ from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog,
 from secretariat.features.dues.ui.side_forms import build_cancel_due_form, build_follow_up_form
 from secretariat.features.events.ui.change_date_form import open_change_date_form
 from secretariat.features.events.ui.refund_form import open_ticket_refund_form
-from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
-from secretariat.features.grants.rules import GrantStepKind
-from secretariat.features.grants.service import GrantsService
-from secretariat.features.grants.ui.answer_forms import open_grant_narrative_form
-from secretariat.features.grants.ui.forms import open_grant_instalment_form, open_grant_step_form
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui.credit_note_form import build_credit_note_form
@@ -65,7 +60,6 @@ from tests.helpers.ui.forms import (
     open_charters_page,
 )
 from tests.helpers.ui.gift_forms import GIFT_OPENERS
-from tests.helpers.ui.grants import grants
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.windows import settle
 
@@ -183,33 +177,6 @@ def open_account_numbers(window: MainWindow) -> None:
     _go_to(window, AccountingRoute()).build_more_menu().actions()[1].trigger()
 
 
-def show_awarded_grant(window: MainWindow) -> Any:
-    """Show this year's grant, first recording its award and an advance if missing (early January)."""
-    app = window.context.opened
-    if not (row := app.service(GrantsService).detail(4).row).granted:
-        day = row.step(GrantStepKind.REQUEST).done_on
-        app.service(GrantsService).record_decision(
-            RecordGrantDecision(subsidy_id=row.id, done_on=day, granted=row.asked)
-        )
-        app.service(GrantsService).save_instalment(SaveGrantInstalment(subsidy_id=row.id, amount=Decimal(1000)))
-        settle(window)
-    return grants(window, row.id)
-
-
-def _plan_grant_balance(window: MainWindow) -> None:
-    view = show_awarded_grant(window)
-    view._open_instalment(view.row.step(GrantStepKind.BALANCE))
-
-
-def make_grant_step_opener(kind: str) -> WindowAction:
-    return lambda window: show_awarded_grant(window).open_step(kind)
-
-
-def open_grant_story(window: MainWindow) -> None:
-    view = show_awarded_grant(window)
-    open_grant_narrative_form(view, view.dossier)
-
-
 RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, paid": [(MarkPaidDialog._build_form, _mark_a_debtor_paid), (DepositSlipDialog, _date_a_deposit_slip)],
     "dues, enrolment": [
@@ -226,10 +193,6 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (build_cancel_payment_form, _make_credit_opener("cancel")),
         (open_treasurer_comment_dialog, _with_values(open_treasurer_comment, text="Bonne saison.")),
         (open_account_numbers_dialog, _with_values(open_account_numbers, **{"411000": "411100"})),
-        (open_grant_step_form, make_grant_step_opener("decision")),
-        (open_grant_step_form, make_grant_step_opener("convention")),
-        (open_grant_instalment_form, _plan_grant_balance),
-        (open_grant_narrative_form, open_grant_story),
         (build_credit_note_form, _make_due_opener("Annuler la facture", is_invoiced=True)),
     ],
     "gifts": GIFT_OPENERS,

@@ -51,6 +51,7 @@ from secretariat.features.projects.routes import ProjectsRoute
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.services.bank_sample import import_bank_lines
+from tests.helpers.ui.grants import show_grant_payments
 from tests.helpers.ui.windows import find_settings, settle
 
 ScreenOpener = Callable[[MainWindow], object]
@@ -120,7 +121,7 @@ SCREENS: dict[str, ScreenOpener] = {
     "payments": lambda window: window.go_to(PaymentsRoute()),
     "pile": lambda window: window.go_to(NewDepositSlipRoute()),
     "subsidy": lambda window: window.go_to(GrantsRoute(1)),
-    "subsidies": lambda window: window.go_to(GrantsRoute()),  # reopens the last grant shown
+    "subsidies": show_grant_payments,
     "accountant": lambda window: window.go_to(AccountingRoute()),
     "transactions": lambda window: window.go_to(TransactionsRoute()),
     "receivables": lambda window: window.go_to(ReceivablesRoute()),

@@ -13,9 +13,8 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
-from secretariat.features.grants.rows import GrantDetail, GrantFileRow
+from secretariat.features.grants.rows import GrantRow
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.grants.ui.file_attaching import get_position_below, show_document_kind_menu
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -32,17 +31,16 @@ from secretariat.ui.widgets.table_view import RowTableView
 
 
 class GrantFilesDialog(ModalDialog):
-    """List, add, open and remove the files of a grant (« Fichiers »)."""
+    """The dialog that lists, adds, opens and removes the files of a grant."""
 
-    def __init__(self, parent: QWidget, context: UiContext, detail: GrantDetail) -> None:
-        super().__init__(parent, _("Files of this grant"), detail.row.title, size=QSize(820, 480))
+    def __init__(self, parent: QWidget, context: UiContext, grant: GrantRow) -> None:
+        super().__init__(parent, _("Files of this grant"), grant.title, size=QSize(680, 440))
         self._context = context
-        self._detail = detail
+        self._subsidy_id = grant.id
 
         self.model = RowTableModel(
             [
                 TableColumn(key="name", title=lambda: _("Name"), kind="strong", stretch=1, width=240),
-                TableColumn(key="paper", title=lambda: _("Kind"), text=self._format_kind, stretch=1, width=240),
                 TableColumn(
                     key="day",
                     title=lambda: _("Day"),
@@ -59,9 +57,7 @@ class GrantFilesDialog(ModalDialog):
         self.body.addWidget(label(_("You can drop one or more files here."), "small"))
         self.body.addWidget(self.problem)
 
-        self.attach_button = button(
-            _("Add a document"), icon="plus", on=lambda: self._ask_document_kind(()), needs=Permission.MONEY
-        )
+        self.attach_button = button(_("Add a document"), icon="plus", on=self._choose_file, needs=Permission.MONEY)
         self.remove_button = button(_("Remove this file"), "danger", icon="trash", on=self._remove)
         for index, footer_button in enumerate((self.attach_button, self.remove_button)):
             self.footer.insertWidget(index, footer_button)
@@ -71,16 +67,15 @@ class GrantFilesDialog(ModalDialog):
         self.table.activated_row.connect(self._open)
         self.table.remove_requested.connect(self._remove)
         self.table.current_changed.connect(self._update_buttons)
-        FileDropOverlay(self, lambda: detail.row.title, self._ask_document_kind)
+        FileDropOverlay(self, lambda: grant.title, self._attach)
 
-        self._show(detail)
-        first_focus = self.table if detail.files else self.attach_button
+        self._show(grant)
+        first_focus = self.table if grant.files else self.attach_button
         first_focus.setFocus()
-        LiveQuery(self, context, lambda app: app.service(GrantsService).detail(detail.row.id), self._show)
+        LiveQuery(self, context, lambda app: app.service(GrantsService).grant(grant.id), self._show)
 
-    def _show(self, detail: GrantDetail) -> None:
-        self._detail = detail
-        self.model.replace(detail.files)
+    def _show(self, grant: GrantRow) -> None:
+        self.model.replace(grant.files)
         self._update_buttons()
 
     def _update_buttons(self) -> None:
@@ -89,20 +84,20 @@ class GrantFilesDialog(ModalDialog):
         is_allowed = not self._context.find_refusal(Permission.MONEY)
         self.remove_button.setEnabled(has_selection and is_allowed)
 
-    def _format_kind(self, file: GrantFileRow) -> str:
-        line = next((cost.label for cost in self._detail.costs if cost.id == file.expense_id), _(file.step.label))
-        return f"{_(file.paper.label)} · {line}"
+    def _choose_file(self) -> None:
+        if path := self._context.ask_open(self, _("Add a document")):
+            self._attach([path])
 
     @needs(Permission.MONEY)
-    def _ask_document_kind(self, paths: Sequence[Path]) -> None:
-        show_document_kind_menu(
+    def _attach(self, paths: Sequence[Path]) -> None:
+        service = self._context.opened.service(GrantsService)
+        self.problem.set_result("bad", "")
+        act(
             self._context,
-            self,
-            self._detail,
-            self._detail.row.dossier_step,
-            get_position_below(self.attach_button),
-            paths,
-            error_strip=self.problem,
+            lambda progress: service.attach_files(self._subsidy_id, paths, progress),
+            on_refused=lambda error: self.problem.set_result("bad", str(error)),
+            title=_("Adding the files"),
+            owner=self,
         )
 
     @needs(Permission.MONEY)

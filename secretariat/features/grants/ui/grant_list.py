@@ -1,197 +1,202 @@
-"""Show the searchable list of grants."""
+"""List and edit the grants."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
+from collections.abc import Callable, Sequence
+from datetime import date
+from decimal import Decimal
+from functools import partial
 
-from PySide6.QtCore import QRect, Qt
-from PySide6.QtGui import QFontMetrics, QPainter
-from PySide6.QtWidgets import QFrame
-
-from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.text_normalization import search_key
-from secretariat.features.grants import text as grants_text
-from secretariat.features.grants.rows import GrantRow, GrantsOverview
-from secretariat.features.grants.rules import GrantStatus
-from secretariat.ui import theme
-from secretariat.ui.widgets.basic_controls import button, column, divider_line, label, make_stack, row
-from secretariat.ui.widgets.empty_state import EmptyState
-from secretariat.ui.widgets.inspector_items import draw_elided_text
-from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
-from secretariat.ui.widgets.search_field import SearchField
-from secretariat.ui.widgets.table_column import TableColumn
-from secretariat.ui.widgets.table_model import RowTableModel
-from secretariat.ui.widgets.table_view import RowTableView
-
-
-def _paint_row(painter: QPainter, grant: GrantRow, box: QRect) -> None:
-    look = theme.current()
-    status_text, tone = grants_text.format_grant_status(grant)
-    amount = grants_text.format_grant_amount(grant.amount, grant.currency)
-
-    line_height = look.px(16)
-    top = box.center().y() - line_height // 2 + 1
-    small = look.font("small")
-    amount_width = QFontMetrics(small).horizontalAdvance(amount) + 4
-    is_refused = grant.standing is GrantStatus.REFUSED
-
-    draw_elided_text(
-        painter,
-        look.font("bodym"),
-        "text3" if is_refused else "text",
-        grant.title,
-        QRect(box.left(), top - line_height - 2, box.width(), line_height + 2),
-    )
-
-    draw_elided_text(
-        painter, small, "text2", grant.funder, QRect(box.left(), top, box.width() - amount_width - 6, line_height)
-    )
-    draw_elided_text(
-        painter,
-        small,
-        "text3" if is_refused else "text",
-        amount,
-        QRect(box.right() - amount_width, top, amount_width, line_height),
-    )
-
-    draw_elided_text(
-        painter,
-        look.font("small", 600 if tone == "bad" else 0),
-        "text2" if tone == "neutral" else tone,
-        status_text,
-        QRect(box.left(), top + line_height, box.width(), line_height),
-    )
+from secretariat.application import Application
+from secretariat.core.date_parsing import DateTense
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import NOTHING, format_short_date, format_short_money, join_details
+from secretariat.core.money import get_currency
+from secretariat.core.roles import Permission
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
+from secretariat.features.grants.rows import GrantDeadline, GrantRow
+from secretariat.features.grants.rules import AidType, GrantState
+from secretariat.features.grants.service import GrantsService
+from secretariat.features.grants.ui.files_dialog import GrantFilesDialog
+from secretariat.features.grants.ui.grant_form import GrantForm
+from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.indicator_painting import PillSpec
+from secretariat.ui.kit.columns import Columns
+from secretariat.ui.kit.list_page import ListPage
+from secretariat.ui.kit.menus import MenuItem
+from secretariat.ui.kit.record_inspector import RecordSummary
+from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
-def _get_group(grant: GrantRow) -> tuple[int, str]:
-    """Return the rank and the title of the group in which a grant is listed."""
-    if grant.is_over:
-        return 2, pgettext("subsidies", "Closed")
-    return (0, _("Report due")) if grant.standing is GrantStatus.TO_RENDER else (1, pgettext("subsidies", "Under way"))
+class GrantList(ListPage[GrantRow]):
+    """The list of grants. ``show_payment`` selects a row in the list of payments."""
 
+    permission = Permission.MONEY
+    title = N_("Grants")
+    new_label = N_("New grant")
+    search_hint = N_("Funder, purpose")
+    empty_icon = "folder"
+    empty_title = N_("No grants yet")
+    empty_hint = N_("Add each grant that you apply for or obtain. Its payments will go into your accounts.")
 
-def _format_row(grant: GrantRow) -> str:
-    return ", ".join(
-        (
-            grant.title,
-            grant.funder,
-            grants_text.format_grant_amount(grant.amount, grant.currency),
-            grants_text.format_grant_status(grant).text,
-        )
-    )
+    def __init__(self, context: UiContext, show_payment: Callable[[int], object]) -> None:
+        super().__init__(context)
+        self._show_payment = show_payment
 
+    @property
+    def service(self) -> GrantsService:
+        return self.context.opened.service(GrantsService)
 
-def _build_export_columns() -> tuple[TableColumn, ...]:
-    def build_amount_column(key: str, title: Callable[[], str], get_amount: Callable[[GrantRow], Any]) -> TableColumn:
-        return TableColumn(
-            key=key,
-            title=title,
-            kind="amount",
-            text=lambda grant: format_money(get_amount(grant), grant.currency),
-            value=get_amount,
-        )
+    def load(self, app: Application) -> Sequence[GrantRow]:
+        return app.service(GrantsService).grants()
 
-    return (
-        TableColumn(key="title", title=lambda: _("Title"), width=240),
-        TableColumn(key="funder", title=lambda: _("Funder")),
-        build_amount_column("asked", lambda: _("Amount requested"), lambda grant: grant.asked),
-        build_amount_column("granted", lambda: _("Amount granted"), lambda grant: grant.granted),
-        build_amount_column("received", lambda: _("Amount received"), lambda grant: grant.received),
-        TableColumn(
-            key="due",
-            title=lambda: _("Grant report"),
-            text=lambda grant: format_short_date(grant.report_due_on),
-            value=lambda grant: grant.report_due_on,
-        ),
-        TableColumn(
-            key="state",
-            title=lambda: _("State"),
-            text=lambda grant: grants_text.format_grant_status(grant).text,
-            width=160,
-        ),
-    )
+    def delete(self, app: Application, row: GrantRow) -> None:
+        app.service(GrantsService).remove_grant(row.id)
 
-
-class GrantList(QFrame):
-    """Show the searchable list of grants in three groups, with the legal thresholds exceeded."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.setProperty("panel", "surface")
-        self.search = SearchField(_("Funder, action…"))
-
-        self.model = RowTableModel(
-            [
-                TableColumn(
-                    key="title",
-                    title=lambda: _("Grants"),
-                    text=_format_row,
-                    tip=_format_row,
-                    paint=_paint_row,
-                    stretch=1,
-                    is_sortable=False,
-                    export_columns=_build_export_columns(),
-                )
-            ],
-            search=lambda grant: search_key(grant.title, grant.funder, grant.reference),
-            group=_get_group,
-            parent=self,
-        )
-
-        self.table = RowTableView(self.model, row_height=61, name=_("Grants"))
-        self.table.horizontalHeader().hide()
-        self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
-        self.search.connect_table(self.table)
-
-        empty_state = EmptyState(
-            "search", _("No grant matches"), "", [button(_("Show all grants"), on=self.search.clear)]
-        )
-        self._no_match_page = make_centred_panel(empty_state)
-        self._stack = make_stack(self.table, self._no_match_page)
-
-        self.total = label("", "strong", wrap=True)
-        self.rules = label("", "small", wrap=True)
-        foot = Panel("surface", margins=(16, 8, 12, 10), spacing=1)
-        foot.add(self.total, self.rules)
-
-        top = row(self.search, margins=(12,))
-        self.setLayout(
-            row(
-                (column(top, (self._stack, 1), divider_line(), foot, spacing=0), 1),
-                divider_line(vertical=True),
-                spacing=0,
+    def add_columns(self, columns: Columns[GrantRow]) -> None:
+        def add_amount(key: str, title: str, get: Callable[[GrantRow], Decimal | None], *, is_hidden: bool) -> None:
+            columns.add_number(
+                key, title, get, lambda row: _format_amount(row, get(row)) or NOTHING, width=112, is_hidden=is_hidden
             )
+
+        columns.add_name("purpose", _("Purpose of the grant"), lambda row: row.purpose, width=200, min_width=120)
+        columns.add_text("funder", _("Funder"), lambda row: row.funder, width=170, min_width=90, stretch=3)
+        columns.add_text("years", _("Year"), lambda row: row.period.label, width=88, is_brief=True)
+        add_amount("asked", pgettext("grant", "Requested"), lambda row: row.asked, is_hidden=False)
+        add_amount("granted", _("Granted"), lambda row: row.granted, is_hidden=False)
+        add_amount("received", _("Received"), lambda row: row.received or None, is_hidden=False)
+        add_amount("awaited", _("Still to receive"), lambda row: row.awaited or None, is_hidden=True)
+        columns.add_date("deadline", _("Deadline"), _get_next_due_date)
+        columns.add_status("state", _("State"), _build_status, width=160)
+        columns.add_text("aid", _("Type of aid"), lambda row: _(row.aid.label), width=160, is_hidden=True)
+        columns.add_text("note", _("Note"), lambda row: row.note, width=240, is_hidden=True)
+
+    def list_filters(self) -> list[tuple[str, str, Callable[[GrantRow], bool]]]:
+        return [
+            ("open", _("In progress"), lambda row: row.is_open),
+            ("awaited", pgettext("book", "To receive"), lambda row: bool(row.awaited)),
+        ]
+
+    def format_footer(self, rows: Sequence[GrantRow]) -> str:
+        count = ngettext("{count} grant", "{count} grants", len(rows))
+        if not rows:
+            return count
+
+        received = format_short_money(sum((row.received for row in rows), ZERO), rows[0].currency)
+        awaited = format_short_money(sum((row.awaited for row in rows), ZERO), rows[0].currency)
+        return join_details(count, _("{received} received · {awaited} to receive", received=received, awaited=awaited))
+
+    def summarize(self, row: GrantRow) -> RecordSummary:
+        payments = (_format_dated(payment.paid_on, _format_amount(row, payment.amount)) for payment in row.payments)
+        sections = {
+            _("Amount requested"): _format_amount(row, row.asked),
+            _("Amount granted"): _format_dated(row.decided_on, _format_amount(row, row.granted)),
+            _("Grant payments"): "\n".join(payments),
+            _("Still to receive"): _format_amount(row, row.awaited),
+            _("Remainder given up"): _format_dated(row.given_up_on, _format_amount(row, row.given_up)),
+            _("Deadlines"): "\n".join(_format_dated(deadline.due_on, deadline.task) for deadline in row.deadlines),
+            _("Report sent on"): format_short_date(row.reported_on) if row.reported_on else "",
+            _("Attached files"): "\n".join(file.name for file in row.files),
+            _("Note"): row.note,
+        }
+        aid = "" if row.aid is AidType.MONEY else _(row.aid.label)
+        return RecordSummary(row.title, [row.funder, aid], sections, _build_status(row))
+
+    def list_actions(self, row: GrantRow) -> list[MenuItem]:
+        actions: list[MenuItem] = []
+        if row.awaited:
+            actions.append((_("Record a grant payment…"), partial(self.record_payment, row), self.permission))
+        actions += [self.get_edit_action(row), (_("Files…"), partial(self.open_files, row), True)]
+
+        for deadline in row.deadlines:
+            text = _("Done: {task}", task=deadline.task)
+            actions.append((text, partial(self._complete_deadline, row, deadline), self.permission))
+        if row.payments:
+            actions.append((_("Correct a payment"), partial(self._show_payment, row.payments[-1].id), True))
+        if row.awaited:
+            actions.append((_("Give up the remainder…"), partial(self.give_up_remainder, row), self.permission))
+        if row.given_up:
+            actions.append((_("Await the remainder again"), partial(self._await_remainder, row), self.permission))
+        return [*actions, self.get_delete_action(row)]
+
+    def edit(self, row: GrantRow | None) -> None:
+        def show_form(association: AssociationDetail) -> None:
+            year = association.financial_years.find(self.context.today()).starts_on.year
+            form = GrantForm(self.context, row, self.rows, year, get_currency(association.currency))
+            title = _("Edit the grant") if row else _("New grant")
+            self.open_form(form, title, form.build_command, self.service.save_grant)
+
+        app = self.context.opened
+        act(self.context, lambda _progress: app.association.detail(), on_done=show_form, owner=self)
+
+    @needs(Permission.MONEY)
+    def record_payment(self, row: GrantRow) -> None:
+        """Open the payment form on the oldest year that a grant's funder still owes."""
+
+        def show_form(owed: Sequence[ReceivableRow]) -> None:
+            if not owed:
+                self.context.notify(_("There is nothing left to pay."), kind="refused")
+                return
+            first = min(owed, key=lambda receivable: receivable.id)
+            open_payment_form(
+                self, self.context, receivable_id=first.id, amount=first.balance, method=PaymentMethod.TRANSFER
+            )
+
+        ledger = self.context.opened.ledger
+        of_grant = ReceivableFilter(grant_id=row.id)
+        act(self.context, lambda _progress: ledger.receivables(of_grant), on_done=show_form, owner=self)
+
+    @needs(Permission.MONEY)
+    def give_up_remainder(self, row: GrantRow) -> None:
+        """Open the form that asks since when the rest of a grant is no longer awaited."""
+        form = FormWidget(self.context, "subsidy-given-up", row)
+        given_up_on = form.add_date(
+            "given_up_on", _("Given up on"), self.context.today(), required=True, tense=DateTense.PAST
         )
-        self.model.shown_changed.connect(self._update_empty_state)
 
-    def _update_empty_state(self) -> None:
-        self._stack.setCurrentWidget(self.table if self.model.shown_count() else self._no_match_page)
-
-    def show_overview(self, overview: GrantsOverview) -> None:
-        """Show the grants and a yearly total.
-
-        The total is this year's, unless only last year exceeded a threshold or had payments.
-        """
-        self.model.replace(overview.rows)
-        year = max(
-            overview.totals,
-            key=lambda year_total: (
-                year_total.needs_auditor,
-                year_total.must_disclose_salaries,
-                year_total.received > 0,
-                year_total is overview.totals[-1],
-            ),
+        service = self.service
+        self.open_form(
+            form,
+            _("Give up the remainder"),
+            given_up_on,
+            lambda day: service.give_up_remainder(row.id, day),
+            hint=_("The remaining {amount} will no longer be awaited.", amount=_format_amount(row, row.awaited)),
         )
 
-        first, *rules = grants_text.format_year_total(year, overview.currency)
-        self.total.setText(first)
-        self.rules.setText(" ".join(rules))
-        self.rules.setVisible(bool(rules))
+    def _await_remainder(self, row: GrantRow) -> None:
+        service = self.service
+        act(self.context, lambda _progress: service.await_remainder(row.id), owner=self)
 
-        summaries = []
-        for year_total in overview.totals:
-            summary, *_rules = grants_text.format_year_total(year_total, overview.currency)
-            summaries.append(summary)
-        self.total.setToolTip("\n".join(summaries))
+    def _complete_deadline(self, row: GrantRow, deadline: GrantDeadline) -> None:
+        service = self.service
+        act(self.context, lambda _progress: service.complete_deadline(row.id, deadline), owner=self)
+
+    def open_files(self, row: GrantRow) -> None:
+        GrantFilesDialog(self, self.context, row).open()
+
+
+def _format_amount(row: GrantRow, amount: Decimal | None) -> str:
+    return format_short_money(amount, row.currency) if amount else ""
+
+
+def _format_dated(day: date | None, text: str) -> str:
+    """Put a date before a text; empty without the text."""
+    return join_details(format_short_date(day), text) if day and text else text
+
+
+def _get_next_due_date(row: GrantRow) -> date | None:
+    return min((deadline.due_on for deadline in row.deadlines), default=None)
+
+
+def _build_status(row: GrantRow) -> PillSpec:
+    text = _(row.state.label)
+    if row.awaited:
+        return PillSpec(text=text, tone="warn", sign="part" if row.received else "wait")
+    if row.granted:
+        return PillSpec(text=text, tone="ok", sign="done")
+    return PillSpec(text=text, sign="none" if row.state is GrantState.REFUSED else "wait")
