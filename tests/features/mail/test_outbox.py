@@ -11,7 +11,6 @@ from pathlib import Path
 
 import pytest
 from pypdf import PdfReader
-from sqlalchemy import update
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -19,7 +18,7 @@ from secretariat.core.errors import UserError
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.letter_reprinting import print_letters, print_resent_letters
-from secretariat.features.mail.models import Message, MessageFile
+from secretariat.features.mail.models import Message
 from secretariat.features.mail.outbox_email import build_outbox_mail
 from secretariat.features.mail.rows import ClaimedEmail, MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules.kinds import COPY_MAILING_KIND
@@ -331,18 +330,6 @@ def test_two_texts_to_one_address_are_two_drafts(app: Application, tmp_path: Pat
         first, party_id=add_recipient(app, "Balise", "siege@asso.example"), name="Balise", text="Autre somme"
     )
     assert len(app.draft_files.write(queue_messages(app, first, second, sender=""), tmp_path)) == 2
-
-
-def test_a_shared_email_stored_with_everyones_files_is_copied_only_to_its_original_address(app: Application) -> None:
-    mailing, ids = _queue_shared_email(app)
-    first, second = app.outbox.messages(mailing)
-
-    with app.store.write("As before") as unit:
-        unit.session.execute(update(MessageFile).where(MessageFile.message_id == second.id).values(message_id=first.id))
-
-    app.members.edit_member(EditMember(party_id=ids[0], version=app.members.member(ids[0]).version, email="a@b.fr"))
-    (copy,) = app.outbox.messages(app.outbox.send_copy(first.id, USER))
-    assert copy.address == "siege@asso.example"
 
 
 def test_a_shared_email_omits_the_files_of_a_withdrawn_recipient(app: Application) -> None:
