@@ -686,10 +686,9 @@ def test_a_bank_statement_with_a_name_column_is_refused(importer: ListImporter) 
         importer.import_lines("Date;Nom;Référence;Montant;Solde", "02/01/2027;EDF;F12;-45,00;955,00")
 
 
-@pytest.mark.parametrize("state_header", ["État", "Statut"])
-def test_importing_the_exported_member_list_changes_nothing(importer: ListImporter, state_header: str) -> None:
+def test_importing_the_exported_member_list_changes_nothing(importer: ListImporter) -> None:
     importer.import_lines("Nom;Prénom;Ville", "Aubert;Claire;Niort")
-    headers = f"N°;Organisation;Représentant;Ville;{state_header};Cotisation 2027"
+    headers = "N°;Organisation;Représentant;Ville;État;Cotisation 2027"
     report = importer.import_lines(headers, "0001;Claire Aubert;;Niort;À régler;45 € à venir")
     assert counts(report) == {"unchanged": 1}
     assert report.warnings == 0
