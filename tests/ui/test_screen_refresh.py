@@ -139,6 +139,7 @@ UNTOUCHED = {
     "gifts",
     "tax receipts",  # test_gifts_page.py
     "projects",
+    "letter",  # test_newsletter.py
     "press contacts",
     "press coverage",  # test_press_page.py
     "privacy people",

@@ -60,9 +60,12 @@ class NewsletterLetters(LetterCorrespondence):
         """Return whether a reader has calls for tenders, and the text prints them."""
         if addressee.party_id not in self.tenders:
             return False
-        values = {**self.build_merge_values(addressee), "by_email": bool(addressee.email)}
-        template = compile_template(self.template, self.body)
-        return template.render_sections(values) != template.render_sections({**values, "tenders": ""})
+        return self._render(self.body, addressee) != self._render(self.body, addressee, tenders="")
+
+    def _render(self, body: str, addressee: Addressee, **replaced_values: str) -> object:
+        """Render a text for a reader, to compare it with another."""
+        values = {**self.build_merge_values(addressee), "by_email": bool(addressee.email), **replaced_values}
+        return compile_template(self.template, body).render_sections(values)
 
     @document_language()
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
@@ -70,8 +73,8 @@ class NewsletterLetters(LetterCorrespondence):
 
         Raises ``UserError`` if it would hold nothing but the built-in greeting.
         """
-        has_news = self.events or addressee.party_id in self.tenders
-        if not has_news and self.body.split() == self.default_body.split():
+        empty_letter = self._render(self.default_body, addressee, coming_events="", tenders="")
+        if self._render(self.body, addressee) == empty_letter:
             raise UserError(N_("There is nothing to announce. Add your news to the text of the newsletter."))
 
         letter = super().build_letter(addressee, by_email=by_email)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 from datetime import date, time, timedelta
+from decimal import Decimal
 
 import pypdf
 import pytest
@@ -11,9 +12,12 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_engine import EmptyFieldError
+from secretariat.features.mail.text.template_parser import switch_off
 from secretariat.features.members.commands import AddConsent, ChangeState, EditMember
 from secretariat.features.members.rules.members import Purpose, State
 from secretariat.features.newsletter.commands import SaveTender
@@ -23,6 +27,7 @@ from secretariat.pdf.letter_to_email import render_letter_html, render_letter_te
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.events import draft
 from tests.helpers.services.newsletter import event, tender, write_newsletter
 from tests.helpers.services.newsletter_sample import MAN, PAPER, SAFETY, WEB, WOMAN, add_newsletter_readers
 from tests.helpers.tables import assert_undoable
@@ -137,6 +142,29 @@ def test_a_reader_with_nothing_to_read_gets_no_letter_until_there_is_news_for_al
         read_letter(letters, MAN)
 
     assert "Le local déménage." in read_letter(write_newsletter(app), MAN)
+
+
+@pytest.mark.usefixtures("reader_ids")
+def test_without_its_paragraph_of_events_the_usual_text_goes_to_the_readers_of_a_tender_only(app: Application) -> None:
+    event(app, "Matinale", date(2027, 6, 8))
+    tender(app)
+    letters = app.service(NewsletterService).build_letters()
+    (events,) = (paragraph for paragraph in letters.body.split("\n\n") if "coming_events" in paragraph)
+
+    letters = letters.with_body(letters.body.replace(events, switch_off(events)))
+    assert AUDIT in read_letter(letters, WOMAN)
+    with pytest.raises(UserError, match="à annoncer"):
+        read_letter(letters, MAN)
+
+
+def test_an_event_for_one_activity_is_not_announced(app: Application) -> None:
+    create_club(app)
+    with app.store.write("Activités") as unit:
+        write_activities(unit, [PricedActivity(name="U11", amount=Decimal(0))], 2026)
+    (team,) = app.events.activities(2026)
+    app.events.create_event(draft("Entraînement", date(2027, 6, 24), activity_id=team.activity_id))
+    app.events.create_event(draft("Fête du club", date(2027, 6, 26)))
+    assert [row.title for row in write_newsletter(app).events] == ["Fête du club"]
 
 
 @pytest.mark.usefixtures("reader_ids")
