@@ -23,7 +23,6 @@ from secretariat.db.shared_folder import SharedFolder
 from secretariat.db.sharing_links import STRAY_COPY_MESSAGE, find_link, find_shared_original, list_links
 from secretariat.db.store import Store
 from secretariat.features.meetings.finished_minutes.fingerprint_log import record_latest_fingerprint
-from secretariat.features.meetings.minute_book.missing_rolls import freeze_missing_rolls
 from secretariat.features.members.mutations.membership_states import apply_scheduled_states
 
 
@@ -101,7 +100,6 @@ def _catch_up(application: Application, shared: SharedFolder | None) -> None:
     if shared is not None:
         shared.update_link(has_diverged=False)
 
-    freeze_missing_rolls(application.store)
     apply_scheduled_states(application.store)
     record_latest_fingerprint(application.store)
 

@@ -38,6 +38,19 @@ EARLIER_DATA: tuple[tuple[str, str], ...] = (
     ("payment", "kind = 'memo'"),
     ("registration", "price_source IS NULL"),
     # Meetings
+    ("meeting", "quorum_counts_voters_only OR quorum_counts_proxies_apart"),
+    # Version 1.2.0 can set the next two columns for short minutes, which revision 0063 converts.
+    ("meeting", "quorum_counts_list_only AND id NOT IN (SELECT meeting_id FROM minutes WHERE is_short)"),
+    ("proxy", "holder_name <> '' AND meeting_id NOT IN (SELECT meeting_id FROM minutes WHERE is_short)"),
+    ("meeting", "minutes_state IN ('signed', 'approved')"),
+    ("minutes", "submitted_on IS NOT NULL OR rewordings <> ''"),
+    ("minutes", "body LIKE '%{{closing}}%' OR body LIKE '%{{offices %}}%'"),
+    ("resolution", "result_text <> '' OR former_columns IS NOT NULL"),
+    ("election", "former_ids IS NOT NULL"),
+    ("seal", """content LIKE '%"format":1,%'"""),
+    ("signed_paper", """content NOT LIKE '%"printed":{%'"""),  # minutes without their passages, and errata
+    ("signed_paper", "content LIKE '%{{closing}}%'"),  # in the draft from which a correction starts
+    ("journal_change", "table_name = 'signed_paper' AND operation = 'delete'"),  # a signature that was undone
     # Other features
     ("report_figure", "\"key\" IN ('budget', 'funding')"),
 )

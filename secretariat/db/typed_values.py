@@ -104,7 +104,7 @@ _COLUMNS_BY_LABEL = {
     N_("Chaired by"): "chaired_by",
     N_("Secretary"): "secretary",
     N_("Given by"): "giver_id",
-    N_("Held by"): "holder_id holder_name",
+    N_("Held by"): "holder_id",
     N_("Presence"): "presence",
     N_("Vote"): "choice",
     N_("Votes"): "votes",

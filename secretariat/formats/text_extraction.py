@@ -1,11 +1,10 @@
-"""Extract text from PDFs, saved e-mails, time stamps and office documents in the sandbox process."""
+"""Extract text from PDFs, saved e-mails and office documents in the sandbox process."""
 
 from __future__ import annotations
 
 import html
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
 
@@ -13,7 +12,6 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import SandboxProcess, WorkerDiedError, run_in_sandbox
-from secretariat.formats.rfc3161_timestamp_reader import read_stamp
 from secretariat.formats.table_types import ZIP_SIGNATURES, UnreadableFileError
 
 _TIMEOUT_S = 30
@@ -27,14 +25,6 @@ _MESSAGE = re.compile(rb"[\w-]+:")
 _THREE_MAIL_HEADERS = re.compile(rb"(?:[\w-]+: .*\r?\n(?:[ \t].*\r?\n)*){3}")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ExtractedText:
-    """Hold the text of a file's ``pages`` or messages, and the digests ``stamped`` by time stamps."""
-
-    pages: tuple[str, ...]
-    stamped: tuple[str, ...]
-
-
 class FileText(NamedTuple):
     """Hold a file's text. It is not complete for an image, a scan, a PDF form, or a locked or damaged part."""
 
@@ -42,8 +32,8 @@ class FileText(NamedTuple):
     is_complete: bool
 
 
-def extract_text_and_stamps(source: Path | bytes, progress: Progress | None = None) -> ExtractedText:
-    """Extract the text of a PDF or saved e-mail, or the digest of a time stamp, in the sandbox.
+def extract_pdf_or_email_pages(source: Path | bytes, progress: Progress | None = None) -> tuple[str, ...]:
+    """Extract the text of each page of a PDF, or of each part of a saved e-mail, in the sandbox.
 
     Raises ``UnreadableFileError``, or another error if reading fails or the user cancels.
     """
@@ -51,24 +41,18 @@ def extract_text_and_stamps(source: Path | bytes, progress: Progress | None = No
 
     data = read_import_file(source, progress) if isinstance(source, Path) else source
     try:
-        results = list(run_in_sandbox(f"{__name__}:stream_text_and_stamps", data, progress=progress))
+        return tuple(run_in_sandbox(f"{__name__}:stream_pdf_or_email_pages", data, progress=progress))
     except WorkerDiedError:
         raise UnreadableFileError(
             N_("“{file}” cannot be read: choose a PDF or a saved e-mail (.eml), or type its fingerprint."),
             file=source.name if isinstance(source, Path) else "PDF",
         ) from None
-    return ExtractedText(
-        pages=tuple(text for kind, text in results if kind == "page"),
-        stamped=tuple(text for kind, text in results if kind == "stamp"),
-    )
 
 
-def stream_text_and_stamps(data: bytes) -> Iterator[tuple[str, str]]:
-    """Yield ("page", text) for a PDF or e-mail, or ("stamp", digest). Runs in the sandbox process."""
+def stream_pdf_or_email_pages(data: bytes) -> Iterator[str]:
+    """Yield the text of each page of a PDF, or of each part of an e-mail. Runs in the sandbox process."""
     if _is_pdf(data):
         yield from _iter_pdf_pages(data)
-    elif (digest := read_stamp(data)) is not None:
-        yield "stamp", digest
     else:
         yield from _iter_email_texts(data)
 
@@ -215,7 +199,7 @@ def _iter_raw_pages(data: bytes) -> Iterator[str]:
 
     if _is_pdf(data):
         # Join the lines that the PDF layout broke in mid-sentence.
-        yield from (re.sub(r"(?<![.!?:\r])\r?\n(?=[a-zà-ÿ])", " ", text) for _kind, text in _iter_pdf_pages(data))
+        yield from (re.sub(r"(?<![.!?:\r])\r?\n(?=[a-zà-ÿ])", " ", text) for text in _iter_pdf_pages(data))
     elif data.startswith(ZIP_SIGNATURES):
         archive = zipfile.ZipFile(io.BytesIO(data))
         names = archive.namelist()
@@ -257,15 +241,15 @@ def _iter_worksheet_texts(data: bytes) -> Iterator[str]:
         yield "\n".join(" ; ".join(filter(None, row.cells)) for row in read_workbook(data, name).rows)
 
 
-def _iter_pdf_pages(data: bytes) -> Iterator[tuple[str, str]]:
+def _iter_pdf_pages(data: bytes) -> Iterator[str]:
     import pypdfium2
 
     with pypdfium2.PdfDocument(data) as document:
         for page in document:
-            yield "page", page.get_textpage().get_text_range()
+            yield page.get_textpage().get_text_range()
 
 
-def _iter_email_texts(data: bytes) -> Iterator[tuple[str, str]]:
+def _iter_email_texts(data: bytes) -> Iterator[str]:
     from email import message_from_bytes, policy
 
     for part in message_from_bytes(data, policy=policy.default).walk():
@@ -277,4 +261,4 @@ def _iter_email_texts(data: bytes) -> Iterator[tuple[str, str]]:
         elif part.get_content_maintype() == "text":
             text = content.decode(part.get_content_charset() or "utf-8", "replace")
             is_html = part.get_content_subtype() == "html"
-            yield "page", html.unescape(re.sub(r"<[^<>]*>", " ", text)) if is_html else text
+            yield html.unescape(re.sub(r"<[^<>]*>", " ", text)) if is_html else text

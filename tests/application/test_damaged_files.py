@@ -466,9 +466,8 @@ def _build_email() -> bytes:
     return message.as_bytes()
 
 
-FINGERPRINT = f"SHA-256 {'0123456789abcdef' * 4}"
-STAMP = Path(__file__).parents[1] / "formats" / "stamp.tsr"  # by « openssl ts », with a key that was thrown away
-EVIDENCE_BUILDERS = {"pdf": _build_pdf, "eml": _build_email, "tsr": STAMP.read_bytes}
+FINGERPRINT = f"code {'0123456789abcdef' * 4}"
+EVIDENCE_BUILDERS = {"pdf": _build_pdf, "eml": _build_email}
 DOCUMENTS = {"pdf": _build_pdf, "docx": _build_docx, "xlsx": LISTS["xlsx"], "txt": LISTS["csv"], "eml": _build_email}
 
 
@@ -495,7 +494,7 @@ def test_a_damaged_email_is_kept_with_its_record_or_refused(app: Application, tm
 
 
 @pytest.mark.parametrize("kind", EVIDENCE_BUILDERS)
-@covers_readers(secretariat.formats.text_extraction.stream_text_and_stamps)
+@covers_readers(secretariat.formats.text_extraction.stream_pdf_or_email_pages)
 def test_a_damaged_evidence_file_is_compared_with_the_minute_book_or_refused(
     app: Application, tmp_path: Path, kind: str
 ) -> None:

@@ -21,7 +21,7 @@ from secretariat.features.meetings.planning.rules.deadlines import DeadlineStatu
 from secretariat.features.meetings.planning.text import format_deadline_rule, format_deadline_status
 from secretariat.features.meetings.routes import ConveneMeetingRoute, LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.statutes.rows import StatutesInterview
 from secretariat.features.meetings.statutes.text import format_unanswered_count
 from secretariat.features.meetings.text.notice_periods import format_notice_period
@@ -317,7 +317,9 @@ def load_prefecture_todos(app: Application, today: date) -> Iterator[TodoItem]:
     same_day_meetings = (
         row for row in app.meetings.meetings() if row.held_on == due.changed_on and not row.has_short_minutes
     )
-    meeting = next((row for row in same_day_meetings if due.has_statutes or row.minutes_state in LOCKED_MINUTES), None)
+    meeting = next(
+        (row for row in same_day_meetings if due.has_statutes or row.minutes_state is MinutesState.SEALED), None
+    )
 
     if due.has_officers and due.has_statutes:
         change_text = _("New statutes and change of officers")

@@ -18,7 +18,7 @@ from secretariat.features.meetings.minutes.queries.minutes import load_annexes
 from secretariat.features.meetings.models.live_meeting import LiveMeeting
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
-from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, LOCKED_MINUTES
+from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, MinutesState
 
 # Votes appear only as the minutes print them. Ballots and the files of online voting tools stay out: such a file may
 # hold the voters' access codes, or times from which a secret vote can be traced.
@@ -87,7 +87,7 @@ def _load_mailings_of_coming_meetings(archive: ExportArchive) -> list[int]:
 
 
 def _add_minutes(archive: ExportArchive, folder: ArchivePath, meeting: Meeting) -> None:
-    """Add the archived PDF of each version and erratum, and the draft if there is one."""
+    """Add the archived PDF of each version, and the draft if there is one."""
     session = archive.session
     documents = load_signed_document_rows(session, meeting)
     has_several_versions = bool(documents) and documents[-1].version_number > 1
@@ -97,12 +97,10 @@ def _add_minutes(archive: ExportArchive, folder: ArchivePath, meeting: Meeting) 
             name = _("{title} (version {number})", title=name, number=document.version_number)
         archive.add_attachment((*folder, f"{name}.pdf"), document.pdf_digest)
 
-    name = _("Minutes {reference}", reference=meeting.reference)
-    write = partial(MinuteBookService(archive.store).print_minutes, meeting.id, progress=archive.progress)
-    if meeting.minutes_state in LOCKED_MINUTES:
-        if not documents:  # finished by a version that archived no PDF
-            archive.add_document((*folder, f"{name}.pdf"), write)
-    elif meeting.state in HELD_MEETING_STATES or _has_proceedings(session, meeting):
+    if meeting.minutes_state is MinutesState.SEALED:
+        return
+    if meeting.state in HELD_MEETING_STATES or _has_proceedings(session, meeting):
+        write = partial(MinuteBookService(archive.store).print_minutes, meeting.id, progress=archive.progress)
         archive.add_document((*folder, _("Draft") + f" {meeting.reference}.pdf"), write)
 
 

@@ -23,7 +23,7 @@ from secretariat.features.meetings.documents.convocation_letters import Convocat
 from secretariat.features.meetings.documents.sample_convocation import SAMPLE_DRAFT, build_sample_convocation_values
 from secretariat.features.meetings.minute_book.mailing_check import check_mailed_minutes_current
 from secretariat.features.meetings.routes import MeetingRoute
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.meetings.service.convocation_sending import (
     check_convocation_mailing,
     is_convocation_stale,
@@ -53,7 +53,7 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
     formal = [row for row in meetings if not row.has_short_minutes]
 
     if template is MINUTES:
-        signed = [row.id for row in formal if row.minutes_state in LOCKED_MINUTES]
+        signed = [row.id for row in formal if row.minutes_state is MinutesState.SEALED]
         yield from map(app.minute_book.build_minutes_letters, signed[:MAX_SAMPLE_RECORDS])
     elif template is MINUTES_REVIEW:
         drafts = [row.id for row in formal if row.minutes_state is MinutesState.DRAFT]

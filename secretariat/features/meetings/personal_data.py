@@ -125,7 +125,6 @@ PERSONAL_DATA_SPECS = (
             *_MEETING,
             kept_column(Proxy.giver_id, N_("Given by")),
             kept_column(Proxy.holder_id, N_("Held by")),
-            kept_column(Proxy.holder_name),
             kept_column(Proxy.instructions),
             kept_column(Proxy.withdrawal_reason),
         ),

@@ -12,15 +12,13 @@ from sqlalchemy import case, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_date, format_long_date, format_short_day_month, join_details
+from secretariat.core.locale_formatting import format_long_date, format_short_day_month, join_details
 from secretariat.core.routes import StatutesRoute
 from secretariat.core.search_excerpts import iter_plain_paragraphs
 from secretariat.features.association.models import StatuteText
 from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.dashboard import list_meetings_to_convene
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.finished_minutes.models import SignedDocument
-from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.minutes.queries.minutes import load_rendered_minutes
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
 from secretariat.features.meetings.models.meetings import (
@@ -32,7 +30,7 @@ from secretariat.features.meetings.models.meetings import (
 )
 from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.routes import ConveneMeetingRoute, DecisionsRoute, MeetingRoute, MeetingStep
-from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, MeetingState, MinutesState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.text.meeting_phrases import format_minutes_state
 from secretariat.features.members.models import Party
@@ -79,7 +77,7 @@ def _load_searched_meetings(session: Session) -> dict[int, _SearchedMeeting]:
         query.order_by(Meeting.held_on.desc())
     ):
         is_short = meeting_id in short_ids
-        is_finished = minutes_state in LOCKED_MINUTES
+        is_finished = minutes_state is MinutesState.SEALED
         has_begun = state in HELD_MEETING_STATES or state is MeetingState.OPEN
         source = SearchEntrySource(
             title=title,
@@ -198,7 +196,7 @@ def iter_generated_minutes_entries(session: Session, now: datetime, today: date)
     unsigned = select(MeetingMinutes.meeting_id, MeetingMinutes.body).join(
         Meeting, Meeting.id == MeetingMinutes.meeting_id
     )
-    bodies = dict(session.execute(unsigned.where(Meeting.minutes_state.not_in(LOCKED_MINUTES))).all())
+    bodies = dict(session.execute(unsigned.where(Meeting.minutes_state != MinutesState.SEALED)).all())
     for meeting in _load_searched_meetings(session).values():
         if _needs_generating(meeting, bodies.get(meeting.id, "")):
             yield from _iter_paragraph_entries(
@@ -238,7 +236,7 @@ def _shorten_heading(heading: str) -> str:
 
 @STORED_FILES.implement(FEATURE)
 def iter_meeting_files(session: Session) -> Iterator[StoredFile]:
-    """Yield the documents and annexes of meetings, the errata and the statutes."""
+    """Yield the documents and annexes of meetings, and the statutes."""
     meetings = _load_searched_meetings(session)
     for model in (MeetingDocument, Annex):
         query = select(model.meeting_id, model.title, model.file_name, model.digest).where(model.digest.is_not(None))
@@ -247,17 +245,6 @@ def iter_meeting_files(session: Session) -> Iterator[StoredFile]:
             yield StoredFile(
                 StoredFilePage(digest or "", name), title, MeetingRoute(meeting_id), meeting.source.title, meeting.day
             )
-
-    errata = select(SignedDocument.meeting_id, SignedDocument.pdf_digest, SignedDocument.signed_on)
-    for meeting_id, digest, day in session.execute(errata.where(SignedDocument.kind == SealKind.ERRATUM)):
-        title = _("Erratum of {date}", date=format_date(day))
-        yield StoredFile(
-            StoredFilePage(digest, f"{title}.pdf"),
-            title,
-            MeetingRoute(meeting_id),
-            meetings[meeting_id].source.title,
-            day,
-        )
 
     statutes = select(StatuteText.digest, StatuteText.file_name, StatuteText.effective_on)
     for digest, name, day in session.execute(statutes):

@@ -11,7 +11,7 @@ from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.meeting_detail import load_meeting_detail
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
-from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOCKED_MINUTES
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, MinutesState
 
 
 class MinutesLockedError(UserError):
@@ -20,7 +20,7 @@ class MinutesLockedError(UserError):
 
 def check_minutes_not_signed(meeting: Meeting) -> None:
     """Raise ``MinutesLockedError`` if the minutes of a meeting are finished."""
-    if meeting.minutes_state in LOCKED_MINUTES:
+    if meeting.minutes_state is MinutesState.SEALED:
         raise MinutesLockedError(
             N_("The minutes of “{title}” are finished. To change them, choose “Correct”."),
             title=meeting.title,

@@ -11,18 +11,18 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.model_base import Base
 from secretariat.db.partial_revert import get_model_class, get_row_values
-from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import MEETING_TABLES
+from secretariat.features.meetings.finished_minutes.queries.meeting_tables import MEETING_TABLES
 from secretariat.features.meetings.models.live_meeting import AttendeeMovement
 from secretariat.features.meetings.models.meetings import Meeting, Roll, RollLine
 from secretariat.features.meetings.models.voting import BallotMark, OnlineVote
 from secretariat.features.meetings.queries.meetings import load_roll_record
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.members.models import Contact, Membership, OnMerge, Party
 
 SEALED_TABLES = frozenset(
     (*(kind.__tablename__ for kind, _column, _through in MEETING_TABLES), BallotMark.__tablename__)
 )
-"""The tables covered by the seal of a meeting."""
+"""The tables that are locked when the minutes of a meeting are finished."""
 
 UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
 
@@ -46,7 +46,7 @@ def get_merge_policies() -> dict[Column[Any], OnMerge | None]:
 def is_meeting_final(session: Session, meeting: Meeting) -> bool:
     """Return whether a meeting's minutes are signed, or it is no longer upcoming and has its own roll."""
     is_over = meeting.state not in UPCOMING_STATES and load_roll_record(session, meeting.id) is not None
-    return is_over or meeting.minutes_state in LOCKED_MINUTES
+    return is_over or meeting.minutes_state is MinutesState.SEALED
 
 
 def belongs_to_final_meeting(session: Session, table: str, values: Mapping[str, Any]) -> bool:
@@ -78,7 +78,7 @@ def find_meeting_in_progress(session: Session, party_ids: Collection[int]) -> Me
     )
     query = select(Meeting).where(
         (Meeting.state == MeetingState.OPEN) | (Meeting.state.in_(UPCOMING_STATES) & has_begun),
-        Meeting.minutes_state.not_in(LOCKED_MINUTES),
+        Meeting.minutes_state != MinutesState.SEALED,
         Meeting.id.in_(meeting_ids),
     )
     return session.scalars(query.order_by(Meeting.id)).first()

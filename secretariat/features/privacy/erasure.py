@@ -32,7 +32,7 @@ from secretariat.features.privacy.row_anonymizer import RowAnonymizer
 from secretariat.features.privacy.rows import STILL_A_CONTACT, ErasurePlan
 from secretariat.features.privacy.rules.personal_traces import TraceMatcher
 from secretariat.formats.table_types import UnreadableFileError
-from secretariat.formats.text_extraction import FileText, extract_all_text, extract_text_and_stamps
+from secretariat.formats.text_extraction import FileText, extract_all_text, extract_pdf_or_email_pages
 
 
 class ErasureBlockedError(UserError):
@@ -137,5 +137,5 @@ def _extract_text(content: bytes, name: str) -> FileText:
 
     texts = [extracted.text, *(content.decode(encoding, "ignore") for encoding in ("utf-8", "utf-16-le"))]
     with suppress(UnreadableFileError):
-        texts += extract_text_and_stamps(content).pages
+        texts += extract_pdf_or_email_pages(content)
     return extracted._replace(text="\n".join(texts))

@@ -26,7 +26,7 @@ from secretariat.features.meetings.live_meeting.commands import (
     OpenLiveMeeting,
 )
 from secretariat.features.meetings.minutes.commands import CorrectVote
-from secretariat.features.meetings.models.meetings import Attendance, Meeting
+from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.presence import ParticipationMode
@@ -331,41 +331,6 @@ def test_a_secretary_counted_absent_is_flagged(app: Application, assembly: Assem
     gaps = assembly.describe_unmet_checks()
     assert "présence de M. Karim Khelifi" in gaps
     assert "Claire" not in gaps
-
-
-def test_attendance_list_from_an_earlier_version_keeps_its_count_until_corrected(
-    app: Application, assembly: Assembly
-) -> None:
-    assembly.mark_attendance("Abeille")
-    with app.store.write("Migration") as unit:
-        unit.get(Meeting, assembly.id).quorum_counts_list_only = True
-        unit.add(
-            Attendance(
-                meeting_id=assembly.id,
-                party_id=assembly.members["Perdue"],
-                name="Perdue",
-                presence=AttendanceStatus.REPRESENTED,
-                represented_by="Bruno Bar",
-            )
-        )
-
-    assert app.meetings.quorum(assembly.id).counted == 2
-
-    # Any correction applies the current rules, under which this proxy counts only if overruled.
-    assembly.mark_attendance("Doyenne", AttendanceStatus.EXCUSED)
-    assert app.meetings.quorum(assembly.id).counted == 1
-
-    app.proxies.overrule(app.proxies.detail(assembly.id).rows[0].id)
-    assert "par Bruno Bar" in assembly.read_with_names()
-
-
-def test_a_meeting_opened_by_an_earlier_version_keeps_its_count(app: Application, assembly: Assembly) -> None:
-    forget_rules(app, "remote_allowed", "quorum_counts_remote")
-    assembly.give_proxy("Perdue", "Abeille")
-    assembly.arrive("Abeille", "Tramontane", mode=REMOTE)
-    with app.store.write("Migration") as unit:
-        unit.get(Meeting, assembly.id).quorum_counts_proxies_apart = True
-    assert assembly.count_for_quorum() == 1
 
 
 def test_minutes_and_extract_report_a_meeting_opened_without_quorum(app: Application, assembly: Assembly) -> None:

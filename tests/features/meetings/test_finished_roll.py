@@ -7,14 +7,11 @@ import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
-from secretariat.bootstrap import open_association
 from secretariat.core.errors import UserError
-from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.minute_book.service import minute_book
 from secretariat.features.meetings.minutes.commands import CorrectOpening
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.members.models import Membership
@@ -94,31 +91,19 @@ def test_only_a_deliberate_update_changes_the_roll_of_finished_minutes(app: Appl
 
 
 @pytest.mark.parametrize("kind", [MeetingKind.ORDINARY, MeetingKind.BOARD])
-def test_minutes_finished_without_a_roll_get_one_when_the_file_is_opened(
-    app: Application, kind: MeetingKind, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_an_updated_roll_must_be_undone_before_a_correction_is_discarded(app: Application, kind: MeetingKind) -> None:
     meeting = type_up(app, kind)
-    text = meeting.text()
-    with monkeypatch.context() as patch:
-        patch.setattr(minute_book, "freeze_final_roll", lambda *_arguments: None, raising=False)
-        app.minute_book.finish(meeting.id)
-
+    app.minute_book.finish(meeting.id)
     meeting.postpone_joining(2)
-    open_association(app.store.target, Settings(), clock=app.store.clock).close_without_backup()
-    app.undo()  # The last action of the user can still be undone.
-    meeting.postpone_joining(3)
-    assert meeting.count_voters() == 4
-    assert app.minute_book.verify() is None
-
     app.minute_book.correct(meeting.id)
-    assert meeting.text() == text
 
-    # An updated roll must be undone before the correction can be discarded.
     app.meetings.update_roll(meeting.id)
     with pytest.raises(UserError, match="terminez la correction"):
         app.minute_book.discard_correction(meeting.id)
+
     app.undo()
     app.minute_book.discard_correction(meeting.id)
+    assert app.minute_book.verify() is None
 
 
 def test_the_details_of_each_guest_are_in_brackets(app: Application) -> None:

@@ -12,8 +12,6 @@ from secretariat.core.errors import UserError
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.meetings.finished_minutes.rules import to_canonical_json
-from secretariat.features.meetings.minute_book import versions
 from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from tests.helpers.services.paper_assembly import PaperAssembly, read_pack, read_word_copy, type_up_assembly
 
@@ -124,21 +122,13 @@ def test_corrected_notes_keep_the_name_unless_it_was_a_typo(app: Application) ->
     assert app.minute_book.verify() is None
 
 
-def test_old_notes_get_a_new_version_only_if_their_election_changed(
-    app: Application, assembly: PaperAssembly, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_notes_get_a_new_version_only_if_their_election_changed(app: Application, assembly: PaperAssembly) -> None:
     meeting_id = write_notes(app)
     treasurer = StatedCandidate(person=assembly.people[2], offices=(MandateFunction.TREASURER,))
     election_id = app.minutes.type_up_election(
         TypeUpElection(meeting_id=meeting_id, body_id=CommitteeKind.BUREAU, candidates=(treasurer,))
     )
-
-    def write_as_before(content: dict[str, object]) -> str:
-        return to_canonical_json({key: content[key] for key in content.keys() - {"elections", "printed", "identity"}})
-
-    with monkeypatch.context() as patch:
-        patch.setattr(versions, "to_canonical_json", write_as_before)
-        app.short_minutes.finish(meeting_id)
+    app.short_minutes.finish(meeting_id)
 
     app.minute_book.correct(meeting_id)
     app.short_minutes.finish(meeting_id)

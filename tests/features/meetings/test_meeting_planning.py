@@ -19,9 +19,8 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
-from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting, SaveMinutes
 from secretariat.features.meetings.decisions.commands import SaveDecision
-from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election, Resolution
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
 from secretariat.features.meetings.planning.rows import MeetingPlan
@@ -32,7 +31,7 @@ from secretariat.features.meetings.planning.service.planning import (
     NoSuggestionError,
     SecondMeetingTooEarlyError,
 )
-from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.service_base import AgendaFixedError
 from secretariat.features.members.commands import AddMember
@@ -145,8 +144,9 @@ def test_an_agenda_begins_with_the_minutes_of_the_previous_meeting_by_their_real
 def test_minutes_that_are_approved_are_not_approved_again(app: Application) -> None:
     prepare(app)
     previous = hold_meeting(app, MeetingKind.BOARD, date(2027, 5, 3))
-    with app.store.write("Approved") as unit:
-        unit.get(Meeting, previous).minutes_state = MinutesState.APPROVED
+    app.meetings.save_minutes(SaveMinutes(meeting_id=previous, body="Texte", chaired_by="A", secretary="B"))
+    app.minute_book.finish(previous)
+    app.minute_book.approve(previous)
     meeting = add_meeting(app, kind=MeetingKind.BOARD, with_typical_agenda=True)
     assert not any("procès-verbal" in title for title in titles(app, meeting))
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-import json
 from datetime import date, timedelta
 
 import pytest
@@ -19,14 +18,13 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.models import Association
 from secretariat.features.meetings.commands import RecordPresence, SaveDocument, SaveMinutes
 from secretariat.features.meetings.finished_minutes.models import Seal
-from secretariat.features.meetings.finished_minutes.rules import compute_chain_fingerprint, to_canonical_json
+from secretariat.features.meetings.finished_minutes.rules import compute_chain_fingerprint
 from secretariat.features.meetings.minute_book.service.minute_book import MinutesIncompleteError, MinutesStateError
 from secretariat.features.meetings.minute_book.service.state_checks import MinutesNotFinishedError
-from secretariat.features.meetings.models.proxies import Proxy, ProxyAssignment
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
 from secretariat.features.meetings.service_base import MinutesLockedError
 from tests.helpers.meetings import generate_minutes
-from tests.helpers.minute_book import finish_again, seal_in_legacy_format, seal_minutes, sealed_pdf
+from tests.helpers.minute_book import finish_again, seal_minutes, sealed_pdf
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.decisions import board
@@ -243,13 +241,17 @@ def test_neither_a_seal_nor_the_actions_that_it_covers_can_be_undone(app: Applic
         ("UPDATE seal SET title = 'Autre' WHERE number = 1", "son titre"),
         ("UPDATE minutes SET body = replace(body, '17 voix', '18 voix')", "le texte du procès-verbal a été modifié"),
         ("UPDATE minutes SET secretary = 'Quelqu''un'", "le texte du procès-verbal a été modifié"),
-        ("UPDATE movement SET mode = 'remote' WHERE id = (SELECT max(id) FROM movement)", "informations de la réunion"),
+        ("UPDATE meeting SET held_on = '2027-06-16' WHERE minutes_state = 'sealed'", "informations de la réunion"),
+        ("UPDATE resolution SET state = 'rejected' WHERE number = 1", "informations de la réunion"),
         ("UPDATE resolution SET figures = replace(figures, '17', '18') WHERE number = 1", "informations de la réunion"),
-        ("DELETE FROM sitting_note WHERE id = (SELECT min(id) FROM sitting_note)", "informations de la réunion"),
+        (
+            "UPDATE vote_count SET for_count = 1 WHERE id = (SELECT min(id) FROM vote_count)",
+            "informations de la réunion",
+        ),
         ("DELETE FROM seal WHERE number = 1", "n° 1 manque dans le registre"),
         ("DELETE FROM seal WHERE number = 2", "n° 2 manque dans le registre"),
         (
-            "UPDATE meeting SET minutes_state = 'signed' WHERE id = (SELECT meeting_id FROM seal WHERE number = 1)",
+            "UPDATE meeting SET minutes_state = 'none' WHERE id = (SELECT meeting_id FROM seal WHERE number = 1)",
             "n'est plus marquée comme signée ou ajoutée au registre",
         ),
         (
@@ -300,34 +302,6 @@ def test_renaming_a_member_or_the_association_keeps_the_minute_book_valid(app: A
     change(app, "UPDATE party SET name = 'Karim Autre' WHERE name = 'Karim Khelifi'")
     change(app, "UPDATE association SET name = 'Nouveau nom'")
     assert app.minute_book.verify() is None
-
-
-def test_old_seal_without_the_history_of_proxy_assignments_still_verifies(app: Application, clock: FixedClock) -> None:
-    meeting = held(app, clock)
-    with app.store.write("Handed on") as unit:
-        proxy = unit.session.scalars(select(Proxy).where(Proxy.meeting_id == meeting)).one()
-        for minute in (20, 10):
-            unit.add(ProxyAssignment(proxy_id=proxy.id, holder_id=proxy.giver_id + minute // 10, at=at(16, minute)))
-    seal_in_legacy_format(app, meeting)
-
-    # Rewrite the seal as an older version made it, without the history.
-    with app.store.read() as unit:
-        content = json.loads(unit.session.scalars(select(Seal.content)).one())
-    del content["facts"]["proxy_handing"]
-    (proxy_form,) = content["facts"]["proxy"]
-    assert proxy_form["assigned_id"] == proxy_form["giver_id"] + 2
-    old = to_canonical_json(content)
-    change(
-        app,
-        "UPDATE seal SET content = :content, fingerprint = :fingerprint",
-        content=old,
-        fingerprint=compute_chain_fingerprint("", old),
-    )
-    assert app.minute_book.verify() is None
-
-    # A change of the last holder is still detected.
-    change(app, "UPDATE proxy_handing SET holder_id = 1 WHERE holder_id = :holder", holder=proxy_form["assigned_id"])
-    assert "informations de la réunion" in str(app.minute_book.verify())
 
 
 def test_empty_minute_book_verifies_and_prints(app: Application, clock: FixedClock) -> None:

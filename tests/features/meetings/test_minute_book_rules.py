@@ -8,6 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from secretariat.features.meetings.finished_minutes.content import matches_sealed
 from secretariat.features.meetings.finished_minutes.rules import (
     ChainLink,
     FingerprintEvidence,
@@ -68,15 +69,15 @@ def test_a_resolution_names_the_articles_of_the_statutes_that_it_changes(text: s
     assert parse_article_numbers(text) == articles
 
 
-def build_chain(count: int) -> tuple[ChainLink, ...]:
+def build_chain(count: int, kind: str) -> list[ChainLink]:
+    """Build a chain of seals or of signed documents, which share their PDFs."""
     links: list[ChainLink] = []
     previous = ""
     previous_pdf = ""
 
     for number in range(1, count + 1):
-        facts = {"minutes": {"body": f"Texte {number}"}, "movement": [{"id": number, "at": "15 h"}]}
-        stated = {"number": number, "meeting_id": number, "title": f"Réunion {number}"}
-        content = to_canonical_json({**stated, "previous_pdf": previous_pdf, "facts": facts})
+        stated = {"number": number, "meeting_id": number, "title": f"{kind} {number}"}
+        content = to_canonical_json({**stated, "previous_pdf": previous_pdf})
         pdf = f"pdf{number}"
 
         link = ChainLink(
@@ -89,32 +90,30 @@ def build_chain(count: int) -> tuple[ChainLink, ...]:
             pdf_digest=pdf,
             pdf_found=pdf,
             stated=stated,
-            facts=facts,
             is_marked=True,
         )
 
         links.append(link)
         previous = link.fingerprint
         previous_pdf = pdf
-    return tuple(links)
+    return links
 
 
-def test_chain_stays_valid_when_tables_and_columns_are_added() -> None:
-    links = build_chain(3)
-    assert find_first_broken_link(links, 3) is None
-
-    assert links[0].facts is not None
-    later = replace(links[0], facts={**links[0].facts, "new_table": [1], "minutes": {"body": "Texte 1", "new": None}})
-    assert find_first_broken_link((later, *links[1:]), 3) is None
+@pytest.mark.parametrize("count", [0, 3])
+def test_unchanged_chain_is_valid(count: int) -> None:
+    assert find_first_broken_link(build_chain(count, "seal"), count, build_chain(count, "document")) is None
 
 
-def test_empty_chain_is_valid() -> None:
-    assert find_first_broken_link((), 0) is None
+def test_a_field_added_since_sealing_is_ignored_but_an_added_vote_is_not() -> None:
+    sealed = {"resolutions": [{"number": 1}]}
+    assert matches_sealed(sealed, {"resolutions": [{"number": 1, "new": None}], "others": [1]})
+    assert not matches_sealed(sealed, {"resolutions": [{"number": 1}, {"number": 2}]})
+    assert not matches_sealed(sealed, {"resolutions": [{}]})
 
 
 @given(st.integers(min_value=1, max_value=6), st.data())
 def test_one_changed_character_breaks_the_chain_at_its_link(count: int, data: st.DataObject) -> None:
-    links = list(build_chain(count))
+    links = build_chain(count, "seal")
     index = data.draw(st.integers(min_value=0, max_value=count - 1))
     name = data.draw(st.sampled_from(("content", "fingerprint", "previous", "pdf_found", "pdf_digest")))
     text = getattr(links[index], name) or "x"
@@ -122,14 +121,15 @@ def test_one_changed_character_breaks_the_chain_at_its_link(count: int, data: st
     changed = text[:position] + chr(ord(text[position]) ^ 1) + text[position + 1 :]
     links[index] = replace(links[index], **{name: changed})  # type: ignore[arg-type]
 
-    broken = find_first_broken_link(links, count)
+    broken = find_first_broken_link(links, count, build_chain(count, "document"))
     assert broken is not None
     assert broken.number == index + 1
 
 
 @pytest.mark.parametrize("removed", [1, 2, 3])
 def test_missing_link_is_reported_by_its_number(removed: int) -> None:
-    broken = find_first_broken_link([link for link in build_chain(3) if link.number != removed], 3)
+    seals = [link for link in build_chain(3, "seal") if link.number != removed]
+    broken = find_first_broken_link(seals, 3, build_chain(3, "document"))
     assert broken is not None
     assert broken.number == removed
     assert str(removed) in str(broken)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import shutil
 from collections.abc import Iterator
-from contextlib import closing
 from datetime import time
 from pathlib import Path
 
@@ -28,12 +27,9 @@ from secretariat.features.meetings.finished_minutes.rules import (
     compute_chain_fingerprint,
     to_canonical_json,
 )
-from secretariat.features.meetings.minutes.commands import AddAnnex
-from secretariat.formats.rfc3161_timestamp_reader import read_stamp
 from secretariat.formats.table_types import UnreadableFileError
-from tests.helpers.minute_book import finish_again, forge_minute_book, seal_in_legacy_format, seal_minutes, send_minutes
+from tests.helpers.minute_book import forge_minute_book, seal_minutes, send_minutes
 from tests.helpers.services.after_the_assembly import held
-from tests.helpers.services.minute_book import change
 
 pytestmark = pytest.mark.gate
 
@@ -127,27 +123,6 @@ def test_altered_pdf_with_the_true_fingerprint_is_detected(app: Application, clo
     assert list_disagreeing_documents(app, [tmp_path / "saved again.pdf", altered]) == [altered]
 
 
-def test_minute_book_with_a_legacy_seal_accepts_new_entries_and_detects_changes(
-    app: Application, clock: FixedClock, tmp_path: Path
-) -> None:
-    meeting = held(app, clock)
-    seal_in_legacy_format(app, meeting)
-    before = app.minute_book.entries()
-    document = tmp_path / "scellé.pdf"
-    app.minute_book.print_minutes(meeting, document)
-
-    finish_again(app, meeting)
-    seal_minutes(app, finish_later_minutes(app))
-    entries = app.minute_book.entries()
-    assert entries[:1] == before
-    assert len(entries) == 3
-    assert [document.number for document in app.minute_book.approval(meeting).documents] == [1, 2]
-    assert app.minute_book.verify_against([document]).faults == ()
-
-    change(app, "UPDATE minutes SET body = 'Autre' WHERE meeting_id = :meeting", meeting=meeting)
-    assert "le texte du procès-verbal a été modifié" in app.minute_book.verify_against([document]).verdict
-
-
 def test_verification_refuses_a_document_that_is_unreadable_or_has_no_fingerprint(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
@@ -162,35 +137,9 @@ def test_verification_refuses_a_document_that_is_unreadable_or_has_no_fingerprin
             app.minute_book.verify_against([document])
 
 
-def test_a_file_with_an_old_time_stamp_still_opens_and_verifies(
-    app: Application, clock: FixedClock, target: str, tmp_path: Path
-) -> None:
+def test_a_seal_chained_without_its_signed_document_is_detected(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
-    stamp = tmp_path / "registre.tsr"
-    fingerprint = seal_minutes(app, meeting).fingerprint
-    # The signature of the authority is not checked, so the sample can be given the digest of this register.
-    sample = (Path(__file__).parents[2] / "formats" / "stamp.tsr").read_bytes()
-    sample_digest = read_stamp(sample)
-    assert sample_digest is not None
-    stamp.write_bytes(sample.replace(bytes.fromhex(sample_digest), bytes.fromhex(fingerprint)))
-
-    bureau = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BUREAU, held_on=app.today, starts=time(21)))
-    app.meetings.save_minutes(SaveMinutes(meeting_id=bureau, body="Texte", chaired_by="A", secretary="B"))
-    app.minutes.add_annex(
-        AddAnnex(meeting_id=bureau, title="Horodatage", file_name=stamp.name, content=stamp.read_bytes())
-    )
-    app.minute_book.finish(bureau)
-
-    app.close()
-    with closing(open_association(target, Settings(), clock=clock)) as reopened:
-        assert reopened.minute_book.verify() is None
-        assert list_disagreeing_documents(reopened, [stamp]) == []
-        forge_minute_book(reopened, meeting)
-        assert list_disagreeing_documents(reopened, [stamp]) == [stamp]
-
-
-def assert_forged_seal_is_detected(app: Application, meeting: int, kind: SealKind) -> None:
-    """Chain a forged seal to the last one of a sound minute book, and check that verifying reports that seal."""
+    app.minute_book.finish(meeting)
     assert app.minute_book.verify() is None
 
     with app.store.write("Forged") as unit:
@@ -198,13 +147,13 @@ def assert_forged_seal_is_detected(app: Application, meeting: int, kind: SealKin
         number = unit.take_number("register")
         assert last is not None
         digest = store_attachment(unit.session, b"%PDF forged", file_name="a.pdf", media_type="application/pdf")
-        changed = {"format": 1, "kind": kind.value, "number": number, "pdf": digest, "previous_pdf": last.pdf_digest}
+        changed = {"number": number, "pdf": digest, "previous_pdf": last.pdf_digest}
         content = to_canonical_json(json.loads(last.content) | changed)
         unit.add(
             Seal(
                 number=number,
                 meeting_id=meeting,
-                kind=kind,
+                kind=SealKind.MINUTES,
                 title=last.title,
                 content=content,
                 pdf_digest=digest,
@@ -217,3 +166,4 @@ def assert_forged_seal_is_detected(app: Application, meeting: int, kind: SealKin
     broken = app.minute_book.verify()
     assert broken is not None
     assert broken.number == number
+    assert "n’est pas celui qui a été signé" in str(broken)

@@ -24,7 +24,7 @@ from secretariat.features.meetings.models.meetings import MeetingMinutes
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.short_minutes.rows import ListedPerson, MinutesBody, ShortMinutes, ShortMinutesPage
 from secretariat.features.meetings.short_minutes.rules import TodoLine, read_todos
-from secretariat.formats.text_extraction import extract_text_and_stamps
+from secretariat.formats.text_extraction import extract_pdf_or_email_pages
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 
@@ -57,7 +57,7 @@ def finish(app: Application, page: ShortMinutesPage) -> ShortMinutesPage:
 
 def read_pdf(app: Application, page: ShortMinutesPage) -> str:
     app.minute_book.print_minutes(page.meeting_id, file := io.BytesIO())
-    return " ".join(" ".join(extract_text_and_stamps(file.getvalue(), None).pages).split())
+    return " ".join(" ".join(extract_pdf_or_email_pages(file.getvalue())).split())
 
 
 @pytest.mark.parametrize(
@@ -139,7 +139,7 @@ def test_correction_is_a_new_version_and_the_minute_book_verifies_throughout(clu
     # Finishing it adds a second version and keeps the first.
     page = finish(club, page)
     first, second = club.minute_book.entries()
-    assert "piano" in extract_text_and_stamps(club.minute_book.archived_pdf(first.id), None).pages[0]
+    assert "piano" in extract_pdf_or_email_pages(club.minute_book.archived_pdf(first.id))[0]
     assert second.title == "Bureau (version 2)"
     assert all(words in read_pdf(club, page) for words in ("clavecin", "Version 2 du", "Excusés : Yves Briand"))
 
@@ -240,6 +240,7 @@ def test_void_proxy_counts_in_short_minutes_only_once_overruled(club: Applicatio
     club.short_minutes.discard(page.meeting_id)
     restored = club.short_minutes.page(page.meeting_id)
     assert (restored.content, restored.quorum) == (page.content, page.quorum)
+    assert club.meetings.quorum(page.meeting_id).counted == 3
 
 
 def test_a_draft_is_deleted_with_its_proxies(club: Application) -> None:

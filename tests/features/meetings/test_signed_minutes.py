@@ -28,10 +28,9 @@ from secretariat.features.meetings.live_meeting.commands import (
     OpenLiveMeeting,
     TakeNote,
 )
-from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.rules.vote_enums import VoteProcedure
 from secretariat.features.meetings.service_base import MinutesLockedError
 from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, SaveCandidate, SaveElection
@@ -56,15 +55,6 @@ def french() -> Iterator[None]:
 def finish_minutes(app: Application, meeting: int) -> None:
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
     app.minute_book.finish(meeting)
-
-
-def mark_signed_as_in_earlier_versions(app: Application, meeting: int) -> None:
-    """Mark minutes as signed and approved without checks or archiving, as earlier versions did."""
-    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
-    with app.store.write("Signed") as unit:
-        unit.get(Meeting, meeting).minutes_state = MinutesState.APPROVED
-        minutes = unit.session.scalars(select(MeetingMinutes).where(MeetingMinutes.meeting_id == meeting)).one()
-        minutes.approved_on = minutes.signed_on = date(2027, 6, 17)
 
 
 def close_meeting(app: Application, clock: FixedClock, meeting: int) -> None:
@@ -153,19 +143,6 @@ def open_meeting_with_every_record(app: Application, clock: FixedClock) -> tuple
     }
 
 
-def test_every_write_is_refused_once_an_earlier_version_marked_the_minutes_signed(
-    app: Application, clock: FixedClock
-) -> None:
-    meeting, writes = open_meeting_with_every_record(app, clock)
-    mark_signed_as_in_earlier_versions(app, meeting)
-    before = dump_tables(app.store)
-
-    for description, write in writes.items():
-        with pytest.raises(MinutesLockedError, match="terminé"):
-            write()
-        assert dump_tables(app.store) == before, description
-
-
 def test_every_write_is_refused_once_the_minutes_of_a_closed_meeting_are_finished(
     app: Application, clock: FixedClock
 ) -> None:
@@ -178,16 +155,6 @@ def test_every_write_is_refused_once_the_minutes_of_a_closed_meeting_are_finishe
         with pytest.raises(UserError):
             write()
         assert dump_tables(app.store) == before, description
-
-
-def test_draft_meeting_with_signed_minutes_cannot_be_convened_or_have_its_roll_frozen(app: Application) -> None:
-    meeting = meetings_sample.prepare(app).meeting_id
-    mark_signed_as_in_earlier_versions(app, meeting)
-    with app.store.write("Not convened") as unit:
-        unit.get(Meeting, meeting).state = MeetingState.DRAFT
-    for write in (app.meetings.convene, app.meetings.freeze_roll):
-        with pytest.raises(MinutesLockedError):
-            write(meeting)
 
 
 def test_finished_minutes_keep_the_attendance_recorded_before_finishing(app: Application, clock: FixedClock) -> None:
@@ -223,14 +190,6 @@ def test_minutes_are_finished_only_once_the_meeting_is_closed(app: Application, 
         app.minute_book.finish(meeting)
     close_meeting(app, clock, meeting)
     assert app.minute_book.finish(meeting).number == 1
-
-
-def test_finishing_minutes_signed_in_an_earlier_version_closes_the_meeting(app: Application, clock: FixedClock) -> None:
-    meeting, _writes = open_meeting_with_every_record(app, clock)
-    mark_signed_as_in_earlier_versions(app, meeting)
-    app.minute_book.finish(meeting)
-    assert app.meetings.detail(meeting).state is MeetingState.CLOSED
-    assert app.meetings.detail(meeting).minutes_state is MinutesState.SEALED
 
 
 def test_actions_before_finishing_the_minutes_cannot_be_undone(app: Application, clock: FixedClock) -> None:

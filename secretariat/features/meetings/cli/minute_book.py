@@ -58,7 +58,7 @@ def add_minute_book_commands(commands: Subparsers) -> None:
         verify_minute_book,
         _("verify the minute book and compare it with documents already sent"),
     )
-    verify_parser.add_argument("papers", nargs="*", metavar=_("FILE"), help=_("a PDF, a saved e-mail or a time stamp"))
+    verify_parser.add_argument("papers", nargs="*", metavar=_("FILE"), help=_("a PDF or a saved e-mail"))
     verify_parser.add_argument(
         "--fingerprint", action="append", default=[], help=_("fingerprint printed on a document")
     )

@@ -80,7 +80,6 @@ def _serialize_resolution(row: ResolutionRow) -> dict[str, Any]:
         "title": row.title,
         "state": row.state,
         "rounds": [row.figures.tally.to_json()] if row.figures else [],
-        "result_text": row.result_text,
     }
 
 

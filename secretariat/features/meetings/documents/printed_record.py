@@ -15,7 +15,7 @@ from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDeta
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.quorum import QuorumFigures
-from secretariat.features.meetings.rules.states import ATTENDING_STATUSES, LOCKED_MINUTES, AttendanceStatus
+from secretariat.features.meetings.rules.states import ATTENDING_STATUSES, AttendanceStatus, MinutesState
 from secretariat.features.meetings.text.meeting_phrases import format_meeting_time, format_of_meeting, join_clauses
 from secretariat.features.meetings.text.postponement import format_postponement_history
 from secretariat.features.meetings.text.quorum import format_quorum_share
@@ -40,7 +40,7 @@ def build_minutes_document(draft: MinutesDraft) -> MinutesContent:
         title=_("Minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
         subtitle=capitalise_first(format_meeting_time(meeting.held_on, meeting.starts)),
         held_on=meeting.held_on,
-        state="" if meeting.minutes_state in LOCKED_MINUTES else _("Draft"),
+        state="" if meeting.minutes_state is MinutesState.SEALED else _("Draft"),
         facts=_build_facts(draft),
         agenda=tuple(item.title for item in meeting.agenda),
         attendees=_list_attendees(draft) if meeting.prints_attendees else (),

@@ -7,14 +7,14 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.db.column_types import EnumType, UtcDateTime
 from secretariat.db.model_base import Record
-from secretariat.features.meetings.finished_minutes.rules import SealKind
+from secretariat.features.meetings.finished_minutes.rules import SealKind, UpgradeFault
 
 
 class SignedDocument(Record):
-    """Store signed minutes or an erratum: canonical content and the fingerprint printed on the PDF.
+    """Store a version of finished minutes: canonical content and the fingerprint printed on the PDF.
 
     ``previous`` is the fingerprint of the document signed before; ``after_seal`` is the last minute book number at
-    signing time.
+    signing time. ``upgrade_fault`` keeps what the upgrade from 1.2.0 found changed, since nothing can compare it again.
     """
 
     __tablename__ = "signed_paper"
@@ -28,6 +28,7 @@ class SignedDocument(Record):
     previous: Mapped[str] = mapped_column(default="")
     fingerprint: Mapped[str]
     pdf_digest: Mapped[str]
+    upgrade_fault: Mapped[UpgradeFault | None] = mapped_column(EnumType(UpgradeFault), default=None)
 
 
 class Seal(Record):

@@ -21,7 +21,7 @@ UNNAMED_ARTICLE = ""
 class SealRow:
     """Describe a minute book entry. Fingerprints and digests are 64 hexadecimal digits.
 
-    ``printed`` is the fingerprint in the page footer: that of the signature, or of the seal for legacy entries.
+    ``printed`` is the fingerprint in the footer of its last page, or that of the seal if the document was deleted.
     """
 
     id: int
@@ -40,9 +40,9 @@ class SealRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SignedDocumentRow:
-    """Describe archived minutes or an erratum, with the name and fingerprint printed on the pages.
+    """Describe a version of finished minutes, with the name and fingerprint printed on the pages.
 
-    ``number`` is the minute book number, None until sealed.
+    ``number`` is the minute book number, None if its seal was deleted.
     """
 
     kind: SealKind
@@ -52,35 +52,17 @@ class SignedDocumentRow:
     fingerprint: str
     pdf_digest: str
     number: int | None
-    version_number: int = 1  # of an erratum: that of the minutes that it corrects
+    version_number: int
 
     @property
     def citation(self) -> str:
         """Return the line, with name and fingerprint, by which other documents cite this one."""
         return format_fingerprint_citation(self.name, self.fingerprint)
 
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class FinishedVersion:
-    """Hold one version of finished minutes, with the errata that earlier program versions added to it."""
-
-    minutes: SignedDocumentRow
-    errata: tuple[SignedDocumentRow, ...]
-
-    @property
-    def documents(self) -> tuple[SignedDocumentRow, ...]:
-        """Return the minutes and their errata, oldest first."""
-        return (self.minutes, *self.errata)
-
     @property
     def is_correction(self) -> bool:
         """Return whether this version replaces an earlier one."""
-        return self.minutes.version_number > 1
-
-
-def select_versions(documents: Sequence[SignedDocumentRow]) -> list[SignedDocumentRow]:
-    """Return the versions of minutes, without the errata."""
-    return [document for document in documents if document.kind is not SealKind.ERRATUM]
+        return self.version_number > 1
 
 
 def format_version_line(earlier: Sequence[SignedDocumentRow], dated: date) -> str:
@@ -117,7 +99,7 @@ class ApprovingMeeting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ApprovalRow:
-    """Hold the status of a meeting's minutes with its dates; ``documents`` holds all versions and errata."""
+    """Hold the status of a meeting's minutes with its dates; ``documents`` holds all versions."""
 
     meeting_id: int
     state: MinutesState

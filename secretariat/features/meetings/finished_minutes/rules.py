@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import enum
 import hashlib
 import json
 import re
@@ -14,12 +15,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, Reason, TextChoices, _, get_choice_labels
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import normalize
-
-CONTENT_FORMAT = 2
-"""Version of the hashed content. In format 1, approval preceded signing and the seal held the facts."""
-
-APPROVAL_COLUMNS = ("approved_on", "approved_in_id")
-"""Columns of the minutes that may be filled in after they are finished."""
+from secretariat.features.meetings.finished_minutes.content import matches_sealed, parse_version_content
 
 # The earliest and latest time zones, and UTC between them, give every date that one moment can have.
 _UTC_OFFSET_HOURS = (-12, 0, 14)
@@ -27,15 +23,23 @@ _UTC_OFFSET_HOURS = (-12, 0, 14)
 
 class SealKind(TextChoices):
     MINUTES = "minutes", N_("Minutes")
-    ERRATUM = "erratum", N_("Erratum")  # written only by earlier program versions
     SHORT = "short", N_("Meeting notes")
 
 
 KIND_LABELS = get_choice_labels(SealKind)
 
-# The history of older files holds these labels, which must stay translated.
-N_("Minutes of “{title}” signed")
-N_("Erratum to “{title}” added")
+
+class UpgradeFault(enum.StrEnum):
+    """What differed from a seal of 1.2.0 when the upgrade compared it with the tables for the last time."""
+
+    TEXT = "text"
+    RECORDS = "records"
+
+
+_TEXT_CHANGED = N_("{paper}: the text of the minutes was changed.")
+_ANNEX_CHANGED = N_("{paper}: an annex was changed or deleted.")
+_RECORDS_CHANGED = N_("{paper}: the meeting’s records were changed.")
+_UPGRADE_MESSAGES = {UpgradeFault.TEXT: _TEXT_CHANGED, UpgradeFault.RECORDS: _RECORDS_CHANGED}
 
 
 def to_canonical_json(content: Mapping[str, Any]) -> str:
@@ -57,10 +61,10 @@ def format_fingerprint(fingerprint: str) -> str:
 class ChainLink:
     """Hold the stored and the current values of one signed or sealed document, for verification.
 
-    ``number`` is the minute book number, None if not sealed. ``meeting`` is a label for messages. ``stated`` holds the
-    columns that must match the content. ``pdf_found`` is the current digest of the PDF, empty if it is missing.
-    ``facts`` is the current meeting snapshot, None for an erratum or a replaced version. ``is_marked`` is true if the
-    state of the meeting still matches the document.
+    ``number`` is the minute book number, None if its seal is missing. ``meeting`` is a label for messages. ``stated``
+    holds the columns that must match the content. ``pdf_found`` is the current digest of the PDF, empty if it is
+    missing. ``record`` is the meeting's present record; it is None for a seal, a replaced version and one that is being
+    corrected. ``is_marked`` is true if the meeting's minutes are marked as finished.
     """
 
     number: int | None
@@ -72,19 +76,18 @@ class ChainLink:
     pdf_digest: str
     pdf_found: str
     stated: Mapping[str, Any]
-    facts: Mapping[str, Any] | None
     is_marked: bool
+    record: Mapping[str, Any] | None = None
     has_annexes: bool = True
     sealed_at: datetime | None = None
+    upgrade_fault: UpgradeFault | None = None
 
     @property
     def name(self) -> str:
         """Return the label of the document in verification messages."""
         if self.number:
             return _("Entry no. {number} of the minute book ({meeting})", number=self.number, meeting=self.meeting)
-        if self.kind is not SealKind.ERRATUM:
-            return _("The signed record ({meeting})", meeting=self.meeting)
-        return _("The erratum ({meeting})", meeting=self.meeting)
+        return _("The signed record ({meeting})", meeting=self.meeting)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,7 +103,7 @@ class BrokenLink:
 
 
 def find_first_broken_link(
-    seals: Sequence[ChainLink], issued_count: int, signed: Sequence[ChainLink] = ()
+    seals: Sequence[ChainLink], issued_count: int, signed: Sequence[ChainLink]
 ) -> BrokenLink | None:
     """Verify the chain of seals, then that of signatures, and return the first failure or None.
 
@@ -116,7 +119,7 @@ def find_first_broken_link(
         or _find_chain_break(signed)
         or _find_broken_quote((*seals, *signed))
         or _find_unsigned_seal(seals, signed)
-        or _find_duplicate_minutes(seals, signed)
+        or _find_duplicate_minutes(signed)
     )
 
 
@@ -155,32 +158,24 @@ def _get_document_key(link: ChainLink) -> _DocumentKey:
 
 
 def _find_unsigned_seal(seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
-    """Find a seal without a signed document. Legacy seals, made before the first signature, need none."""
+    """Find a seal without a signed document."""
     signed_keys = {_get_document_key(link) for link in signed}
-    legacy_count = signed[0].stated["after_seal"] if signed else len(seals)
-    for index, link in enumerate(seals):
-        is_legacy = index < legacy_count and link.kind is not SealKind.SHORT  # short minutes were always signed
-        if not is_legacy and _get_document_key(link) not in signed_keys:
+    for link in seals:
+        if _get_document_key(link) not in signed_keys:
             message = N_("{paper}: the archived PDF is not the one that was signed.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
     return None
 
 
-def _find_duplicate_minutes(seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
+def _find_duplicate_minutes(signed: Sequence[ChainLink]) -> BrokenLink | None:
     """Find a meeting with two first versions of its minutes."""
-    corrections = {_get_document_key(link) for link in signed if json.loads(link.content).get("version", 1) > 1}
-    original_by_meeting: dict[int, str] = {}
-    for link in (*seals, *signed):
-        key = _get_document_key(link)
-        if key in corrections or key.kind is SealKind.ERRATUM:
-            continue
-
-        # Short minutes may have several versions, so their PDFs are not compared.
-        original = key.pdf_digest if key.kind is SealKind.MINUTES else key.kind.value
-        first_original = original_by_meeting.setdefault(key.meeting_id, original)
-        if original != first_original:
+    meeting_ids = set()
+    for link in signed:
+        meeting_id = link.stated["meeting_id"]
+        if meeting_id in meeting_ids and json.loads(link.content)["version"] == 1:
             message = N_("{paper}: this meeting already has other minutes.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
+        meeting_ids.add(meeting_id)
     return None
 
 
@@ -203,44 +198,31 @@ def _find_flaw(link: ChainLink, previous: str, previous_pdf: str) -> str | None:
     if link.pdf_found != link.pdf_digest or link.pdf_found != content.get("pdf", link.pdf_found):
         return N_("{paper}: the archived PDF was changed.")
     if not link.has_annexes:
-        return N_("{paper}: an annex was changed or deleted.")
+        return _ANNEX_CHANGED
 
-    if link.facts is None:
+    if link.record is None:
         return None
     if not link.is_marked:
         return N_("{paper}: the meeting is no longer marked as signed or sealed.")
-    stored = content.get("facts")
-    if stored is None:  # A seal leaves the facts to the document that it quotes.
-        return None
-    if "body" in stored["minutes"] and not matches_sealed_facts({"minutes": stored["minutes"]}, link.facts):
-        return N_("{paper}: the text of the minutes was changed.")
-    if not matches_sealed_facts(stored, link.facts):
-        return N_("{paper}: the meeting’s records were changed.")
-    return None
+    if link.upgrade_fault is not None:
+        return _UPGRADE_MESSAGES[link.upgrade_fault]
+    return _find_record_change(parse_version_content(link.content).record, link.record)
+
+
+def _find_record_change(sealed: Mapping[str, Any], current: Mapping[str, Any]) -> str | None:
+    """Return the untranslated message for the first part of a meeting's record that differs from its seal."""
+    changed = {part for part in sealed if not matches_sealed(sealed[part], current[part])}
+    if "minutes" in changed:
+        return _TEXT_CHANGED
+    if "annexes" in changed:
+        return _ANNEX_CHANGED
+    return _RECORDS_CHANGED if changed else None
 
 
 def _is_local_date(iso_date: str, moment: datetime) -> bool:
     """Return whether a moment falls on a date in some time zone: the association may have changed its own since."""
     utc = moment.astimezone(UTC)
     return iso_date in [(utc + timedelta(hours=offset)).date().isoformat() for offset in _UTC_OFFSET_HOURS]
-
-
-def matches_sealed_facts(sealed: Mapping[str, Any], snapshot: Mapping[str, Any]) -> bool:
-    """Return whether a meeting's snapshot still holds the sealed facts. An approval may have been added since."""
-    minutes = {name: value for name, value in sealed["minutes"].items() if value or name not in APPROVAL_COLUMNS}
-    if sealed.get("roll") == [] and not any(line["correction"] for line in snapshot["roll_line"]):
-        # Minutes finished without a roll are given one later, which their seal cannot cover.
-        snapshot = {**snapshot, "roll": [], "roll_line": []}
-    return _matches_sealed({**sealed, "minutes": minutes}, json.loads(to_canonical_json(snapshot)))
-
-
-def _matches_sealed(sealed: Any, current: Any) -> bool:
-    """Return whether all sealed values are unchanged, ignoring columns and tables added since."""
-    if isinstance(sealed, dict) and isinstance(current, dict):
-        return all(name in current and _matches_sealed(value, current[name]) for name, value in sealed.items())
-    if isinstance(sealed, list) and isinstance(current, list):
-        return len(sealed) == len(current) and all(map(_matches_sealed, sealed, current))
-    return bool(sealed == current)
 
 
 _NUMBER = r"\d+(?:[.-]\d+)*(?:er\b)?(?: (?:bis|ter)\b)?"
@@ -269,7 +251,7 @@ MIN_FINGERPRINT_DIGITS = 16
 """Minimum length of a typed fingerprint: forging 16 matching digits takes 2⁶⁴ attempts."""
 
 _PRINTED = re.compile(
-    r"(?:SHA.?256|\bcode)[\s:]*(?P<own>[0-9a-f]{64})(?![0-9a-f])"  # older minutes say « SHA-256 »
+    r"\bcode[\s:]*(?P<own>[0-9a-f]{64})(?![0-9a-f])"
     r"|(?<![0-9a-z])(?P<quoted>[0-9a-f]{8}(?:[\s>]+[0-9a-f]{8}){7})\b"
 )
 _TYPED = re.compile(rf"[0-9a-f]{{{MIN_FINGERPRINT_DIGITS},64}}")
@@ -295,12 +277,10 @@ class FingerprintEvidence:
 
 
 def format_signed_name(kind: SealKind, reference: str, signed_on: date) -> str:
-    """Name finished minutes or an erratum, e.g. « Procès-verbal 2027-AGO-01, terminé le 24/06/2027 »."""
+    """Name finished minutes, e.g. « Procès-verbal 2027-AGO-01, terminé le 24/06/2027 »."""
     if kind is SealKind.MINUTES:
         return _("Minutes {reference}, finished on {date}", reference=reference, date=format_short_date(signed_on))
-    if kind is SealKind.SHORT:
-        return _("Notes {reference}, finished on {date}", reference=reference, date=format_short_date(signed_on))
-    return _("Erratum to {reference}, signed on {date}", reference=reference, date=format_short_date(signed_on))
+    return _("Notes {reference}, finished on {date}", reference=reference, date=format_short_date(signed_on))
 
 
 def format_sealed_name(number: int) -> str:
@@ -335,7 +315,7 @@ def parse_typed_fingerprint(text: str) -> FingerprintEvidence:
 
     Raises ``NoFingerprintError`` unless the text ends with enough hexadecimal digits.
     """
-    digits = _strip_separators(re.split(r"(?:sha.?256|code)[\s:]*", text.lower())[-1])
+    digits = _strip_separators(re.split(r"code[\s:]*", text.lower())[-1])
     if not _TYPED.fullmatch(digits):
         raise NoFingerprintError(
             N_("Enter at least the first {count} characters of the code on the last page (digits and letters a to f)."),
@@ -345,14 +325,9 @@ def parse_typed_fingerprint(text: str) -> FingerprintEvidence:
 
 
 def matches_archived_pages(evidence: FingerprintEvidence, archived: Sequence[str]) -> bool:
-    """Return whether the pages of a document, up to its fingerprint, have the same text as the archived pages.
-
-    Earlier program versions printed the fingerprint on every page, so each of their pages is compared alone.
-    """
+    """Return whether the pages of a document, up to its fingerprint, have the same text as the archived pages."""
     expected = ["".join(page.split()) for page in archived]
     compact_pages = ["".join(page.split()) for page in (*evidence.earlier_pages, evidence.page)]
-    if all(evidence.fingerprint in page for page in expected):
-        return compact_pages[-1] in expected
     return compact_pages[-len(expected) :] == expected
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import asdict, replace
-from hashlib import sha256
 
 from sqlalchemy.orm import Session
 
@@ -12,21 +11,19 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.queries import load_association_detail
 from secretariat.features.meetings.finished_minutes.queries.former_names import load_association_of_the_day
-from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import build_meeting_snapshot
-from secretariat.features.meetings.finished_minutes.rules import to_canonical_json
-from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes, Roll, RollLine
+from secretariat.features.meetings.finished_minutes.queries.meeting_tables import hash_meeting_records
+from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
 from secretariat.features.meetings.rules.association_identity import AssociationIdentity
-from secretariat.features.meetings.short_minutes.queries import load_page
 
 
 def begin_correction(session: Session, meeting: Meeting, minutes: MeetingMinutes) -> None:
     """Record the state from which a correction starts, and the name and address that its draft gives."""
-    minutes.correction_hash = _hash_records(session, meeting, minutes)
     if minutes.is_short:
         # An automatic save starts this correction, so the question waits for « Terminer ».
         association = load_association_of_the_day(session, meeting.id)
         minutes.correction_identity = asdict(AssociationIdentity.from_detail(association))
     else:
+        minutes.correction_hash = hash_meeting_records(session, meeting)
         ask_association_identity(session, minutes)
 
 
@@ -37,11 +34,8 @@ def end_correction(minutes: MeetingMinutes) -> None:
 
 
 def has_changed_records(session: Session, meeting: Meeting, minutes: MeetingMinutes) -> bool:
-    """Return whether the records are known to have changed during a correction; for short minutes, their elections.
-
-    The seal cannot be used for this: an old one lacks the tables and columns that were added later.
-    """
-    return minutes.correction_hash not in (None, _hash_records(session, meeting, minutes))
+    """Return whether a correction of formal minutes has changed more than their text so far."""
+    return minutes.correction_hash != hash_meeting_records(session, meeting)
 
 
 def ask_association_identity(session: Session, minutes: MeetingMinutes) -> bool:
@@ -83,16 +77,3 @@ def _ask_whether_typo(title: str, former: str, current: str) -> bool:
         alternative=_("Yes, correct the typo"),
     )
     return chooses_alternative(question)
-
-
-def _hash_records(session: Session, meeting: Meeting, minutes: MeetingMinutes) -> str:
-    if minutes.is_short:
-        text = "\n".join(load_page(session, meeting).elections)
-    else:
-        snapshot = build_meeting_snapshot(session, meeting)
-        del snapshot["convocations"]
-        # The text is restored from the seal, which also has its own rule for a roll that was given later.
-        for model in (MeetingMinutes, Roll, RollLine):
-            del snapshot[model.__tablename__]
-        text = to_canonical_json(snapshot)
-    return sha256(text.encode()).hexdigest()

@@ -16,7 +16,8 @@ from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.proxies.mutations import changing_attendance, delete_given_proxies, set_proxy_holder
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
-from secretariat.features.meetings.rules.states import MeetingState, MinutesState
+from secretariat.features.meetings.queries.proxies import load_proxy_records
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.meetings.service.date_change import propagate_date_change, update_reference
 from secretariat.features.meetings.service.frozen_roll import delete_frozen_roll, save_frozen_roll
 from secretariat.features.meetings.service.lifecycle import ensure_committee_id
@@ -107,14 +108,16 @@ def _store_proxies(
             set_proxy_holder(unit, meeting, [giver_id], holder_id, meeting.held_on)
 
 
-def restore_last_version(unit: WriteUnit, meeting: Meeting, content: ShortMinutes) -> None:
-    """Store the finished content again, with its attendance list even if the rules now judge a proxy otherwise."""
-    last = queries.load_last_version(unit.session, meeting, content.body)
+def restore_last_version(unit: WriteUnit, meeting: Meeting, content: ShortMinutes, last: ShortMinutes) -> None:
+    """Store the finished content again in place of ``content``, with the proxies that it counted."""
     store_short_minutes(unit, meeting, content, last)
 
-    # Storing the content applies the rules on proxies, which may change the list.
-    rows = load_attendance_records(unit.session, meeting.id)
-    meeting.quorum_counts_list_only = [row.presence for row in rows] != [person.presence for person in last.people]
+    # A proxy that the correction removed comes back without the ruling that made it count.
+    presences = {row.party_id: row.presence for row in load_attendance_records(unit.session, meeting.id)}
+    represented_ids = {person.party_id for person in last.people if person.presence is AttendanceStatus.REPRESENTED}
+    for proxy in load_proxy_records(unit.session, meeting.id):
+        if proxy.giver_id in represented_ids and presences[proxy.giver_id] is not AttendanceStatus.REPRESENTED:
+            proxy.overruled_at = proxy.overruled_at or unit.now
     _store_attendance(unit, meeting, last.people)
 
 

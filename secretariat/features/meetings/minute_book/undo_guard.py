@@ -11,18 +11,18 @@ from sqlalchemy.orm import Session
 from secretariat.db.change_journal import RowChange
 from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import MEETING_TABLES, MUTABLE_COLUMNS
-from secretariat.features.meetings.finished_minutes.rules import APPROVAL_COLUMNS
+from secretariat.features.meetings.finished_minutes.queries.meeting_tables import MEETING_TABLES, MUTABLE_COLUMNS
 from secretariat.features.meetings.models.meetings import Meeting, MeetingDocument, MeetingMinutes
 from secretariat.features.meetings.models.voting import (
     BallotMark,
     Candidate,
-    CandidateVotes,
     Election,
     ElectionRound,
     Resolution,
 )
 from secretariat.features.meetings.service_base import check_minutes_not_signed
+
+_APPROVAL_COLUMNS = frozenset({MeetingMinutes.approved_on.key, MeetingMinutes.approved_in_id.key})
 
 
 def _build_paths() -> dict[str, tuple[tuple[str, str], ...]]:
@@ -32,12 +32,13 @@ def _build_paths() -> dict[str, tuple[tuple[str, str], ...]]:
         model.__tablename__: ((column, parent.__tablename__ if parent else meeting),)
         for model, column, parent in MEETING_TABLES
     }
-    to_round = ("round_id", ElectionRound.__tablename__)
     return paths | {
         MeetingMinutes.__tablename__: (("meeting_id", meeting),),
         MeetingDocument.__tablename__: (("meeting_id", meeting),),
-        CandidateVotes.__tablename__: (to_round,),
-        BallotMark.__tablename__: (("resolution_id", Resolution.__tablename__), to_round),
+        BallotMark.__tablename__: (
+            ("resolution_id", Resolution.__tablename__),
+            ("round_id", ElectionRound.__tablename__),
+        ),
     }
 
 
@@ -62,7 +63,7 @@ def _changes_only_unlocked_columns(table: str, values: Mapping[str, Any]) -> boo
     if not values:
         return False
     if table == MeetingMinutes.__tablename__:
-        return values.keys() <= set(APPROVAL_COLUMNS)
+        return values.keys() <= _APPROVAL_COLUMNS
     if table in (Election.__tablename__, Candidate.__tablename__):
         return values.keys() <= MUTABLE_COLUMNS
     return False

@@ -11,17 +11,17 @@ from typing import Any
 from secretariat.core.i18n import _
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.meetings.finished_minutes.content import CONTENT_FORMAT
 from secretariat.features.meetings.finished_minutes.models import Seal, SignedDocument
+from secretariat.features.meetings.finished_minutes.queries.record_to_seal import load_record_to_seal
 from secretariat.features.meetings.finished_minutes.queries.seals import (
     SERIES,
     find_last_seal,
     find_last_signed_document,
     load_signed_document_rows,
-    load_signed_records,
 )
-from secretariat.features.meetings.finished_minutes.rows import format_version_line, select_versions
+from secretariat.features.meetings.finished_minutes.rows import format_version_line
 from secretariat.features.meetings.finished_minutes.rules import (
-    CONTENT_FORMAT,
     SealKind,
     compute_chain_fingerprint,
     format_fingerprint_footer,
@@ -50,25 +50,30 @@ def add_version(
 ) -> None:
     """Archive the next version of a meeting's minutes, enter it in the minute book and lock the meeting.
 
-    Its fingerprint covers ``values`` and the ``printed`` text, which later copies and extracts quote.
+    Its fingerprint covers the meeting's record, the ``printed`` text, which later copies and extracts quote, and
+    ``values``, from which a correction starts. ``VersionContent`` describes them.
     """
-    earlier = select_versions(load_signed_document_rows(unit.session, meeting))
-    identity = AssociationIdentity.from_detail(load_minutes_association(unit.session, meeting.id))
-    values = {**values, "identity": asdict(identity), "version": len(earlier) + 1, "printed": printed.to_json()}
-    document = replace(printed.document, state=format_version_line(earlier, dated))
-    _archive_document(unit, meeting, kind, dated, values, document)
-    seal_archived_documents(unit, meeting, today)
-
-
-def seal_archived_documents(unit: WriteUnit, meeting: Meeting, today: date) -> None:
-    """Give a number to each archived document of a meeting that has none, and lock the meeting."""
-    rows = {row.fingerprint: row for row in load_signed_document_rows(unit.session, meeting)}
-    for document in load_signed_records(unit.session, meeting.id):
-        row = rows[document.fingerprint]
-        if row.number is None:
-            _seal_document(unit, meeting, document, row.version_number, today)
+    session = unit.session
     meeting.minutes_state = MinutesState.SEALED
     unit.is_undoable = False
+
+    # The record is sealed as the database returns it, which is how it is verified.
+    session.flush()
+    session.expire_all()
+
+    earlier = load_signed_document_rows(session, meeting)
+    version = len(earlier) + 1
+    content = {
+        **values,
+        "version": version,
+        "identity": asdict(AssociationIdentity.from_detail(load_minutes_association(session, meeting.id))),
+        "record": load_record_to_seal(session, meeting),
+        "printed": printed.to_json(),
+    }
+
+    document = replace(printed.document, state=format_version_line(earlier, dated))
+    archived = _archive_document(unit, meeting, kind, dated, content, document)
+    _seal_document(unit, meeting, archived, version, today)
 
 
 def _archive_document(
@@ -117,9 +122,8 @@ def _archive_document(
     )
 
 
-def _seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, version: int, today: date) -> Seal:
+def _seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, version: int, today: date) -> None:
     """Enter an archived document in the minute book under the next number, keeping its PDF."""
-    unit.take_number(_LOCK_SERIES)
     session = unit.session
     number = unit.take_number(SERIES)
     session.flush()
@@ -127,9 +131,7 @@ def _seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, 
     last = find_last_seal(session)
 
     title = meeting.title
-    if document.kind is SealKind.ERRATUM:
-        title = _("Erratum: {title}", title=title)
-    elif version > 1:
+    if version > 1:
         title = _("{title} (version {number})", title=title, number=version)
 
     content = _build_base_content(unit, meeting, document.kind, last) | {
@@ -137,12 +139,12 @@ def _seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, 
         "title": title,
         "sealed_on": today.isoformat(),
         "pdf": document.pdf_digest,
-        "quotes": _build_quotes(document, find_last_signed_document(session)),
+        "quotes": _build_quotes(document),
     }
     previous = last.fingerprint if last else ""
     text = to_canonical_json(content)
 
-    return unit.add(
+    unit.add(
         Seal(
             number=number,
             meeting_id=meeting.id,
@@ -170,5 +172,5 @@ def _build_base_content(
     }
 
 
-def _build_quotes(*documents: Seal | SignedDocument | None) -> dict[str, str]:
-    return {document.fingerprint: document.pdf_digest for document in documents if document is not None}
+def _build_quotes(document: Seal | SignedDocument | None) -> dict[str, str]:
+    return {} if document is None else {document.fingerprint: document.pdf_digest}

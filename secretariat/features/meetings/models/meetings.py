@@ -61,12 +61,6 @@ class Meeting(Record):
     convened_way: Mapped[str] = mapped_column(default="", server_default="")
     first_meeting_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
     candidacies_due_on: Mapped[date | None] = mapped_column(default=None)
-    # Set only by migration 0027: meetings opened before it keep the figures that they announced.
-    quorum_counts_voters_only: Mapped[bool] = mapped_column(default=False, server_default=false())
-    # Likewise for migration 0032: before it, a proxy counted even if its holder, attending by video, did not.
-    quorum_counts_proxies_apart: Mapped[bool] = mapped_column(default=False, server_default=false())
-    # Likewise for migration 0044: minutes typed up and finished before it count whoever is listed as represented.
-    quorum_counts_list_only: Mapped[bool] = mapped_column(default=False, server_default=false())
     counts_video: Mapped[bool | None] = mapped_column(default=None)  # the chair's decision, under silent statutes
     # Stated afterwards, about a missed quorum.
     went_ahead: Mapped[bool] = mapped_column(default=False, server_default=false())
@@ -218,12 +212,9 @@ class MeetingMinutes(Record):
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))
     body: Mapped[str] = mapped_column(Text, default="")
-    # Written by versions 1.0 and 1.1, whose seals cover it.
-    rewordings: Mapped[str] = mapped_column(Text, default="", server_default="")
     chaired_by: Mapped[str] = mapped_column(default="")
     secretary: Mapped[str] = mapped_column(default="")
     saved_at: Mapped[datetime] = mapped_column(UtcDateTime)
-    submitted_on: Mapped[date | None] = mapped_column(default=None)  # legacy column, included in old seals
     approved_on: Mapped[date | None] = mapped_column(default=None)
     approved_in_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
     signed_on: Mapped[date | None] = mapped_column(default=None)
@@ -231,6 +222,7 @@ class MeetingMinutes(Record):
     is_short: Mapped[bool] = mapped_column(default=False, server_default=false())
     # Of short minutes: the ids of the "decisions" and "tasks" of their lines, in order, and the "followed" tasks.
     links: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
-    # Only during a correction: the ``AssociationIdentity`` to print, and a hash of the records as they were before.
+    # Only during a correction: the ``AssociationIdentity`` to print and, for formal minutes, a hash of the records as
+    # they were before.
     correction_identity: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     correction_hash: Mapped[str | None] = mapped_column(default=None)

@@ -23,7 +23,6 @@ class Proxy(Record):
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
     giver_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
     holder_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
-    holder_name: Mapped[str] = mapped_column(default="")  # typed in an earlier version, and matching nobody
     dated_on: Mapped[date | None] = mapped_column(default=None)
     received_at: Mapped[datetime] = mapped_column(UtcDateTime)
     is_given_in_session: Mapped[bool] = mapped_column(default=False)

@@ -53,10 +53,6 @@ class Resolution(Record):
     closed_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
     figures: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     explanation: Mapped[str] = mapped_column(Text, default="")
-    # Version 1.0 could vote between several texts. The account of such a vote replaces its counts, and the columns
-    # that held it are kept only because seals cover them.
-    result_text: Mapped[str] = mapped_column(Text, default="", server_default="")
-    former_columns: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     election_id: Mapped[int | None] = mapped_column(ForeignKey("election.id"), default=None, index=True)
     # The text before amendment at the meeting.
     presented_text: Mapped[str] = mapped_column(Text, default="", server_default="")
@@ -166,8 +162,6 @@ class Election(Record):
     staying_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
     # What it did to offices and signatories, so that a correction can reverse it. It is not sealed.
     mandate_changes: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
-    # Version 1.0 kept elections of officers in other tables. Its seals and minutes name them by those ids.
-    former_ids: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
 
 
 class Candidate(Record):

@@ -39,7 +39,7 @@ from secretariat.features.meetings.offices.count_checks import (
 from secretariat.features.meetings.offices.text import format_elected_to
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
 from secretariat.features.meetings.rules.agenda_titles import is_office_election_title
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, RoundState
 from secretariat.features.meetings.voting.mandate_sync import reapply_elections, set_term, take_back_seat
 from secretariat.features.meetings.voting.queries import elections as election_queries
@@ -143,7 +143,7 @@ def _settle_next_election(unit: WriteUnit, body_id: int, day: date) -> None:
         return
 
     election, meeting = following
-    if meeting.minutes_state not in LOCKED_MINUTES and load_unsettled_members(unit.session, meeting, election):
+    if meeting.minutes_state is not MinutesState.SEALED and load_unsettled_members(unit.session, meeting, election):
         with reapply_elections(unit, meeting.held_on):
             settle_unrenewed_terms(unit.session, meeting, election)
 

@@ -25,19 +25,11 @@ from secretariat.features.meetings.offices.text import (
     format_winner,
     needs_neutral_office,
 )
-from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.text.name_formatting import build_formatted_name, format_deciding_committee
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
 from secretariat.features.members.models import Party
-
-
-def build_election_key(election: Election) -> str:
-    """Return the key under which the minutes refer to an election."""
-    if election.former_ids:
-        return build_entry_key(MinutesEntryKind.OFFICES, election.former_ids["election"])
-    return build_entry_key(MinutesEntryKind.ELECTION, election.id)
 
 
 @document_language()
@@ -132,7 +124,7 @@ def load_remarks(session: Session, election: Election) -> str:
 
 def load_departures(session: Session, election: Election) -> str:
     """State who leaves office at an election; empty if nobody does."""
-    if election.leaving_ids is None or election.former_ids:
+    if election.leaving_ids is None:
         return ""
 
     leaving_ids = election_queries.load_leaving_ids(session, election)

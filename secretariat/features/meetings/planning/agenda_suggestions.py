@@ -31,7 +31,7 @@ from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, Mee
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.text.meeting_phrases import OF_MEETING
 
-_UNAPPROVED_STATES = (MinutesState.DRAFT, MinutesState.SIGNED, MinutesState.SEALED)
+_UNAPPROVED_STATES = (MinutesState.DRAFT, MinutesState.SEALED)
 
 _APPROVAL_DAYS = 2 * 366  # Older minutes are left alone, or entering the rule would put them all on the agenda.
 
@@ -208,7 +208,7 @@ def filter_not_on_agenda(
 ) -> list[AgendaSuggestion]:
     """Return the suggestions that the agenda of a meeting does not hold yet."""
     items = load_agenda_records(unit.session, meeting.id)
-    existing_keys = {item.about or item.title for item in items}  # Typed and older items are matched by title.
+    existing_keys = {item.about or item.title for item in items}  # Typed items are matched by title.
     carried = {item.carried_from_id for item in items}
 
     def is_new(suggestion: AgendaSuggestion) -> bool:

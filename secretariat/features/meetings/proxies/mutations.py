@@ -15,7 +15,7 @@ from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.queries.attendance_totals import load_ticked_members
-from secretariat.features.meetings.queries.listed_attendance import load_listed_snapshot, match_listed_holders
+from secretariat.features.meetings.queries.listed_attendance import load_listed_snapshot
 from secretariat.features.meetings.queries.live_meeting import find_last_movement_time, load_live_meeting_record
 from secretariat.features.meetings.queries.meetings import (
     is_short_minutes_started,
@@ -93,8 +93,6 @@ def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date) -> Itera
     Raises ``MinutesLockedError`` if the minutes are finished, and the error of ``switch_to_names``.
     """
     check_minutes_not_signed(meeting)
-    if meeting.quorum_counts_list_only:
-        _convert_listed_holders(unit, meeting, today)
     yield
 
     unit.session.flush()
@@ -131,13 +129,11 @@ def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     rows = {row.party_id: row for row in load_attendance_records(unit.session, meeting.id)}
 
     holders: dict[int | None, str] = {}  # the holder's name, by giver
-    proxy_records = load_proxy_records(unit.session, meeting.id) if rows else []
-    if proxy_records:
-        records = {record.id: record for record in proxy_records}
+    if rows and load_proxy_records(unit.session, meeting.id):
         detail = load_counting_detail(unit.session, meeting, today)
         for proxy in load_listed_snapshot(unit.session, meeting, detail).evaluated_proxies:
             if proxy.counts and proxy.holder_id is not None:
-                holders[proxy.giver_id] = records[proxy.proxy_id].holder_name or unit.get(Party, proxy.holder_id).name
+                holders[proxy.giver_id] = unit.get(Party, proxy.holder_id).name
 
         # A giver may have no attendance record yet.
         for elector in detail.electors:
@@ -162,19 +158,3 @@ def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
             row.represented_by = ""
         else:
             unit.delete(row)
-
-
-def _convert_listed_holders(unit: WriteUnit, meeting: Meeting, today: date) -> None:
-    """Record as proxies the holders typed in old finished minutes, now that their attendance is being corrected."""
-    meeting.quorum_counts_list_only = False
-    rows = load_attendance_records(unit.session, meeting.id)
-    names = {row.party_id: row.represented_by for row in rows}
-    holders = match_listed_holders(rows)
-    delete_given_proxies(unit, meeting, holders.keys())
-
-    for giver_id, holder_id in holders.items():
-        proxy = add_proxy(unit, meeting, RecordProxy(meeting_id=meeting.id, giver_id=giver_id), today)
-        if holder_id in names and holder_id != giver_id:
-            proxy.holder_id = holder_id
-        else:
-            proxy.holder_name = names[giver_id]

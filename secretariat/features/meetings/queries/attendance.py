@@ -61,8 +61,7 @@ def _add_proxies(
     # Imported here so that importing this module does not load the votes.
     from secretariat.features.meetings.queries.quorum import load_counting_detail, load_opening_snapshot
 
-    records = {record.id: record for record in load_proxy_records(session, meeting.id)}
-    if not records:
+    if not load_proxy_records(session, meeting.id):
         return rows
     detail = load_counting_detail(session, meeting, today)
     if detail.has_check_ins:
@@ -78,10 +77,9 @@ def _add_proxies(
         if proxy is None or row.presence in ATTENDING_STATUSES:
             return row
 
-        known_name = row.represented_by
+        holder = row.represented_by
         if proxy.holder_id is not None:
-            known_name = names.get(proxy.holder_id, known_name)
-        holder = records[proxy.proxy_id].holder_name or known_name
+            holder = names.get(proxy.holder_id, holder)
 
         presence = row.presence
         if proxy.counts:

@@ -9,7 +9,6 @@ from datetime import datetime
 from sqlalchemy.orm import Session
 
 from secretariat.core.name_comparison import is_same_name
-from secretariat.core.text_normalization import name_key
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_attendance_records
 from secretariat.features.meetings.rows import LiveMeetingDetail, MovementRow
@@ -18,10 +17,9 @@ from secretariat.features.meetings.rules.presence import (
     Elector,
     MovementKind,
     PresenceSnapshot,
-    QuorumCount,
     count_quorum,
 )
-from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, AttendanceStatus, MinutesState
+from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, MinutesState
 
 _UNSTORED_MOVEMENT_ID = 0  # an arrival read from the list has no record
 
@@ -57,19 +55,7 @@ def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeeting
         closed_at=None,
         president_id=_find_chair_id(detail),
     )
-    snapshot = listed.snapshot(at, is_over=is_over)
-
-    if not meeting.quorum_counts_list_only:
-        return snapshot
-
-    holders = match_listed_holders(rows)
-    return replace(
-        snapshot,
-        evaluated_proxies=(),
-        all_represented=holders,
-        represented={giver: holder for giver, holder in holders.items() if giver in snapshot.electors},
-        quorum=count_quorum_as_listed(detail, rows),
-    )
+    return listed.snapshot(at, is_over=is_over)
 
 
 def _list_arrivals(rows: Sequence[Attendance], at: datetime) -> tuple[MovementRow, ...]:
@@ -86,15 +72,6 @@ def _list_arrivals(rows: Sequence[Attendance], at: datetime) -> tuple[MovementRo
         for row in rows
         if row.party_id is not None and row.presence in MODE_BY_ATTENDANCE
     )
-
-
-def count_quorum_as_listed(detail: LiveMeetingDetail, rows: Sequence[Attendance]) -> QuorumCount:
-    """Count the quorum of an attendance list without checking its proxies, as version 1.0.0 did."""
-    present = {
-        _get_attendee_key(row): MODE_BY_ATTENDANCE[row.presence] for row in rows if row.presence in MODE_BY_ATTENDANCE
-    }
-    votes = {_get_attendee_key(row): row.votes for row in rows}
-    return count_quorum(detail.figures, votes, present, match_listed_holders(rows))
 
 
 def _list_electors(session: Session, detail: LiveMeetingDetail, rows: Sequence[Attendance]) -> tuple[Elector, ...]:
@@ -118,29 +95,6 @@ def _list_electors(session: Session, detail: LiveMeetingDetail, rows: Sequence[A
     if others and is_short_minutes_started(session, detail.meeting.id):
         return detail.electors + others
     return detail.electors
-
-
-def match_listed_holders(rows: Sequence[Attendance]) -> dict[int, int]:
-    """Map each party listed as represented to the attendee named as holder, or else to itself."""
-    present = [row for row in rows if row.presence in MODE_BY_ATTENDANCE]
-    keys = {}
-    for row in present:
-        for name in filter(None, (row.organisation, row.name)):
-            keys[name_key(name)] = _get_attendee_key(row)
-
-    return {
-        row.party_id: keys.get(name_key(row.represented_by), row.party_id)
-        for row in rows
-        if row.party_id is not None and row.presence is AttendanceStatus.REPRESENTED
-    }
-
-
-def _get_attendee_key(row: Attendance) -> int:
-    """Return the key under which the quorum counts an attendee.
-
-    A guest has no party id. The negated id of the attendance record stands in, since it cannot equal one.
-    """
-    return row.party_id or -row.id
 
 
 def _find_chair_id(detail: LiveMeetingDetail) -> int | None:

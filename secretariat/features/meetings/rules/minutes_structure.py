@@ -27,10 +27,8 @@ class MinutesEntryKind(enum.StrEnum):
     PAUSE = "pause"
     VOTE = "vote"
     ELECTION = "election"
-    OFFICES = "offices"  # An election of officers recorded by version 1.0.
     AWAITED = "awaited"  # A vote or election of the agenda for which nothing is recorded yet.
     DECISIONS = "decisions"
-    CLOSING = "closing"  # No longer generated; older drafts refer to it.
     END = "end"
     ANNEX = "annex"  # Never placed automatically; stays where the user put it.
     ANNEXES = "annexes"

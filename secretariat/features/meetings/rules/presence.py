@@ -132,9 +132,7 @@ def count_quorum(
     remote = weigh(on_video)
     in_advance = weigh(advance)
 
-    held_on_video = (
-        0 if figures.counts_proxies_apart else weigh(giver_id for giver_id in givers if holders[giver_id] in on_video)
-    )
+    held_on_video = weigh(giver_id for giver_id in givers if holders[giver_id] in on_video)
     held_in_room = weigh(givers) - held_on_video
     if totals is not None:
         room, held_in_room = _weigh_totals(figures, totals)

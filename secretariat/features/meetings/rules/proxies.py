@@ -73,7 +73,6 @@ class ReceivedProxy:
     may_be_passed_on: bool = False
     withdrawn_at: datetime | None = None
     overruled_at: datetime | None = None
-    holder_name: str = ""
     assignments: tuple[ProxyHolderChange, ...] = ()
 
     @property
@@ -193,9 +192,6 @@ def _waive_defects(proxy_ids: Iterable[int], statuses: dict[int, ProxyStatus]) -
 
 def _find_holder(proxy: ReceivedProxy, context: ProxyContext, at: datetime) -> int | None:
     named = proxy.holder_at(at)
-    if named is None and proxy.holder_name:
-        # It is not blank, so it must not go to anybody else. A giver who is her own holder is ``HOLDER_REFUSED``.
-        return proxy.giver_id
     if named is None and context.statutes.blank_proxies is BlankProxyPolicy.TO_PRESIDENT:
         return context.president_id
     return named

@@ -24,8 +24,7 @@ class QuorumFigures:
 
     ``base`` is counted in votes if ``counts_votes``, else in members. ``floor`` and ``cap`` bound the threshold.
     ``non_voter_ids`` are the parties who count towards it without voting, such as late payers. ``is_remote_assumed`` if
-    the statutes are silent on video: ``video_decision`` is then the chair's, once taken. With ``counts_proxies_apart``,
-    set for old meetings only, a proxy counts even if its holder attends by video and does not.
+    the statutes are silent on video: ``video_decision`` is then the chair's, once taken.
     """
 
     member_count: int
@@ -47,7 +46,6 @@ class QuorumFigures:
     counts_remote: bool = True
     is_remote_assumed: bool = False
     video_decision: bool | None = None
-    counts_proxies_apart: bool = False
     is_base_stated: bool = False  # typed with the totals of the attendance sheet, and not that of the roll
 
     def weigh(self, party_id: int | None, votes: int) -> int:

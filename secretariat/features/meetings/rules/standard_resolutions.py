@@ -30,10 +30,6 @@ _TEXTS = {
 
 _BOTH_REPORTS_TEXT = N_("{body}, having heard the president’s and activity report, approves it.")
 
-
-# Agendas created by earlier versions still hold this text.
-_FORMER_TEXT = N_("{body} sets the dues according to the scale that was presented to it.")
-
 _COMMITTEE_LABELS = {
     **dict.fromkeys(ASSEMBLIES, N_("The general assembly")),
     MeetingKind.BOARD: N_("The board of directors"),
@@ -62,7 +58,7 @@ def omit_standard_text(details: str) -> str:
     if not details:
         return details
 
-    standard_texts = (*_TEXTS.values(), _BOTH_REPORTS_TEXT, _FORMER_TEXT)
+    standard_texts = (*_TEXTS.values(), _BOTH_REPORTS_TEXT)
     for body in set(_COMMITTEE_LABELS.values()):
         if any(details == _(text, body=_(body)) for text in standard_texts):
             return ""

@@ -22,9 +22,6 @@ class MeetingState(TextChoices):
 class MinutesState(TextChoices):
     NONE = "none", N_("none")
     DRAFT = "draft", N_("draft")
-    # Only earlier program versions set the next two: such minutes are locked, but not yet in the minute book.
-    SIGNED = "signed", N_("signed")
-    APPROVED = "approved", N_("approved")
     SEALED = "sealed", N_("sealed")
 
 
@@ -63,7 +60,6 @@ SECOND_CONVOCATION = 2
 ATTENDING_STATUSES = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
 ATTENDING_OR_REPRESENTED = (*ATTENDING_STATUSES, AttendanceStatus.REPRESENTED)
 ABSENT_OR_EXCUSED = (AttendanceStatus.ABSENT, AttendanceStatus.EXCUSED)
-LOCKED_MINUTES = frozenset({MinutesState.SIGNED, MinutesState.APPROVED, MinutesState.SEALED})
 SERIES = {
     MeetingKind.ORDINARY: "AGO",
     MeetingKind.EXTRAORDINARY: "AGE",
@@ -80,15 +76,6 @@ STATE_LABELS = get_choice_labels(MeetingState)
 PRESENCE_LABELS = get_choice_labels(AttendanceStatus)
 MINUTES_LABELS = get_choice_labels(MinutesState)
 BALLOT_LABELS = get_choice_labels(Ballot)
-
-
-def awaits_closing(state: MeetingState, minutes: MinutesState) -> bool:
-    """Return whether a meeting is in progress and can end only by being formally closed.
-
-    Closing ends its votes and fixes its attendance. Earlier versions allowed signing the minutes of an open meeting;
-    such a meeting is only marked as held.
-    """
-    return state is MeetingState.OPEN and minutes not in LOCKED_MINUTES
 
 
 def format_meeting_reference(kind: MeetingKind, year: int, number: int) -> str:

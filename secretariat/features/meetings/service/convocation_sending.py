@@ -29,7 +29,7 @@ from secretariat.features.meetings.queries.meetings import (
     load_agenda_records,
     load_postponement_records,
 )
-from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, MeetingState, MinutesState
 from secretariat.features.meetings.service_base import check_meeting_editable
 from secretariat.features.meetings.text.letter_templates import CANCELLATION
 from secretariat.features.meetings.text.meeting_phrases import format_convocation_gaps
@@ -121,7 +121,7 @@ def on_convocations_sent(unit: WriteUnit, mailing: Mailing) -> None:
         return
 
     unit.session.flush()
-    is_draft = meeting.state is MeetingState.DRAFT and meeting.minutes_state not in LOCKED_MINUTES
+    is_draft = meeting.state is MeetingState.DRAFT and meeting.minutes_state is not MinutesState.SEALED
     if not is_draft or load_unsent_convocations(unit.session, meeting.id):
         return
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 from datetime import date
 
 from secretariat.core.i18n import _
@@ -32,10 +31,8 @@ from secretariat.features.meetings.rows import RollDetail
 from secretariat.features.meetings.rules.electoral_roll import (
     RollEntry,
     compare_rolls,
-    find_guardian_note,
 )
 from secretariat.features.meetings.text.roll_update import build_update_question
-from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
 def freeze_final_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
@@ -44,33 +41,6 @@ def freeze_final_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     # Without an attendance list nothing was counted, and a roll would make every member of a committee absent.
     if detail.frozen_at is None and (meeting.totals or load_attendance_records(unit.session, meeting.id)):
         save_frozen_roll(unit, meeting, detail)
-
-
-def restore_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
-    """Freeze a roll for minutes finished without one. Those listed with a vote keep it, whatever changed since."""
-    detail = load_updated_roll(unit.session, meeting, today)
-    entries = {entry.party_id: entry for entry in detail.entries}
-
-    for row in load_attendance_records(unit.session, meeting.id):
-        if row.party_id is None or not row.votes:
-            continue
-        if entry := entries.get(row.party_id):
-            note = find_guardian_note(entry.reasons)
-            entries[row.party_id] = replace(entry, votes=row.votes, may_vote=True, reasons=(note,) if note else ())
-        else:
-            entries[row.party_id] = RollEntry(
-                membership_id=None,
-                party_id=row.party_id,
-                number="",
-                name=row.name,
-                sort_key=build_name_sort_key(row.name),
-                representative=row.organisation,
-                college="",
-                votes=row.votes,
-                may_vote=True,
-            )
-
-    save_frozen_roll(unit, meeting, replace(detail, entries=tuple(entries.values())))
 
 
 def ensure_frozen_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:

@@ -48,7 +48,6 @@ from secretariat.features.meetings.rules.states import (
     SERIES,
     MeetingState,
     MinutesState,
-    awaits_closing,
     format_meeting_reference,
 )
 from secretariat.features.meetings.rules.takeover_warnings import find_takeover_warnings
@@ -172,7 +171,7 @@ class MeetingsService(
         with self._store.write(N_("Attendance recorded")) as unit:
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
-            if not has_ticked_attendance(unit, meeting) or meeting.quorum_counts_list_only:
+            if not has_ticked_attendance(unit, meeting):
                 return False
 
             with changing_attendance(unit, meeting, today):
@@ -345,7 +344,7 @@ class MeetingsService(
         with self._store.write() as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(_ENDING_LABELS.get(state, ""), title=meeting.title)
-            if awaits_closing(meeting.state, meeting.minutes_state):
+            if meeting.state is MeetingState.OPEN:
                 raise MeetingStateError(
                     N_("“{title}” is still in progress. Click “Resume the meeting” to close it."), title=meeting.title
                 )

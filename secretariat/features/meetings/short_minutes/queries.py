@@ -19,11 +19,11 @@ from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import CommitteeKind, neutralise_title
 from secretariat.features.meetings.decisions.queries import load_earlier_tasks
 from secretariat.features.meetings.decisions.text import format_task_line
+from secretariat.features.meetings.finished_minutes.content import VersionContent
 from secretariat.features.meetings.finished_minutes.queries.former_names import has_association_changed
-from secretariat.features.meetings.finished_minutes.queries.last_version import load_last_content
+from secretariat.features.meetings.finished_minutes.queries.last_version import find_last_content
 from secretariat.features.meetings.finished_minutes.queries.seals import load_signed_document_rows
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
-from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.offices.statements import load_election_statements
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.queries.meetings import (
@@ -143,7 +143,7 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
     statutes = load_meeting_statutes(session, meeting)
     bodies.setdefault(body, meeting.title)
     elections = load_election_statements(session, meeting.id)
-    return ShortMinutesPage(
+    page = ShortMinutesPage(
         meeting_id=meeting.id,
         content=content,
         bodies=tuple(bodies.items()),
@@ -161,6 +161,17 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         lists_only_officers=_is_board_of_officers(meeting, mandates) and not earlier,
         election_id=next(iter(elections), None),
         previous_text=last_minutes.body if last_minutes else "",
+    )
+
+    # Finished minutes are shown from their version, which cannot change unnoticed as the tables could.
+    finished = find_last_content(session, meeting.id) if page.is_finished else None
+    if finished is None or finished.notes is None:
+        return page
+    return replace(
+        page,
+        content=read_finished_notes(finished, body),
+        quorum=finished.notes["quorum"],
+        elections=tuple(finished.notes["elections"]),
     )
 
 
@@ -244,8 +255,7 @@ def _add_holder(
     """Show the holder that was chosen, even if the proxy is void."""
     if proxy is None or proxy.holder_id is None:
         return person
-    name = session.get_one(Proxy, proxy.proxy_id).holder_name or names.get(proxy.holder_id)
-    name = name or session.get_one(Party, proxy.holder_id).name
+    name = names.get(proxy.holder_id) or session.get_one(Party, proxy.holder_id).name
     return replace(person, presence=AttendanceStatus.REPRESENTED, represented_by=name)
 
 
@@ -327,9 +337,6 @@ def _format_quorum(
     by_id = {person.party_id: person for person in members if person.party_id is not None}
     present = {party_id: ParticipationMode.ROOM for party_id, person in by_id.items() if person.is_present}
     holders = {proxy.giver_id: proxy.holder_id for proxy in proxies.values() if proxy.standing in VALID_PROXY_STATUSES}
-    if meeting.quorum_counts_list_only:  # Whoever is listed as represented by somebody present counts.
-        names = {by_id[party_id].name for party_id in present}
-        holders = {party_id: None for party_id, person in by_id.items() if person.represented_by in names}
     count = count_quorum(figures, dict.fromkeys(by_id, 1), present, holders)
 
     values = {"counted": count.counted, "base": count.base, "needed": count.threshold}
@@ -357,44 +364,50 @@ def build_roll_entries(people: Sequence[ListedPerson]) -> list[RollEntry]:
     ]
 
 
-def build_signed_facts(session: Session, meeting: Meeting) -> dict[str, Any]:
-    """Return, as plain values, the stored data that the last version of short minutes covers."""
-    minutes = load_minutes_record(session, meeting.id)
+def build_notes_to_seal(session: Session, meeting: Meeting, page: ShortMinutesPage) -> dict[str, Any]:
+    """Return, as plain values, what stored short minutes hold besides their text. The keys are a file format."""
     return {
-        "minutes": {"body": minutes.body if minutes else ""},
-        "followed": (minutes.links or {}).get("followed", []) if minutes else [],
-        "held_on": meeting.held_on.isoformat(),
         "starts": meeting.starts.isoformat() if meeting.starts else None,
         "place": format_place(meeting),
         "people": [
-            [person.name, person.title, person.is_guest, person.presence.value, person.represented_by]
+            {
+                "party_id": person.party_id,
+                "name": person.name,
+                "title": person.title,
+                "is_guest": person.is_guest,
+                "presence": person.presence.value,
+                "represented_by": person.represented_by,
+            }
             for person in _load_attendance(session, meeting)
         ],
+        "quorum": page.quorum,
+        "followed": [[task.id, task.text, task.since.isoformat(), task.is_done] for task in page.content.followed],
+        "elections": list(page.elections),
     }
 
 
-def load_last_version(session: Session, meeting: Meeting, body: MinutesBody) -> ShortMinutes:
-    """Load the content of short minutes as they were last finished."""
-    signed = load_last_content(session, meeting.id)
-    facts = signed["facts"]
+def read_finished_notes(content: VersionContent, body: MinutesBody) -> ShortMinutes:
+    """Return short minutes as one of their versions has them."""
+    notes = content.notes
+    assert notes is not None
     people = tuple(
         ListedPerson(
-            name=name,
-            party_id=id_,
-            title=title,
-            is_guest=is_guest,
-            presence=AttendanceStatus(presence),
-            represented_by=holder,
+            name=person["name"],
+            party_id=person["party_id"],
+            title=person["title"],
+            is_guest=person["is_guest"],
+            presence=AttendanceStatus(person["presence"]),
+            represented_by=person["represented_by"],
         )
-        for id_, (name, title, is_guest, presence, holder) in zip(signed["party_ids"], facts["people"], strict=True)
+        for person in notes["people"]
     )
 
     return ShortMinutes(
         body=body,
-        held_on=date.fromisoformat(facts["held_on"]),
-        starts=time.fromisoformat(facts["starts"]) if facts["starts"] else None,
-        place=facts["place"],
+        held_on=date.fromisoformat(content.record["meeting"]["date"]),
+        starts=time.fromisoformat(notes["starts"]) if notes["starts"] else None,
+        place=notes["place"],
         people=people,
-        followed=_parse_followed_tasks(facts["followed"]),
-        text=facts["minutes"]["body"],
+        followed=_parse_followed_tasks(notes["followed"]),
+        text=content.record["minutes"]["text"],
     )

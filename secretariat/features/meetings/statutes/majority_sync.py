@@ -40,7 +40,7 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
             former_rule = build_majority_rule(
                 load_statutes_for_subject(session, meeting, resolution.part, former_subject)
             )
-            follows_item = not resolution.is_recorded_live and not resolution.result_text
+            follows_item = not resolution.is_recorded_live
             was_in_part = resolution.part is AssemblyPart(before.get("part", item.part))
             if follows_item and was_in_part and meeting.kind is MeetingKind.MIXED:
                 resolution.part = item.part

@@ -24,7 +24,7 @@ from secretariat.features.meetings.models.live_meeting import LiveMeeting
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.statutes.rows import DraftMeeting, StatutesAdoption, StatutesInterview, StatutesText
 from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import BOARD
@@ -109,7 +109,7 @@ def load_meetings_before_statutes(session: Session, first_on: date) -> list[Meet
     was_opened = Meeting.id.in_(select(LiveMeeting.meeting_id).where(LiveMeeting.opened_at.is_not(None)))
     was_finished = Meeting.id.in_(select(SignedDocument.meeting_id))
     query = select(Meeting).where(
-        Meeting.minutes_state.not_in(LOCKED_MINUTES),
+        Meeting.minutes_state != MinutesState.SEALED,
         Meeting.state.in_((MeetingState.DRAFT, MeetingState.CONVENED))
         | ((Meeting.state == MeetingState.CLOSED) & ~was_opened & ~was_finished),
     )

@@ -165,7 +165,7 @@ class StatutesService(BaseService):
         with self._store.write(N_("Statutes attached: {name}"), name=file_name) as unit:
             digest = store_attachment(unit.session, content, file_name=file_name, media_type="application/pdf")
             text = _find_statute_text(unit, effective_on)
-            if text is None and effective_on == SINCE_ALWAYS:  # Earlier versions dated the first PDF too.
+            if text is None and effective_on == SINCE_ALWAYS:  # It replaces a first PDF that had a date.
                 text = unit.session.scalar(select(StatuteText).order_by(StatuteText.effective_on).limit(1))
             if text is None:
                 unit.add(StatuteText(effective_on=effective_on, file_name=file_name, digest=digest, pages=pages))

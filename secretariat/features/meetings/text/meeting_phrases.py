@@ -159,8 +159,6 @@ def format_minutes_state(state: MinutesState, is_short: bool = False) -> str:
     return {
         MinutesState.NONE: _("Minutes to write"),
         MinutesState.DRAFT: _("Minutes being written"),
-        MinutesState.SIGNED: _("Minutes signed"),
-        MinutesState.APPROVED: pgettext("short", "Minutes approved"),
         MinutesState.SEALED: _("In the minute book"),
     }[state]
 

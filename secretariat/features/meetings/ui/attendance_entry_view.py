@@ -24,7 +24,7 @@ from secretariat.features.meetings.minutes.rules.attendance_text import format_a
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, TotalsFormData
 from secretariat.features.meetings.rules.presence import QuorumCount
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
+from secretariat.features.meetings.rules.states import PRESENCE_LABELS, AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.meetings.text.quorum import format_quorum_count
 from secretariat.features.meetings.ui.attendance_table import (
     PRESENCE_KEYS,
@@ -73,7 +73,7 @@ _MAX_REASONS_SHOWN = 2
 
 
 def _has_unfinished_minutes(detail: MeetingDetail) -> bool:
-    return detail.minutes_state not in LOCKED_MINUTES
+    return detail.minutes_state is not MinutesState.SEALED
 
 
 def _has_minutes_to_write(detail: MeetingDetail) -> bool:

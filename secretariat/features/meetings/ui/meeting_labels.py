@@ -18,7 +18,6 @@ from secretariat.features.meetings.rows import ConvocationProgress, MeetingDetai
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.states import (
     ENDED_MEETING_STATES,
-    LOCKED_MINUTES,
     Ballot,
     MeetingState,
     MinutesState,
@@ -66,10 +65,10 @@ def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:
         return _build_convocation_pill(row, today)
 
     if row.has_short_minutes:
-        return None if row.minutes_state in LOCKED_MINUTES else PillSpec(text=_("To do"), tone="warn")
+        return None if row.minutes_state is MinutesState.SEALED else PillSpec(text=_("To do"), tone="warn")
     if row.minutes_state is MinutesState.NONE:
         return PillSpec(text=_("Write minutes"), tone="warn")
-    if row.minutes_state in (MinutesState.DRAFT, MinutesState.SIGNED, MinutesState.APPROVED):
+    if row.minutes_state is MinutesState.DRAFT:
         return PillSpec(text=_("Finish minutes"), tone="warn")
     return None
 

@@ -15,10 +15,8 @@ from secretariat.features.meetings.routes import DecisionsRoute, MeetingStep, Mi
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import (
     ENDED_MEETING_STATES,
-    LOCKED_MINUTES,
     MeetingState,
     MinutesState,
-    awaits_closing,
 )
 from secretariat.features.meetings.ui.meeting_actions import MeetingActions
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
@@ -60,7 +58,7 @@ class MeetingMenus:
         self._add_sending_entries(convocations, detail)
 
         menu.addSeparator()
-        if not is_over and not awaits_closing(detail.state, detail.minutes_state):
+        if not is_over and detail.state is not MeetingState.OPEN:
             self._add_ending_entries(menu, detail)
         if detail.state is MeetingState.CANCELLED:
             menu.addAction(_("Restore the meeting"), self._actions.restore_meeting)
@@ -99,7 +97,7 @@ class MeetingMenus:
             )
         elif detail.state is MeetingState.DRAFT and detail.convened_on is None:
             menu.addAction(_("Mark as already convened…"), self._actions.record_convened)
-        elif detail.convened_on and not detail.issued_count and detail.minutes_state not in LOCKED_MINUTES:
+        elif detail.convened_on and not detail.issued_count and detail.minutes_state is not MinutesState.SEALED:
             menu.addAction(_("Correct the convocation date…"), self._actions.record_convened)
         elif detail.state is MeetingState.CONVENED and detail.issued_count:
             menu.addAction(_("Send a corrected convocation…"), self._actions.compose_corrected_convocation)

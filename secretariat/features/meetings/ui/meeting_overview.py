@@ -25,8 +25,8 @@ from secretariat.features.meetings.rows import MeetingDetail, RollDetail
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note, is_too_young_to_vote
 from secretariat.features.meetings.rules.states import (
     HELD_MEETING_STATES,
-    LOCKED_MINUTES,
     MeetingState,
+    MinutesState,
 )
 from secretariat.features.meetings.ui import meeting_labels
 from secretariat.features.meetings.ui.agenda_card import AgendaCard
@@ -69,7 +69,7 @@ def _find_next_step(detail: MeetingDetail) -> tuple[MeetingStep, str]:
     if detail.has_short_minutes and detail.held_on <= detail.today:
         return MeetingStep.MINUTES, _("Open the notes")
     if is_held or (detail.is_informal and detail.held_on == detail.today):
-        is_written = detail.minutes_state in LOCKED_MINUTES
+        is_written = detail.minutes_state is MinutesState.SEALED
         return MeetingStep.MINUTES, _("Read the minutes") if is_written else _("Write the minutes")
     if detail.held_on == detail.today:
         return MeetingStep.SITTING, _("Start the meeting")

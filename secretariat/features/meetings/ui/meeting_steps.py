@@ -14,11 +14,11 @@ from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import (
     HELD_MEETING_STATES,
-    LOCKED_MINUTES,
     MINUTES_LABELS,
     AttendanceStatus,
     Ballot,
     MeetingState,
+    MinutesState,
 )
 from secretariat.ui.widgets.progress_stepper import ProgressStep, StepState
 
@@ -89,7 +89,7 @@ def _list_all_steps(meeting: MeetingDetail, vote_count: int) -> list[_Step]:
             MeetingStep.MINUTES,
             pgettext("step", "Minutes"),
             minutes_label,
-            _done_if(meeting.minutes_state in LOCKED_MINUTES),
+            _done_if(meeting.minutes_state is MinutesState.SEALED),
         ),
     ]
 

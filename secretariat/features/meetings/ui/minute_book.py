@@ -19,7 +19,6 @@ from secretariat.features.meetings.finished_minutes.rows import MinuteBookVerifi
 from secretariat.features.meetings.finished_minutes.rules import (
     KIND_LABELS,
     MIN_FINGERPRINT_DIGITS,
-    SealKind,
     format_fingerprint,
 )
 from secretariat.features.meetings.routes import MeetingRoute
@@ -74,7 +73,7 @@ def _build_columns(zone: Callable[[], ZoneInfo]) -> tuple[TableColumn, ...]:
             text=lambda row: _(KIND_LABELS[row.kind]),
             kind="pill",
             width=128,
-            tone=lambda row: "warn" if row.kind is SealKind.ERRATUM else "info",
+            tone=lambda _row: "info",
         ),
         TableColumn(
             key="fingerprint",
@@ -175,7 +174,7 @@ class MinuteBookView(MeetingSubview):
 
     def compare_with_document(self) -> None:
         """Ask for a document that was sent out earlier, and verify the minute book against it."""
-        kinds = ((_("Minutes or e-mail"), "*.pdf *.eml *.tsr"),)
+        kinds = ((_("Minutes or e-mail"), "*.pdf *.eml"),)
         if (path := self._context.ask_open(self, _("Compare with a document"), kinds)) is not None:
             self.verify(path)
 

@@ -30,7 +30,7 @@ from secretariat.features.committees.queries.mandates import load_committee_mand
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.eligibility import is_outgoing
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
@@ -64,7 +64,7 @@ def reapply_elections(unit: WriteUnit, since: date) -> Iterator[None]:
         .order_by(Meeting.held_on, Committee.kind == CommitteeKind.BUREAU, Election.id)
     )
 
-    finished = unit.session.scalars(query.where(Meeting.minutes_state.in_(LOCKED_MINUTES))).all()
+    finished = unit.session.scalars(query.where(Meeting.minutes_state == MinutesState.SEALED)).all()
     kept_ids = [row.id for row in finished if since == SINCE_ALWAYS or not _has_all_its_mandates(unit, row)]
     query = query.where(Election.id.not_in(kept_ids))
 

@@ -48,8 +48,7 @@ class ResolutionRow:
     """Hold a resolution with its rule; ``figures`` is None until the result is proclaimed.
 
     ``is_late`` means that it was not on the agenda sent (AG-10). ``explanation`` gives the reason for voting on it
-    anyway, or for withdrawing or skipping it. ``result_text`` replaces ``figures``: see ``Resolution``.
-    With ``election_id`` it elects a whole slate.
+    anyway, or for withdrawing or skipping it. With ``election_id`` it elects a whole slate.
     """
 
     id: int
@@ -69,7 +68,6 @@ class ResolutionRow:
     figures: VoteFigures | None
     explanation: str
     recused: tuple[RecusalRow, ...]
-    result_text: str
     election_id: int | None
 
 

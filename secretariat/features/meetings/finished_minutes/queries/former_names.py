@@ -2,42 +2,23 @@
 
 from __future__ import annotations
 
-from dataclasses import fields, replace
+from dataclasses import replace
 from typing import Any
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.name_comparison import is_named_in
 from secretariat.db.change_journal import load_journal_history
-from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_association, load_association_detail
+from secretariat.features.association.queries import load_association_detail
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.committees.rows import OfficerRow, OfficersDiff
 from secretariat.features.meetings.finished_minutes.models import SignedDocument
-from secretariat.features.meetings.finished_minutes.queries.last_version import load_last_content
-from secretariat.features.meetings.finished_minutes.rules import SealKind
+from secretariat.features.meetings.finished_minutes.queries.last_version import find_last_content, find_last_document
 from secretariat.features.meetings.rules.association_identity import AssociationIdentity
 from secretariat.features.members.models import Party
 
 _HISTORY_LIMIT = 10_000
-
-
-def load_former_association(session: Session, meeting_id: int) -> AssociationDetail:
-    """Load the association with the name and address of a meeting's last version, as far as they are known."""
-    association = load_association_detail(session)
-    content = load_last_content(session, meeting_id)
-    if not content:
-        return association
-    if "identity" in content:
-        return AssociationIdentity(**content["identity"]).apply_to(association)
-
-    # Versions 1.0 and 1.1 stored only the name.
-    former = _load_former_values(session, meeting_id, Association.__tablename__, load_association(session).id)
-    values = {field.name: former[field.name] for field in fields(AssociationIdentity) if field.name in former}
-    values["name"] = content.get("association", association.name)
-    return replace(association, **values)
 
 
 def load_association_of_the_day(session: Session, meeting_id: int) -> AssociationDetail:
@@ -46,8 +27,12 @@ def load_association_of_the_day(session: Session, meeting_id: int) -> Associatio
     The name is that of the last version. So is the address, unless it was still incomplete then: entering it afterwards
     does not mean that the association moved.
     """
-    former = load_former_association(session, meeting_id)
     current = load_association_detail(session)
+    content = find_last_content(session, meeting_id)
+    if content is None:
+        return current
+
+    former = AssociationIdentity(**content.identity).apply_to(current)
     had_address = former.street or former.locality
     was_in_other_city = former.city not in ("", current.city)
     if had_address or was_in_other_city:
@@ -67,7 +52,7 @@ def restore_officer_names(
     notices = []
 
     def restore(officer: OfficerRow) -> OfficerRow:
-        former = _load_former_values(session, meeting_id, Party.__tablename__, officer.person_id)
+        former = _load_former_values(session, meeting_id, officer.person_id)
         first_name = former.get("first_name", officer.first_name)
         last_name = former.get("last_name", officer.last_name)
         former_name = f"{first_name} {last_name}".strip()
@@ -93,18 +78,18 @@ def restore_officer_names(
     return restored, notices
 
 
-def _load_former_values(session: Session, meeting_id: int, table: str, row_id: int) -> dict[str, Any]:
-    """Load, for the columns of a row that changed since a meeting's last version, the value that they had then."""
-    versions = select(SignedDocument.id).where(
-        SignedDocument.meeting_id == meeting_id, SignedDocument.kind != SealKind.ERRATUM
-    )
-    version_id = max(session.scalars(versions), default=0)
-    finishing_entries = load_journal_history(session, table=SignedDocument.__tablename__, row_id=version_id, limit=1)
+def _load_former_values(session: Session, meeting_id: int, party_id: int) -> dict[str, Any]:
+    """Load, for the columns of a party that changed since a meeting's last version, the value that they had then."""
+    version = find_last_document(session, meeting_id)
+    if version is None:
+        return {}
+    finishing_entries = load_journal_history(session, table=SignedDocument.__tablename__, row_id=version.id, limit=1)
     if not finishing_entries:
         return {}
 
     values = {}
-    for entry in load_journal_history(session, table=table, row_id=row_id, limit=_HISTORY_LIMIT):  # newest first
+    history = load_journal_history(session, table=Party.__tablename__, row_id=party_id, limit=_HISTORY_LIMIT)
+    for entry in history:  # newest first
         if entry.id > finishing_entries[0].id:
             values.update({name: old for name, (old, _new) in entry.changed.items() if old is not None})
     return values

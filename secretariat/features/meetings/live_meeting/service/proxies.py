@@ -250,17 +250,17 @@ class ProxiesService(LiveMeetingServiceBase):
         electors = {elector.party_id: elector for elector in detail.electors}
         records = {row.id: row for row in proxy_queries.load_proxy_records(unit.session, meeting.id)}
 
-        def get_name(party_id: int | None, fallback: str = "") -> str:
+        def get_name(party_id: int | None) -> str:
             if party_id is None:
-                return fallback
+                return ""
             return electors[party_id].name if party_id in electors else unit.get(Party, party_id).name
 
         rows = []
         for evaluated in snapshot.evaluated_proxies:
             record = records[evaluated.proxy_id]
             giver = electors.get(record.giver_id)
-            holder = record.holder_name or get_name(evaluated.holder_id)
-            original_holder = get_name(record.holder_id, record.holder_name)
+            holder = get_name(evaluated.holder_id)
+            original_holder = get_name(record.holder_id)
             rows.append(
                 ProxyRow(
                     id=record.id,
@@ -307,7 +307,7 @@ def _load_snapshot(
     unit: ReadUnit, meeting: Meeting, detail: LiveMeetingDetail, at: datetime | None
 ) -> PresenceSnapshot:
     """Return the presence at ``at`` from the check-ins, or from the attendance list if it was only ticked."""
-    if detail.movements or not detail.premarked or meeting.quorum_counts_list_only:
+    if detail.movements or not detail.premarked:
         return detail.snapshot(at)
     return load_listed_snapshot(unit.session, meeting, detail)
 

@@ -38,15 +38,11 @@ _DECLARABLE_SUBJECTS = (
 def load_adopted_resolutions(session: Session, meeting: Meeting, *subjects: AgendaSubject) -> list[Resolution]:
     """Load the adopted resolutions on some subjects, by default those to declare to the prefecture."""
     query = select(Resolution).where(Resolution.meeting_id == meeting.id, Resolution.state == ResolutionState.ADOPTED)
-    # Minutes typed up and finished in version 1.0 kept the hidden type of a renamed item, without asking.
-    reads_titles = meeting.quorum_counts_list_only and not subjects
-
-    adopted = []
-    for resolution in session.scalars(query.order_by(Resolution.number)):
-        has_subject = _find_subjects(resolution, meeting.kind).intersection(subjects or _DECLARABLE_SUBJECTS)
-        if has_subject or (reads_titles and guess_subject(resolution.title) is AgendaSubject.STATUTES):
-            adopted.append(resolution)
-    return adopted
+    return [
+        resolution
+        for resolution in session.scalars(query.order_by(Resolution.number))
+        if _find_subjects(resolution, meeting.kind).intersection(subjects or _DECLARABLE_SUBJECTS)
+    ]
 
 
 def _find_subjects(resolution: Resolution, kind: MeetingKind) -> set[AgendaSubject]:

@@ -12,7 +12,6 @@ from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries.messages import load_previous_messages
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.meetings.finished_minutes.queries.seals import load_seal_rows, load_signed_document_rows
-from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
@@ -34,9 +33,6 @@ def load_sent_minutes(session: Session, meeting: Meeting, today: date) -> Mappin
     was_corrected = len(documents) > 1
     if not was_corrected:
         return messages
-
-    if documents[-1].kind is SealKind.ERRATUM:
-        return {key: row for key, row in messages.items() if (row.sent_on or today) >= documents[-1].signed_on}
 
     corrected_at = load_seal_rows(session, meeting.id)[-1].sealed_at
     later_ids = set(session.scalars(select(Mailing.id).where(Mailing.created_at >= corrected_at)))

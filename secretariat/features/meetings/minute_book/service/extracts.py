@@ -9,7 +9,7 @@ from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.meetings.finished_minutes.queries.seals import find_current_version
-from secretariat.features.meetings.finished_minutes.rows import FinishedVersion
+from secretariat.features.meetings.finished_minutes.rows import SignedDocumentRow
 from secretariat.features.meetings.minute_book.queries.quoted_text import load_quoted_text
 from secretariat.features.meetings.minutes.documents.certified_extract import build_certified_extract
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, VotePassage
@@ -18,8 +18,6 @@ from secretariat.features.meetings.minutes.service.printing import NoSuchResolut
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
-from secretariat.features.meetings.rows import MinutesDraft
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 from secretariat.features.meetings.service_base import MeetingsServiceBase
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.signature_blocks import DocumentSignatory
@@ -89,7 +87,7 @@ class MinutesExtractActions(MeetingsServiceBase):
         return build_certified_extract(
             minutes,
             votes,
-            notes=_build_source_notes(draft, find_current_version(unit.session, meeting)),
+            source_note=_format_source_note(find_current_version(unit.session, meeting)),
             signing_line=format_signing_line(city, draft.meeting.today),
             signatory=signatory,
         )
@@ -98,17 +96,10 @@ class MinutesExtractActions(MeetingsServiceBase):
         return load_quoted_text(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
 
-def _build_source_notes(draft: MinutesDraft, version: FinishedVersion | None) -> tuple[str, ...]:
-    """Return the lines by which an extract cites its source minutes and their errata."""
+def _format_source_note(version: SignedDocumentRow | None) -> str:
+    """Return the line by which an extract cites its source minutes."""
     if version is None:
-        if draft.meeting.minutes_state in LOCKED_MINUTES:  # The first program versions archived nothing at signing.
-            return ()
-        return (_("This extract comes from minutes that are not finished yet."),)
-
-    name = version.minutes.name
+        return _("This extract comes from minutes that are not finished yet.")
     if version.is_correction:
-        name = _("{title} (version {number})", title=name, number=version.minutes.version_number)
-    notes = [name, *(erratum.name for erratum in version.errata)]
-    if version.errata:
-        notes.append(_("These minutes were corrected. See also their errata."))
-    return tuple(notes)
+        return _("{title} (version {number})", title=version.name, number=version.version_number)
+    return version.name

@@ -32,9 +32,9 @@ from secretariat.features.meetings.finished_minutes.queries.former_names import 
     load_association_of_the_day,
     restore_officer_names,
 )
-from secretariat.features.meetings.finished_minutes.queries.last_version import has_only_text_changes
 from secretariat.features.meetings.finished_minutes.queries.seals import find_current_version
 from secretariat.features.meetings.finished_minutes.rows import FilingPack, PostMeetingTasks
+from secretariat.features.meetings.minute_book.corrections import has_changed_records
 from secretariat.features.meetings.minute_book.documents.filing_guide import build_filing_guide
 from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import (
     load_adopted_resolutions,
@@ -50,9 +50,10 @@ from secretariat.features.meetings.minute_book.service.state_checks import (
 from secretariat.features.meetings.minutes.documents.certified_extract import WHOLE_TEXT_NOTICE, needs_whole_text
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
 from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.queries.meetings import load_minutes_record
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rows import MinutesDraft
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES
+from secretariat.features.meetings.rules.states import MinutesState
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -169,7 +170,7 @@ class FilingPackActions(MinutesPrintingActions, MinutesExtractActions):
         return tasks, amended_on
 
     def _build_minutes_part(self, unit: ReadUnit, meeting: Meeting, quoted: QuotableMinutes) -> _PackPart:
-        """Gather the minutes, their errata and annexes, and an extract of the votes to declare."""
+        """Gather the minutes, their annexes, and an extract of the votes to declare."""
         files = [(file.name, file.content) for _label, file in self._load_signed_files(unit, meeting)]
         numbers = _load_numbers_to_declare(unit.session, meeting)
         extract = self._build_extract(unit, meeting, numbers, with_elections=True)
@@ -204,9 +205,12 @@ class FilingPackActions(MinutesPrintingActions, MinutesExtractActions):
 
 def _check_ready_to_declare(unit: ReadUnit, meeting: Meeting) -> None:
     """Raise ``MinutesNotFinishedError`` unless the records, which give the officers, are those of finished minutes."""
-    if meeting.minutes_state in LOCKED_MINUTES or find_current_version(unit.session, meeting) is None:
+    if meeting.minutes_state is MinutesState.SEALED or find_current_version(unit.session, meeting) is None:
         check_minutes_finished(meeting)
-    elif not has_only_text_changes(unit.session, meeting):
+        return
+
+    minutes = load_minutes_record(unit.session, meeting.id)
+    if minutes is None or minutes.is_short or has_changed_records(unit.session, meeting, minutes):
         raise MinutesNotFinishedError(N_("These minutes are being corrected. Finish the correction first."))
 
 

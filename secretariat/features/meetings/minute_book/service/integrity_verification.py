@@ -34,9 +34,8 @@ from secretariat.features.meetings.minute_book.queries.hash_chain import (
     find_missing_sealed_meeting,
     load_chain_links,
     load_references_in_correction,
-    load_undone_fingerprints,
 )
-from secretariat.formats.text_extraction import extract_text_and_stamps
+from secretariat.formats.text_extraction import extract_pdf_or_email_pages
 
 
 class MinuteBookVerificationActions(BaseService):
@@ -52,7 +51,7 @@ class MinuteBookVerificationActions(BaseService):
     ) -> MinuteBookVerification:
         """Verify the minute book and compare it with this workstation's log and with external sources.
 
-        A source is the path of a PDF, e-mail or time stamp, or a fingerprint as text. Raises ``NoFingerprintError`` if
+        A source is the path of a PDF or an e-mail, or a fingerprint as text. Raises ``NoFingerprintError`` if
         it has no fingerprint, and ``UserError`` if it is unreadable.
         """
         parsed_sources = [_read_source(source, progress) for source in sources]
@@ -99,11 +98,10 @@ def _read_source(source: Path | str, progress: Progress | None) -> tuple[str, li
     if isinstance(source, str):
         return _("The fingerprint entered"), [parse_typed_fingerprint(source)]
 
-    text = extract_text_and_stamps(source, progress)
+    pages = extract_pdf_or_email_pages(source, progress)
     fingerprints = []
-    for index, page in enumerate(text.pages):
-        fingerprints += [replace(evidence, earlier_pages=text.pages[:index]) for evidence in extract_fingerprints(page)]
-    fingerprints += [FingerprintEvidence(fingerprint=digest) for digest in text.stamped]
+    for index, page in enumerate(pages):
+        fingerprints += [replace(evidence, earlier_pages=pages[:index]) for evidence in extract_fingerprints(page)]
     if not fingerprints:
         raise NoFingerprintError(
             N_("No fingerprint was found in “{file}”. If it is a scan, enter the code on its last page."),
@@ -125,14 +123,17 @@ def _compare_source(
     for evidence in fingerprints:
         link = next((link for link in chain_links if link.fingerprint.startswith(evidence.fingerprint)), None)
         if link is None:
-            return EvidenceCheck(
-                agrees=False, text=_format_unknown_fingerprint(session, source_name, evidence.fingerprint)
+            message = _(
+                "{witness} has the fingerprint {fingerprint}…, which is not in the minute book.",
+                witness=source_name,
+                fingerprint=format_fingerprint(evidence.fingerprint[:MIN_FINGERPRINT_DIGITS]),
             )
+            return EvidenceCheck(agrees=False, text=message)
 
         if evidence.page and link.pdf_found:
             if link.pdf_digest not in archived_pages:
                 pdf = load_attachment_content(session, link.pdf_digest)
-                archived_pages[link.pdf_digest] = extract_text_and_stamps(pdf, progress).pages
+                archived_pages[link.pdf_digest] = extract_pdf_or_email_pages(pdf, progress)
             if not matches_archived_pages(evidence, archived_pages[link.pdf_digest]):
                 message = _(
                     "{paper}: {witness} has the right fingerprint, but its text differs from the archived PDF.",
@@ -150,25 +151,11 @@ def _compare_source(
     return EvidenceCheck(agrees=True, text=message)
 
 
-def _format_unknown_fingerprint(session: Session, source_name: str, fingerprint: str) -> str:
-    values = {"witness": source_name, "fingerprint": format_fingerprint(fingerprint[:MIN_FINGERPRINT_DIGITS])}
-    if any(undone.startswith(fingerprint) for undone in load_undone_fingerprints(session)):
-        return _(
-            "{witness} has the fingerprint {fingerprint}…, which belongs to a signature that was undone.", **values
-        )
-    return _("{witness} has the fingerprint {fingerprint}…, which is not in the minute book.", **values)
-
-
 def _compare_local_log(session: Session, chain_links: Sequence[ChainLink]) -> Iterator[EvidenceCheck]:
-    """Yield the first logged document that is missing, or else a confirmation and the undone ones."""
+    """Yield the first logged document that is missing, or else a confirmation if any was logged."""
     digest_by_fingerprint = {link.fingerprint: link.pdf_digest for link in chain_links}
     logged = load_recorded_fingerprints(session)
-    missing = [entry for entry in logged if digest_by_fingerprint.get(entry.fingerprint) != entry.pdf_digest]
-    undone: set[str] = set()
-    if missing:
-        undone = load_undone_fingerprints(session) - digest_by_fingerprint.keys()
-
-    lost = next((entry for entry in missing if entry.fingerprint not in undone), None)
+    lost = next((entry for entry in logged if digest_by_fingerprint.get(entry.fingerprint) != entry.pdf_digest), None)
     if lost is not None:
         message = _("“{name}” was changed or deleted since this computer last read it.", name=lost.about)
         yield EvidenceCheck(agrees=False, text=message, is_workstation=True)
@@ -176,7 +163,3 @@ def _compare_local_log(session: Session, chain_links: Sequence[ChainLink]) -> It
         yield EvidenceCheck(
             agrees=True, text=_("The documents read earlier on this computer are unchanged."), is_workstation=True
         )
-        for entry in missing:
-            yield EvidenceCheck(
-                agrees=True, text=_("“{name}” was undone since.", name=entry.about), is_workstation=True
-            )

@@ -16,7 +16,7 @@ from secretariat.features.mail.addressees import build_addressee, find_already_s
 from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.meetings.finished_minutes.queries.seals import find_current_version, load_latest_citation
-from secretariat.features.meetings.finished_minutes.rows import FinishedVersion
+from secretariat.features.meetings.finished_minutes.rows import SignedDocumentRow
 from secretariat.features.meetings.minute_book.documents.letters import MinutesLetters
 from secretariat.features.meetings.minute_book.queries.recipients import load_minutes_recipients, load_sent_minutes
 from secretariat.features.meetings.minute_book.service.printing import MinutesPrintingActions
@@ -31,7 +31,7 @@ class MinutesMailingActions(MinutesPrintingActions, LetterServiceBase):
 
     @document_language()
     def build_minutes_letters(self, meeting_id: int) -> MinutesLetters:
-        """Build the mailing of finished minutes, annexes and errata to the convened members.
+        """Build the mailing of finished minutes and their annexes to the convened members.
 
         Recipients who already had the latest version are excluded. Raises ``MinutesNotFinishedError`` for a draft.
         """
@@ -63,7 +63,7 @@ class MinutesMailingActions(MinutesPrintingActions, LetterServiceBase):
                 subtitle=detail.title,
                 about_table=Meeting.__tablename__,
                 about_id=meeting_id,
-                stamp=version.documents[-1].fingerprint if version else "",
+                stamp=version.fingerprint if version else "",
                 addressees=tuple(
                     build_addressee(recipient, exclusion_reason=find_already_sent_reason(sent_messages, recipient))
                     for recipient in recipients
@@ -107,12 +107,11 @@ class MinutesMailingActions(MinutesPrintingActions, LetterServiceBase):
             )
 
 
-def _list_citations(version: FinishedVersion | None, latest_citation: str) -> tuple[str, ...]:
-    """List the lines that cite the mailed documents and the book's latest fingerprint, without repeating one."""
+def _list_citations(version: SignedDocumentRow | None, latest_citation: str) -> tuple[str, ...]:
+    """List the lines that cite the mailed version and the book's latest fingerprint."""
     if version is None:
         return ()
-    citations = [*(document.citation for document in version.documents), latest_citation]
-    return tuple(dict.fromkeys(citations))
+    return (version.citation, latest_citation)
 
 
 def _load_board_party_ids(session: Session, today: date) -> set[int | None]:

@@ -5,36 +5,29 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, document_language
+from secretariat.core.i18n import N_, document_language
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import load_attachment_content
-from secretariat.db.change_journal import from_journal_value
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
 from secretariat.features.meetings.finished_minutes.models import Seal
 from secretariat.features.meetings.finished_minutes.queries.embedded_annexes import load_embedded_annexes
-from secretariat.features.meetings.finished_minutes.queries.last_version import (
-    DRAFT_COLUMNS,
-    load_last_content,
-    load_last_draft,
-)
+from secretariat.features.meetings.finished_minutes.queries.last_version import find_last_content
+from secretariat.features.meetings.finished_minutes.queries.record_to_seal import describe_text
 from secretariat.features.meetings.finished_minutes.queries.seals import (
     find_current_version,
     load_latest_citation,
     load_seal_rows,
-    load_signed_records,
 )
-from secretariat.features.meetings.finished_minutes.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.features.meetings.finished_minutes.rows import ApprovalRow, SignedDocumentRow
-from secretariat.features.meetings.finished_minutes.rules import APPROVAL_COLUMNS, SealKind, matches_sealed_facts
+from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minute_book.corrections import (
     ask_association_identity,
@@ -44,16 +37,16 @@ from secretariat.features.meetings.minute_book.corrections import (
 )
 from secretariat.features.meetings.minute_book.documents.register import build_minute_book_listing
 from secretariat.features.meetings.minute_book.queries.minutes_approval import load_approval_row
-from secretariat.features.meetings.minute_book.queries.quoted_text import split_into_passages
 from secretariat.features.meetings.minute_book.service.filing_pack import FilingPackActions
 from secretariat.features.meetings.minute_book.service.integrity_verification import MinuteBookVerificationActions
 from secretariat.features.meetings.minute_book.service.mailings import MinutesMailingActions
 from secretariat.features.meetings.minute_book.service.state_checks import check_minutes_finished
-from secretariat.features.meetings.minute_book.versions import add_version, seal_archived_documents
+from secretariat.features.meetings.minute_book.versions import add_version
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
+from secretariat.features.meetings.minutes.documents.quotable_minutes import build_quotable_minutes
 from secretariat.features.meetings.minutes.mutations import get_or_create_minutes, lock_unsigned_meeting
 from secretariat.features.meetings.minutes.queries.checks import load_checks_for_facts
-from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
+from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
 from secretariat.features.meetings.minutes.rules.signing_line import add_signing_line, format_signing_line
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes
@@ -61,10 +54,8 @@ from secretariat.features.meetings.queries.meetings import is_short_minutes_star
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rules.states import (
     HELD_MEETING_STATES,
-    LOCKED_MINUTES,
     MeetingState,
     MinutesState,
-    awaits_closing,
 )
 from secretariat.features.meetings.service.frozen_roll import freeze_final_roll
 from secretariat.features.meetings.service.lifecycle import mark_meeting_ended
@@ -93,8 +84,7 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
     def finish(self, meeting_id: int, on: date | None = None, *, place: str = "") -> SignedDocumentRow:
         """Lock the minutes and add them to the minute book, as a new version if they were corrected.
 
-        They are dated ``on`` (default today) at ``place``, and the meeting is recorded as held. Minutes signed with an
-        earlier program version are added as they are.
+        They are dated ``on`` (default today) at ``place``, and the meeting is recorded as held.
 
         Raises ``MinutesIncompleteError`` if mandatory information is missing. Raises ``MinutesStateError`` if the
         minutes are short or already finished, if their date is too early, or if the meeting is open or cancelled.
@@ -107,15 +97,12 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
             if meeting.minutes_state is MinutesState.SEALED:
                 raise MinutesStateError(N_("The minutes of “{title}” are already finished."), title=meeting.title)
 
-            if meeting.minutes_state in LOCKED_MINUTES:
-                _seal_signed_minutes(unit, meeting, today)
-            else:
-                _finish_draft(unit, meeting, on or today, collapse_spaces(place), today)
+            _finish_draft(unit, meeting, on or today, collapse_spaces(place), today)
             version = find_current_version(unit.session, meeting)
             assert version is not None
 
         self.record_fingerprint()
-        return version.minutes
+        return version
 
     def correct(self, meeting_id: int) -> None:
         """Make finished minutes a draft again, whose text and facts can change. Their versions stay in the book.
@@ -127,13 +114,12 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
             unit.label(N_("Correction of “{title}” started"), title=meeting.title)
             unit.is_undoable = False  # An undo would lock the meeting again without checking its facts.
             check_minutes_finished(meeting)
-            if meeting.minutes_state is not MinutesState.SEALED:
-                _seal_signed_minutes(unit, meeting, self._today(unit))
 
             minutes = get_or_create_minutes(unit, meeting)
             begin_correction(unit.session, meeting, minutes)
-            if not minutes.is_short:
-                _restore_draft(unit, minutes)
+            content = find_last_content(unit.session, meeting_id)
+            if content is not None and content.draft is not None:
+                _restore_text(minutes, content.draft)
 
             meeting.minutes_state = MinutesState.DRAFT
         self.record_fingerprint()
@@ -148,19 +134,17 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
             unit.label(N_("Correction of “{title}” discarded"), title=meeting.title)
             unit.is_undoable = False
             _check_formal(unit.session, meeting)
-            sealed = load_last_content(unit.session, meeting_id).get("facts")
-            if sealed is None:
+            content = find_last_content(unit.session, meeting_id)
+            if content is None:
                 raise MinutesStateError(N_("These minutes are not being corrected."))
 
             minutes = get_or_create_minutes(unit, meeting)
-            for name in (*DRAFT_COLUMNS, "saved_at"):
-                setattr(minutes, name, from_journal_value(MeetingMinutes.__table__.c[name], sealed["minutes"][name]))
-            is_as_sealed = matches_sealed_facts(sealed, _take_snapshot(unit.session, meeting))
-            if not is_as_sealed or has_changed_records(unit.session, meeting, minutes):
+            if has_changed_records(unit.session, meeting, minutes):
                 raise MinutesStateError(
                     N_("The meeting’s records were changed. Undo these changes, or finish the correction.")
                 )
 
+            _restore_text(minutes, content.record["minutes"])
             end_correction(minutes)
             meeting.minutes_state = MinutesState.SEALED
 
@@ -231,7 +215,7 @@ def _ensure_held(unit: WriteUnit, meeting: Meeting, today: date) -> None:
         return
     if meeting.state is MeetingState.CANCELLED:
         raise MinutesStateError(N_("“{title}” was cancelled and has no minutes."), title=meeting.title)
-    if awaits_closing(meeting.state, meeting.minutes_state):
+    if meeting.state is MeetingState.OPEN:
         raise MinutesStateError(N_("The meeting “{title}” is still open. Close it first."), title=meeting.title)
     mark_meeting_ended(unit, meeting, MeetingState.CLOSED, today)
 
@@ -254,7 +238,7 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
         )
 
     freeze_final_roll(unit, meeting, today)
-    draft = {name: getattr(minutes, name) for name in DRAFT_COLUMNS}
+    draft = describe_text(minutes)
     minutes.body = add_signing_line(render_minutes(facts, minutes.body), format_signing_line(place, day))
     minutes.signed_on = day
     minutes.chaired_by = minutes.chaired_by or (facts.signing_chair.text if facts.signing_chair else "")
@@ -269,55 +253,29 @@ def _check_signing_date(session: Session, meeting: Meeting, day: date, today: da
     """Raise ``MinutesStateError`` if minutes would be dated before their meeting or their last version."""
     earliest = meeting.held_on
     if version := find_current_version(session, meeting):
-        last_signed_on = max(document.signed_on for document in version.documents)
         # A version dated in the future by mistake must not block its own correction.
-        earliest = max(meeting.held_on, min(last_signed_on, today))
+        earliest = max(meeting.held_on, min(version.signed_on, today))
     if day < earliest:
         raise MinutesStateError(N_("These minutes cannot be dated before {date}."), date=format_date(earliest))
 
 
-def _seal_signed_minutes(unit: WriteUnit, meeting: Meeting, today: date) -> None:
-    """Add to the minute book the minutes and errata that an earlier program version signed and left outside it."""
-    _ensure_held(unit, meeting, today)
-    if load_signed_records(unit.session, meeting.id):
-        seal_archived_documents(unit, meeting, today)
-    else:  # The first versions archived the PDF only when sealing.
-        minutes = get_or_create_minutes(unit, meeting)
-        _add_formal_version(unit, meeting, load_last_draft(unit.session, minutes), minutes.signed_on or today, today)
-
-
-def _restore_draft(unit: WriteUnit, minutes: MeetingMinutes) -> None:
-    """Give formal minutes back the text that they had before finishing, and warn if they had no roll then."""
-    for name, value in load_last_draft(unit.session, minutes).items():
-        setattr(minutes, name, value)
-
-    sealed = load_last_content(unit.session, minutes.meeting_id).get("facts", {})
-    was_finished_without_roll = sealed.get("roll") == []
-    if was_finished_without_roll:
-        unit.notices.append(_("The voters were counted again. Compare the quorum with the signed minutes."))
+def _restore_text(minutes: MeetingMinutes, stored: Mapping[str, str]) -> None:
+    """Give formal minutes the values that ``describe_text`` returned."""
+    minutes.body = stored["text"]
+    minutes.chaired_by = stored["chair"]
+    minutes.secretary = stored["secretary"]
 
 
 def _add_formal_version(unit: WriteUnit, meeting: Meeting, draft: Mapping[str, str], day: date, today: date) -> None:
     """Add the locked minutes to the minute book, with the ``draft`` from which a correction will start."""
     session = unit.session
-    snapshot = _take_snapshot(session, meeting)
-    del snapshot["convocations"]  # A returned convocation can still be handled in the outbox.
-    for name in APPROVAL_COLUMNS:
-        del snapshot["minutes"][name]
-    annexes = [annex.digest for annex in load_annexes(session, meeting.id) if annex.digest]
-
-    facts = load_meeting_facts(session, meeting, now=unit.now, today=today)
-    is_generated = is_linked_to_facts(facts, draft["body"])
-    document = build_full_minutes(load_minutes_draft(session, meeting, today), facts, is_generated=is_generated)
-    document = replace(document, annexes=load_embedded_annexes(session, meeting.id))
-    values = {"facts": snapshot, "annexes": annexes, "draft": draft}
-
-    printed = split_into_passages(session, meeting, document, facts, draft["body"])
-    add_version(unit, meeting, SealKind.MINUTES, values, printed, dated=day, today=today)
-
-
-def _take_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]:
-    """Return a meeting's records as the database returns them, which is how they are verified."""
     session.flush()
     session.expire_all()
-    return build_meeting_snapshot(session, meeting)
+
+    facts = load_meeting_facts(session, meeting, now=unit.now, today=today)
+    is_generated = is_linked_to_facts(facts, draft["text"])
+    document = build_full_minutes(load_minutes_draft(session, meeting, today), facts, is_generated=is_generated)
+    document = replace(document, annexes=load_embedded_annexes(session, meeting.id))
+
+    printed = build_quotable_minutes(document, meeting.reference, facts, draft["text"])
+    add_version(unit, meeting, SealKind.MINUTES, {"draft": draft}, printed, dated=day, today=today)

@@ -1,4 +1,4 @@
-"""Produce the files of minutes: their PDF, a Word copy, and the PDFs of their errata and annexes."""
+"""Produce the files of minutes: their PDF, a Word copy, and their annexes."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from pathlib import Path
 from typing import NamedTuple
 
 from secretariat.core.file_names import guess_media_type, safe_file_name
-from secretariat.core.i18n import _, document_language, ngettext
+from secretariat.core.i18n import _, document_language
 from secretariat.core.progress import Progress
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.mail.rows import MailAttachment
 from secretariat.features.meetings.finished_minutes.queries.embedded_annexes import load_embedded_annexes
 from secretariat.features.meetings.finished_minutes.queries.seals import find_current_version
-from secretariat.features.meetings.finished_minutes.rows import FinishedVersion, SignedDocumentRow
+from secretariat.features.meetings.finished_minutes.rows import SignedDocumentRow
 from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.minute_book.queries.quoted_text import load_draft_text, load_quoted_text
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
@@ -24,7 +24,7 @@ from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes, write_minutes_docx
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES
+from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.meetings.service_base import MeetingsServiceBase
 from secretariat.features.meetings.short_minutes.queries import load_page as load_short_minutes_page
 from secretariat.features.meetings.short_minutes.queries import load_short_minutes_document
@@ -43,7 +43,7 @@ class MinutesPrintingActions(MeetingsServiceBase):
     """Write minutes, formal or short, as PDF or as a Word document."""
 
     def signed_document_pdf(self, document: SignedDocumentRow) -> bytes:
-        """Return the archived PDF of finished minutes or of an erratum."""
+        """Return the archived PDF of finished minutes."""
         with self._store.read() as unit:
             return load_attachment_content(unit.session, document.pdf_digest)
 
@@ -61,26 +61,27 @@ class MinutesPrintingActions(MeetingsServiceBase):
         """Write the minutes as a Word document that says on every page that it is a draft, or a copy.
 
         During a correction, it is a copy of the finished version unless ``with_correction`` asks for the draft.
-        A copy mentions any errata. Raises ``InfrastructureError`` on a disk error.
+        Raises ``InfrastructureError`` on a disk error.
         """
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             version = find_current_version(unit.session, meeting)
-            is_copy = meeting.minutes_state in LOCKED_MINUTES or (version is not None and not with_correction)
-            load = load_quoted_text if is_copy else load_draft_text
+            if with_correction and meeting.minutes_state is not MinutesState.SEALED:
+                version = None
+            load = load_draft_text if version is None else load_quoted_text
             document = load(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit)).document
 
-        if is_copy:
-            write_minutes_docx(target, _mark_as_copy(document, version))
-        else:
+        if version is None:
             write_minutes_docx(target, replace(document, mark=document.state))
+        else:
+            write_minutes_docx(target, _mark_as_copy(document, version))
 
     def _load_minutes_pdf(self, unit: ReadUnit, meeting: Meeting, progress: Progress | None = None) -> bytes:
         """Load the archived PDF of finished minutes, or else print them from the present records."""
         session = unit.session
         version = find_current_version(session, meeting)
-        if version is not None and meeting.minutes_state in LOCKED_MINUTES:
-            return load_attachment_content(session, version.minutes.pdf_digest)
+        if version is not None and meeting.minutes_state is MinutesState.SEALED:
+            return load_attachment_content(session, version.pdf_digest)
 
         if is_short_minutes_started(session, meeting.id):
             page = load_short_minutes_page(session, meeting)
@@ -92,18 +93,13 @@ class MinutesPrintingActions(MeetingsServiceBase):
         return render_minutes_pdf(document, progress)
 
     def _load_signed_files(self, unit: ReadUnit, meeting: Meeting) -> list[LabelledFile]:
-        """Load the files of the minutes, their errata and their annexes."""
+        """Load the files of the minutes and of their annexes."""
         session = unit.session
         if version := find_current_version(session, meeting):
-            pdf = load_attachment_content(session, version.minutes.pdf_digest)
+            pdf = load_attachment_content(session, version.pdf_digest)
         else:
             pdf = self._load_minutes_pdf(unit, meeting)
         files = [_build_labelled_file(_("Minutes {reference}", reference=meeting.reference), ".pdf", pdf)]
-
-        errata = version.errata if version else ()
-        for rank, erratum in enumerate(errata, start=1):
-            content = load_attachment_content(session, erratum.pdf_digest)
-            files.append(_build_labelled_file(_("Erratum {number}", number=rank), ".pdf", content))
 
         for annex in load_annexes(session, meeting.id):
             if annex.digest:
@@ -120,19 +116,15 @@ def render_minutes_pdf(document: MinutesContent, progress: Progress | None = Non
     return file.getvalue()
 
 
-def _mark_as_copy(document: MinutesContent, version: FinishedVersion | None) -> MinutesContent:
-    """Return finished minutes marked as a copy; ``version`` is None if they were locked without being archived."""
-    title = document.title
+def _mark_as_copy(document: MinutesContent, version: SignedDocumentRow) -> MinutesContent:
+    """Return finished minutes marked as a copy."""
     state = _("Copy of the minutes. The archived PDF is the original.")
-    if version is not None:
-        if version.minutes.kind is SealKind.SHORT:
-            state = _("Copy of the meeting notes. The archived PDF is the original.")
-        if version.is_correction:
-            title = _("{title} (version {number})", title=title, number=version.minutes.version_number)
-        if version.errata:
-            state += " " + ngettext(
-                "These minutes have one erratum.", "These minutes have {count} errata.", len(version.errata)
-            )
+    if version.kind is SealKind.SHORT:
+        state = _("Copy of the meeting notes. The archived PDF is the original.")
+
+    title = document.title
+    if version.is_correction:
+        title = _("{title} (version {number})", title=title, number=version.version_number)
     return replace(document, title=title, state=state, mark=state)
 
 

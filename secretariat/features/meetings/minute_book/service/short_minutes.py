@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from typing import Any
 
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
@@ -18,15 +19,16 @@ from secretariat.features.mail.addressees import build_addressee
 from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
+from secretariat.features.meetings.finished_minutes.content import matches_sealed, parse_version_content
 from secretariat.features.meetings.finished_minutes.fingerprint_log import record_latest_fingerprint
-from secretariat.features.meetings.finished_minutes.queries.last_version import load_last_content
+from secretariat.features.meetings.finished_minutes.queries.last_version import find_last_content, find_last_document
+from secretariat.features.meetings.finished_minutes.queries.record_to_seal import load_record_to_seal
 from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minute_book.corrections import (
     ask_association_identity,
     begin_correction,
     end_correction,
-    has_changed_records,
 )
 from secretariat.features.meetings.minute_book.documents.letters import MinutesLetters
 from secretariat.features.meetings.minute_book.queries.recipients import load_minutes_recipients
@@ -45,7 +47,6 @@ from secretariat.features.meetings.offices.recording import delete_election
 from secretariat.features.meetings.proxies.mutations import delete_proxy
 from secretariat.features.meetings.queries.meetings import (
     has_short_minutes,
-    load_attendance_records,
     load_document_records,
     load_meeting_statutes,
     load_minutes_record,
@@ -148,15 +149,12 @@ class ShortMinutesService(MinutesPrintingActions, LetterServiceBase):
 
             store_short_minutes(unit, meeting, page.content, page.content)
             minutes = get_or_create_minutes(unit, meeting)
-            facts = queries.build_signed_facts(session, meeting)
+            notes = queries.build_notes_to_seal(session, meeting, page)
             meeting.minutes_state = MinutesState.SEALED
 
             # A correction that changed nothing adds no version.
             is_identity_corrected = ask_association_identity(session, minutes)
-            is_unchanged = facts == load_last_content(session, meeting_id).get("facts")
-            if page.elections and not page.is_finished and minutes.correction_hash is None:
-                is_unchanged = False  # The correction began before the upgrade, so its changes are unknown.
-            if is_unchanged and not is_identity_corrected and not _has_changed_elections(unit, meeting, page):
+            if not is_identity_corrected and _is_as_last_version(unit, meeting, notes):
                 end_correction(minutes)
                 return
 
@@ -165,11 +163,9 @@ class ShortMinutesService(MinutesPrintingActions, LetterServiceBase):
             meeting.statutes = load_meeting_statutes(session, meeting).to_json()
             store_committee_roll(unit, meeting, page.content, today)
 
-            party_ids = [row.party_id for row in load_attendance_records(session, meeting_id)]
-            values = {"facts": facts, "party_ids": party_ids, "elections": list(page.elections)}
             document = queries.load_short_minutes_document(session, page, today)
             printed = build_quotable_notes(document, meeting.reference, page)
-            add_version(unit, meeting, SealKind.SHORT, values, printed, dated=today, today=today)
+            add_version(unit, meeting, SealKind.SHORT, {"notes": notes}, printed, dated=today, today=today)
             end_correction(minutes)
         record_latest_fingerprint(self._store)
 
@@ -177,7 +173,7 @@ class ShortMinutesService(MinutesPrintingActions, LetterServiceBase):
         """Give up a correction, or delete a draft with its decisions, its tasks and, unless planned, its meeting.
 
         Raises ``ShortMinutesError`` if the minutes are formal or finished, or if the correction changed their
-        elections.
+        elections or annexes.
         """
         with self._store.write() as unit:
             meeting = _lock_short_meeting(unit, meeting_id)
@@ -202,7 +198,7 @@ class ShortMinutesService(MinutesPrintingActions, LetterServiceBase):
         with self._store.write() as unit:
             meeting = lock_meeting(unit, meeting_id)
             unit.label(N_("Type of minutes of “{title}” changed"), title=meeting.title)
-            if load_last_content(unit.session, meeting_id):
+            if find_last_document(unit.session, meeting_id) is not None:
                 raise ShortMinutesError(N_("These notes are already finished."))
 
             unit.get(Committee, meeting.body_id).has_formal_minutes = is_formal
@@ -284,10 +280,28 @@ def _put_signatory_first(signatories: Sequence[SignatoryRow], name: str) -> tupl
     return (first, *others)
 
 
+def _is_as_last_version(unit: WriteUnit, meeting: Meeting, notes: Mapping[str, Any]) -> bool:
+    """Return whether short minutes are stored as their last version has them, and that version verifies."""
+    document = find_last_document(unit.session, meeting.id)
+    if document is None or document.upgrade_fault is not None:
+        return False
+
+    last = parse_version_content(document.content)
+    # The sentence on the quorum follows from the people, in the language of the screens.
+    has_same_notes = last.notes is not None and {**last.notes, "quorum": ""} == {**notes, "quorum": ""}
+    return has_same_notes and matches_sealed(last.record, load_record_to_seal(unit.session, meeting))
+
+
 def _discard_correction(unit: WriteUnit, meeting: Meeting, page: ShortMinutesPage) -> None:
-    if _has_changed_elections(unit, meeting, page):
+    last = find_last_content(unit.session, meeting.id)
+    assert last is not None
+    assert last.notes is not None
+    restore_last_version(unit, meeting, page.content, queries.read_finished_notes(last, page.content.body))
+
+    has_same_elections = tuple(last.notes["elections"]) == page.elections
+    if not has_same_elections or not matches_sealed(last.record, load_record_to_seal(unit.session, meeting)):
         raise ShortMinutesError(N_("The meeting’s records were changed. Undo these changes, or finish the correction."))
-    restore_last_version(unit, meeting, page.content)
+
     end_correction(get_or_create_minutes(unit, meeting))
     meeting.minutes_state = MinutesState.SEALED
 
@@ -308,12 +322,3 @@ def _delete_draft(unit: WriteUnit, meeting: Meeting, page: ShortMinutesPage) -> 
         for proxy in load_proxy_records(unit.session, meeting.id):
             delete_proxy(unit, proxy)
         unit.delete(meeting)
-
-
-def _has_changed_elections(unit: WriteUnit, meeting: Meeting, page: ShortMinutesPage) -> bool:
-    last = load_last_content(unit.session, meeting.id)
-    if "elections" in last:
-        return tuple(last["elections"]) != page.elections
-
-    # Versions 1.0 and 1.1 kept the result only in their PDF, and in other words.
-    return has_changed_records(unit.session, meeting, get_or_create_minutes(unit, meeting))

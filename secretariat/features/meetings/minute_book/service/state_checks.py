@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.features.meetings.models.meetings import Meeting
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES
+from secretariat.features.meetings.rules.states import MinutesState
 
 
 class MinutesNotFinishedError(UserError):
@@ -14,7 +14,7 @@ class MinutesNotFinishedError(UserError):
 
 def check_minutes_finished(meeting: Meeting) -> None:
     """Raise ``MinutesNotFinishedError`` if the minutes are still editable."""
-    if meeting.minutes_state not in LOCKED_MINUTES:
+    if meeting.minutes_state is not MinutesState.SEALED:
         raise MinutesNotFinishedError(
             N_("The minutes of “{title}” are still a draft. Finish them first."), title=meeting.title
         )

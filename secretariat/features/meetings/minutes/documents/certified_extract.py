@@ -32,11 +32,11 @@ def build_certified_extract(
     minutes: QuotableMinutes,
     votes: Sequence[VotePassage],
     *,
-    notes: Iterable[str],
+    source_note: str,
     signing_line: str,
     signatory: DocumentSignatory,
 ) -> MinutesContent:
-    """Build a certified extract that quotes the attendance and some votes (AG-35); ``notes`` name its source."""
+    """Build an extract that quotes the attendance and some votes (AG-35); ``source_note`` names its source."""
     source = minutes.document
     introduction = _(
         "Extract of the minutes {of_meeting} of {association}, held on {date}.",
@@ -59,7 +59,7 @@ def build_certified_extract(
             blocks.append(format_markdown_heading(escape_markdown_inline(heading)))
             blocks += [passage.text for passage in passages]
 
-    blocks += [escape_markdown_inline(note) for note in notes]
+    blocks.append(escape_markdown_inline(source_note))
     blocks += ["**{}**".format(_("Certified true extract")), signing_line]
     vote_lines = [line for vote in votes for line in vote.lines]
 

@@ -18,13 +18,13 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import is_lin
 from secretariat.features.meetings.minutes.rules.signing_line import add_signing_line
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.rows import MinutesDraft
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES
+from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.meetings.text.name_formatting import FormattedName
 from secretariat.features.members.rules.members import Gender
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
-# How generated minutes began in earlier versions, which stored them as plain text.
-_GENERATED_OPENING = re.compile(
+# The usual first words of minutes, which the user may have typed or pasted.
+_USUAL_OPENING = re.compile(
     r"L’an deux mille|In the year |^Le \d\w*\s\w+\s\d{4}[^,]*, les membres d.+ se sont réunis", re.MULTILINE
 )
 
@@ -39,7 +39,7 @@ def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated
     body = render_minutes(facts, stored)
     document = build_minutes_document(draft)
 
-    is_generated = is_generated or is_linked_to_facts(facts, stored) or has_generated_opening(body)
+    is_generated = is_generated or is_linked_to_facts(facts, stored) or _has_usual_opening(body)
     if is_generated:
         document = replace(document, facts=(), agenda=(), subtitle=_format_subtitle(draft))
     elif facts.attendance.is_recorded and (meeting.totals or not meeting.prints_attendees):
@@ -51,7 +51,7 @@ def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated
     else:
         document = replace(document, attendees=(*document.attendees, *_iter_advance_attendees(facts)))
 
-    if meeting.minutes_state not in LOCKED_MINUTES:
+    if meeting.minutes_state is not MinutesState.SEALED:
         # A draft leaves the place and date to be written by hand.
         body = add_signing_line(body, _("Done in {city}, on {date}.", city="…" * 10, date="…" * 8).removesuffix("."))
 
@@ -60,9 +60,9 @@ def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated
     return replace(document, body=body, signatories=build_minutes_signatories(facts), votes=votes)
 
 
-def has_generated_opening(text: str) -> bool:
-    """Return whether a text without references opens like generated minutes, and so needs no table of facts."""
-    return _GENERATED_OPENING.search(text) is not None
+def _has_usual_opening(text: str) -> bool:
+    """Return whether a text without references opens by stating its date, and so needs no table of facts."""
+    return _USUAL_OPENING.search(text) is not None
 
 
 def _format_subtitle(draft: MinutesDraft) -> str:

@@ -18,7 +18,7 @@ from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
-# A pattern, because these paragraphs may have been reworded by the user or written by an earlier program version.
+# A pattern, because these paragraphs may have been reworded by the user.
 _PROXY_HOLDERS = re.compile(r"(détient|a voté avec) les? pouvoirs? d|^Pouvoirs exercés")
 
 
@@ -157,13 +157,13 @@ def build_quotable_minutes(
         held_on=facts.held_on,
         secretary=facts.signing_secretary.text if facts.signing_secretary else "",
         opening=next(iter(blocks.get(MinutesEntryKind.OPENING.value, ())), ""),
-        attendance=quote_attendance(blocks.get(MinutesEntryKind.ATTENDANCE.value, ())),
+        attendance=_quote_attendance(blocks.get(MinutesEntryKind.ATTENDANCE.value, ())),
         rules="\n\n".join(blocks.get(MinutesEntryKind.RULES.value, ())),
         votes=tuple(votes),
     )
 
 
-def quote_attendance(paragraphs: Sequence[str]) -> str:
+def _quote_attendance(paragraphs: Sequence[str]) -> str:
     """Join the paragraphs on attendance, except those that say who held whose proxy: a bank need not know."""
     others = [paragraph for paragraph in paragraphs[1:] if not _PROXY_HOLDERS.search(paragraph)]
     return "\n\n".join((*paragraphs[:1], *others))

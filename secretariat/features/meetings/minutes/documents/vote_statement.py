@@ -31,8 +31,7 @@ def list_vote_lines(resolutions: Sequence[ResolutionFact], elections: Sequence[E
     lines: list[VoteLine] = []
     for resolution in resolutions:
         for count in _iter_resolution_counts(resolution):
-            result = count.result or _(resolution.state.label)
-            lines.append((resolution.number, resolution.title, *count._replace(result=result)))
+            lines.append((resolution.number, resolution.title, *count._replace(result=_(resolution.state.label))))
     for election in elections:
         for round_ in election.rounds:
             lines += [(None, election.title, *count) for count in _iter_round_counts(round_)]
@@ -60,7 +59,7 @@ def build_votes_csv(reference: str, held_on: date, lines: Sequence[VoteLine]) ->
 
 def _iter_resolution_counts(fact: ResolutionFact) -> Iterator[_Count]:
     if fact.tally is None:
-        yield _Count(round=None, option="", choice="", votes=None, result=fact.result_text)
+        yield _Count(round=None, option="", choice="", votes=None)
         return
     for choice in BallotChoice:
         votes = fact.tally.get_votes(choice)

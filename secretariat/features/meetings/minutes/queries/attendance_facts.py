@@ -31,7 +31,6 @@ from secretariat.features.meetings.rules.presence import ParticipationMode, Pres
 from secretariat.features.meetings.rules.proxies import VOID_STATUSES, WAIVABLE_DEFECTS, ProxyStatus
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.text.name_formatting import FormattedName
-from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
 def build_quorum_fact(detail: LiveMeetingDetail, opening: PresenceSnapshot) -> QuorumFact | None:
@@ -117,7 +116,7 @@ def _build_attendance(
         advance=names.format_parties(advance),
         absent=names.format_parties(absent),
         guests=guests,
-        held_proxies=_group_proxies(opening, rows, names),
+        held_proxies=_group_proxies(opening, names),
         void_proxies=tuple(
             VoidProxyFact(proxy.giver_id, names.format_party(proxy.giver_id), _(proxy.standing.label))
             for proxy in opening.evaluated_proxies
@@ -199,25 +198,16 @@ def _add_imported_voters(
     return replace(attendance, imported_voters=voters, imported_proxies=proxies)
 
 
-def _group_proxies(
-    opening: PresenceSnapshot, rows: Iterable[Attendance], names: ParticipantNames
-) -> tuple[HeldProxiesFact, ...]:
-    """Group the proxies that count by holder. A holder typed in an earlier version keeps the name as typed."""
-    typed_names = {row.party_id: row.represented_by for row in rows}
-    known: dict[int, list[int]] = {}
-    typed: dict[str, list[int]] = {}
+def _group_proxies(opening: PresenceSnapshot, names: ParticipantNames) -> tuple[HeldProxiesFact, ...]:
+    """Group the proxies that count by holder."""
+    givers_by_holder: dict[int, list[int]] = {}
     for giver, holder in opening.all_represented.items():
-        if holder == giver or not opening.evaluated_proxies:
-            typed.setdefault(typed_names.get(giver, ""), []).append(giver)
-        else:
-            known.setdefault(holder, []).append(giver)
+        givers_by_holder.setdefault(holder, []).append(giver)
 
-    groups = [(names.format_party(holder), known[holder]) for holder in names.sort_ids(known)]
-    groups += [
-        (names.format_typed_name(name) or FormattedName(text=name), typed[name])
-        for name in sorted(typed, key=build_name_sort_key)
-    ]
-    return tuple(HeldProxiesFact(holder=name, givers=names.format_parties(givers)) for name, givers in groups)
+    return tuple(
+        HeldProxiesFact(holder=names.format_party(holder), givers=names.format_parties(givers_by_holder[holder]))
+        for holder in names.sort_ids(givers_by_holder)
+    )
 
 
 def _find_absent_officers(

@@ -224,8 +224,8 @@ class ParticipantNames:
 def format_presenter(names: ParticipantNames, presenter: str, *, was_live: bool) -> str:
     """Format an agenda item's presenter, replacing an office by the names of its holders who attended.
 
-    If none attended, the office is named with its article. Unless the meeting was run live, an office is only a plan
-    that earlier versions put on every agenda, and is left out.
+    If none attended, the office is named with its article. Unless the meeting was run live, an office is only a plan,
+    and is left out.
     """
     function = next(
         (office for office, label in FUNCTION_LABELS.items() if normalize(_(label)) == normalize(presenter)), None

@@ -39,7 +39,7 @@ class QuorumTracker:
     @cached_property
     def _follows_list(self) -> bool:
         sitting = load_live_meeting_record(self._session, self._meeting.id)
-        return not self._meeting.quorum_counts_list_only and (sitting is None or sitting.opened_at is None)
+        return sitting is None or sitting.opened_at is None
 
     def record_vote_quorum(self, vote: Resolution, snapshot: QuorumSnapshot) -> VoteQuorum:
         """Remember a vote's stored quorum, and compare it with the previous one."""
@@ -69,7 +69,7 @@ class QuorumTracker:
 
     def load_special_quorum(self, vote: Resolution, instant: datetime) -> QuorumFact | None:
         """Return the quorum of a vote without figures, if its rule is not that of the opening."""
-        if self._opening is None or self._meeting.quorum_counts_list_only:
+        if self._opening is None:
             return None
         quorum, _has_new_rule = self.load_quorum_at(vote, instant)
         return quorum if _get_rule_key(quorum) != _get_rule_key(self._opening) else None

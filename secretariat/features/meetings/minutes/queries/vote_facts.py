@@ -41,7 +41,6 @@ from secretariat.features.meetings.models.voting import (
 )
 from secretariat.features.meetings.offices.count_checks import find_count_problem
 from secretariat.features.meetings.offices.statements import (
-    build_election_key,
     load_departures,
     load_remarks,
     load_statement,
@@ -192,7 +191,6 @@ class VoteFactsLoader:
             method=record.method,
             is_late=record.id in self._late_ids,
             explanation=record.explanation,
-            result_text=record.result_text,
         )
         if record.is_late and record.state not in (ResolutionState.NOT_PUT, ResolutionState.WITHDRAWN):
             fact = replace(fact, late_reason=record.explanation, explanation="")
@@ -232,7 +230,7 @@ class VoteFactsLoader:
             fraction=rule.fraction,
             is_strict=rule.is_strict,
             article=rule.article or record.article,
-            tally=None if record.result_text else figures.tally,
+            tally=figures.tally,
             in_room=sum((tally for way, tally in figures.by_way.items() if way not in ADVANCE_CHANNELS), VoteTally()),
             roll_call=self._load_roll_call(record),
             verdict=figures.verdict,
@@ -439,7 +437,6 @@ class VoteFactsLoader:
             count_problem=find_count_problem(self._session, self._meeting, record, self._detail.now),
             remarks=load_remarks(self._session, record),
             departures=load_departures(self._session, record),
-            former_key=build_election_key(record) if record.former_ids else "",
             candidates=self._format_candidates(
                 candidate
                 for candidate in candidates

@@ -449,7 +449,7 @@ def _build_missing_result_check(title: str, item: ItemFact, key: str, *, is_elec
 
 def is_for_or_against(fact: ResolutionFact) -> bool:
     """Return whether a resolution is a vote on a text whose figures can be entered."""
-    return not fact.result_text and fact.election is None
+    return fact.election is None
 
 
 def _iter_resolution_checks(

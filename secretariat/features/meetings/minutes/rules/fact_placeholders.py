@@ -140,15 +140,6 @@ def _parse_rewording(paragraph: str) -> _Rewording | None:
     return _Rewording(match["digest"], split_paragraphs(unquoted))
 
 
-def parse_rewordings(body: str) -> dict[str, list[str]]:
-    """Return the user's paragraphs for each reworded fact of a draft, by key."""
-    rewordings = {}
-    for part in split_paragraphs(body):
-        if rewording := _parse_rewording(part):
-            rewordings[parse_fact_reference(part)] = rewording.paragraphs
-    return rewordings
-
-
 def apply_rewordings(body: str, entries: Sequence[MinutesEntry]) -> tuple[MinutesEntry, ...]:
     """Return the generated entries with the wording that the user gave them in ``body``."""
     # Reversed, so that the first paragraph wins if a key appears twice.
@@ -168,7 +159,7 @@ def replace_fact_paragraph(body: str, key: str, paragraph: str) -> str:
 
 
 def has_references(body: str) -> bool:
-    """Return whether minutes contain fact references; older drafts and signed minutes do not."""
+    """Return whether minutes contain fact references; free texts and finished minutes do not."""
     return _REFERENCE.search(body) is not None
 
 

@@ -158,7 +158,7 @@ class ResolutionFact:
 
     ``fraction`` None is the simple majority. The ``quorum`` is restated if ``has_new_quorum``, with its rule if that
     changed too. ``advance_count`` votes were imported, ``postal_count`` of them postal. ``election`` is set for a
-    slate vote. ``result_text`` replaces the counts: see ``Resolution``.
+    slate vote.
     """
 
     number: int
@@ -197,7 +197,6 @@ class ResolutionFact:
     late_reason: str = ""  # Why it was voted although not on the agenda.
     explanation: str = ""
     chair: FormattedName | None = None
-    result_text: str = field(default="", metadata=MULTILINE)
     election: ElectionFact | None = None
     in_room: VoteTally | None = None  # The tally without advance votes.
     roll_call: tuple[tuple[int, FormattedName, BallotChoice], ...] = ()  # (party id, name, choice)
@@ -290,11 +289,10 @@ class ElectionFact:
     remarks: str = ""
     departures: str = ""  # The sentence on who leaves office.
     count_problem: str = ""  # Why the typed figures do not fit the attendance, which was corrected since.
-    former_key: str = ""  # Minutes begun in version 1.0 refer to an election of officers by this key.
 
     @property
     def key(self) -> str:
-        return self.former_key or f"election {self.id}"
+        return f"election {self.id}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -76,7 +76,7 @@ def find_field_edit(entry: MinutesEntry, text: str, start: int, end: int, typed:
 
 def _locate_vote_counts(fact: ResolutionFact, text: str) -> dict[str, tuple[int, int]]:
     """Map the fields of a vote's form to their spans in ``text``; empty if the printed counts are computed sums."""
-    if fact.tally is None or fact.tally != fact.in_room or fact.colleges or fact.roll_call or fact.result_text:
+    if fact.tally is None or fact.tally != fact.in_room or fact.colleges or fact.roll_call:
         return {}
 
     spans = {}

@@ -161,8 +161,6 @@ def _build_result_blocks(fact: ResolutionFact, context: VoteContext) -> list[str
         _("Vote {way}.", way=way) if way and way != context.way else "", rule if rule != context.rule else ""
     )
 
-    if fact.result_text:
-        return [rules if fact.is_voted else "", *escape_markdown_lines(fact.result_text)]
     result = format_resolution_result(fact, context.chair)
     if not fact.is_voted:
         return [result]
@@ -217,7 +215,7 @@ def _format_way(fact: ResolutionFact) -> str:
 
 def _format_rule(fact: ResolutionFact) -> str:
     """Format the sentence giving the majority that a resolution needs; empty if nobody entered one."""
-    if fact.is_rule_assumed or fact.result_text:
+    if fact.is_rule_assumed:
         return ""
     article = f"{NO_BREAK}({fact.article})" if fact.article else ""
     return capitalise_first(
@@ -262,7 +260,7 @@ def _result_implies_voters(fact: ResolutionFact) -> bool:
 
 def _format_voters(fact: ResolutionFact) -> str:
     """Format the sentence giving the votes that could be cast; empty if they were not counted live."""
-    if not fact.vote_count or fact.is_typed_up or fact.result_text:
+    if not fact.vote_count or fact.is_typed_up:
         return ""
 
     if fact.advance_count:

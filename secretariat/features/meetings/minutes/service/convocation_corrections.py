@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from datetime import date
 from zoneinfo import ZoneInfo
 
@@ -24,7 +23,6 @@ from secretariat.features.meetings.queries.convocation_send_log import (
 )
 from secretariat.features.meetings.queries.meetings import (
     load_meeting_statutes,
-    load_minutes_record,
     load_postponement_rows,
 )
 from secretariat.features.meetings.rules.convocation import VERBAL_CONVOCATION
@@ -34,13 +32,6 @@ from secretariat.features.meetings.service.frozen_roll import offer_roll_update
 from secretariat.features.meetings.service.postponement import replace_postponements
 from secretariat.features.meetings.service_base import MeetingsServiceBase
 from secretariat.features.members.rules.members import Channel
-
-# Earlier versions recorded a convocation by adding this sentence to the draft, where it would state a second day.
-_FORMER_CONVOCATION_SENTENCE = re.compile(
-    r"^(La réunion a été convoquée le|La convocation a été faite|The meeting was convened on|The convocation was made)"
-    r" [^.\n]*\.\n+",
-    re.MULTILINE,
-)
 
 
 class ConvocationCorrectionActions(MeetingsServiceBase):
@@ -73,8 +64,6 @@ class ConvocationCorrectionActions(MeetingsServiceBase):
                 _offer_to_mark_letters_posted(unit, meeting, command.sent_on, command.channel)
             if is_new_date:
                 _offer_roll_of_convocation_day(unit, meeting, today)
-            if command.sent_on and (minutes := load_minutes_record(unit.session, meeting.id)) is not None:
-                minutes.body = _FORMER_CONVOCATION_SENTENCE.sub("", minutes.body)
 
     def correct_sending_dates(self, command: CorrectSendingDates) -> None:
         """Correct the days of sending in the outbox, and with them the day the meeting was convened.

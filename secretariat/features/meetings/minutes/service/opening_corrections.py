@@ -77,11 +77,8 @@ class OpeningCorrectionActions(MinutesServiceBase):
         # After a handover, the successors sign the minutes.
         if live_meeting is None or not live_meeting_queries.load_officer_handovers(unit.session, meeting.id):
             minutes.secretary = secretary
-            if meeting.quorum_counts_list_only:
+            with changing_attendance(unit, meeting, self._today(unit)):  # The chair may hold blank proxies.
                 minutes.chaired_by = chair
-            else:
-                with changing_attendance(unit, meeting, self._today(unit)):  # The chair may hold blank proxies.
-                    minutes.chaired_by = chair
 
         if live_meeting is None and command.tellers.strip():
             live_meeting = unit.add(LiveMeeting(meeting_id=meeting.id))

@@ -5,7 +5,6 @@ from __future__ import annotations
 from secretariat.core.i18n import N_
 from secretariat.features.association.base_service import query_method
 from secretariat.features.meetings.minutes.mutations import lock_unsigned_meeting, replace_awaited_reference
-from secretariat.features.meetings.minutes.rules.fact_placeholders import format_fact_reference
 from secretariat.features.meetings.minutes.service.service_base import MinutesServiceBase
 from secretariat.features.meetings.minutes.service.vote_removal import (
     load_item_votes,
@@ -17,8 +16,9 @@ from secretariat.features.meetings.models.voting import Election, Resolution
 from secretariat.features.meetings.offices.commands import TypeUpElection
 from secretariat.features.meetings.offices.queries import load_election_choices
 from secretariat.features.meetings.offices.recording import record_election
-from secretariat.features.meetings.offices.statements import build_election_key, load_election_statements
+from secretariat.features.meetings.offices.statements import load_election_statements
 from secretariat.features.meetings.queries.meetings import load_minutes_record
+from secretariat.features.meetings.rules.minutes_structure import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.rules.states import Ballot, MeetingState
 from secretariat.features.meetings.voting.service.service_base import VoteStateError
 
@@ -46,12 +46,8 @@ class TypedUpActions(MinutesServiceBase):
             election = record_election(unit, meeting, command)
             unit.label(N_("Result of “{title}” recorded"), title=election.title)
 
-            # An election made by version 1.0 has a key of its own, which it loses here.
-            former_key = build_election_key(election)
-            election.former_ids = None
-            if minutes := load_minutes_record(unit.session, meeting.id):
-                key = build_election_key(election)
-                minutes.body = minutes.body.replace(format_fact_reference(former_key), format_fact_reference(key))
+            if load_minutes_record(unit.session, meeting.id) is not None:
+                key = build_entry_key(MinutesEntryKind.ELECTION, election.id)
                 replace_awaited_reference(unit, meeting, election.agenda_item_id, key)
                 is_at_cursor = election.agenda_item_id == command.agenda_item_id
                 self._touch_minutes(unit, meeting, key, command.spot if is_at_cursor else None)

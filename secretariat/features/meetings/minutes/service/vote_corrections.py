@@ -93,7 +93,7 @@ class VoteCorrectionActions(MinutesServiceBase):
                 resolution.text = command.text.strip()
             settle_vote_subject(unit, meeting, resolution, former_text)
 
-            if command.stated is not None and not resolution.result_text:
+            if command.stated is not None:
                 _save_stated_vote(unit, meeting, resolution, command, command.stated)
                 key = build_entry_key(MinutesEntryKind.VOTE, resolution.id)
                 replace_awaited_reference(unit, meeting, resolution.agenda_item_id, key)
@@ -103,7 +103,7 @@ class VoteCorrectionActions(MinutesServiceBase):
             stored = VoteFigures.from_json(resolution.figures) if resolution.figures else None
             named = load_named_votes(unit.session, resolution.id).values()
             is_roll_call = any(vote.counted_as not in ADVANCE_CHANNELS for vote in named)
-            if is_roll_call or resolution.result_text or (stored is None and resolution.election_id):
+            if is_roll_call or (stored is None and resolution.election_id):
                 raise VoteStateError(
                     N_("The figures of this vote cannot be edited here. Write the correction below it.")
                 )

@@ -103,8 +103,6 @@ def _copy_resolutions(
             figures=None,
             explanation="",
             is_late=False,
-            result_text="",
-            former_columns=None,
             election_id=new_slate_ids[resolution.election_id],
         )
 

@@ -52,8 +52,6 @@ def _format_progress(point: AgendaPoint) -> str:
     if resolution is not None:
         if resolution.figures is not None:
             return captions.format_agenda_result(resolution.figures)
-        if resolution.result_text:
-            return _(resolution.state.label).lower()
         if resolution.state in _STATE_LABELS:
             return _(_STATE_LABELS[resolution.state])
         return captions.format_majority_name(resolution.rule).lower()

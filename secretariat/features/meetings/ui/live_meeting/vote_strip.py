@@ -121,7 +121,7 @@ def _describe_finished(resolution: ResolutionRow, slate: ElectionRow | None) -> 
     """Describe a proclaimed, withdrawn or skipped resolution."""
     figures = resolution.figures
     if figures is None:
-        return _ResultText("neutral", _(resolution.state.label), resolution.result_text or resolution.explanation)
+        return _ResultText("neutral", _(resolution.state.label), resolution.explanation)
 
     tone, title, detail = _describe_result(figures, figures.tally, slate)
     if figures.quorum.reason:

@@ -383,11 +383,10 @@ class VoteView(QWidget):
 
         self._update_status(preview, is_done)
         self.card.show_advance_warning("" if is_done else format_advance_voters_present(entry.detail, snapshot))
-        self.counts.setVisible(not resolution.result_text)
         self.counts.show_counts(entry, preview, is_locked=is_locked, has_ballots=has_ballots)
         self.table.show_entry(entry, is_locked=is_done or by_name, has_ballots=has_ballots)
         # All ballots go into one box, so there is no breakdown by participation mode.
-        self.table.setVisible((not has_ballots or entry.has_colleges) and not resolution.result_text)
+        self.table.setVisible(not has_ballots or entry.has_colleges)
 
     def _update_status(self, preview: VoteResultPreview, is_done: bool) -> None:
         entry = self.entry

@@ -29,7 +29,6 @@ _ICONS = {
     MinutesEntryKind.ANNEX: "file",
     MinutesEntryKind.PROXY: "sign",
     MinutesEntryKind.OFFICERS: "usercheck",
-    MinutesEntryKind.OFFICES: "usercheck",
     MinutesEntryKind.ROLL: "usercheck",
 }
 _CARD_PADDING = 22

@@ -29,7 +29,7 @@ from secretariat.features.meetings.minutes.rules.paragraphs import (
     split_paragraphs,
 )
 from secretariat.features.meetings.rows import MeetingDetail, MinutesRow
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
 from secretariat.features.meetings.ui.minutes.autosave import MinutesAutosaver
 from secretariat.features.meetings.ui.minutes.checklist import MissingItemsPanel, format_missing_count
@@ -184,7 +184,7 @@ class MinutesView(Panel):
 
     @property
     def _is_signed(self) -> bool:
-        return self.minutes_state in LOCKED_MINUTES
+        return self.minutes_state is MinutesState.SEALED
 
     @property
     def _is_begun(self) -> bool:

@@ -14,7 +14,6 @@ from secretariat.features.meetings.finished_minutes.rows import SignedDocumentRo
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck
 from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
 from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
 from secretariat.ui.actions import act
@@ -54,12 +53,6 @@ class MinutesWorkflow(QObject):
         if detail is None:
             return
 
-        if detail.minutes_state in LOCKED_MINUTES:  # signed with an earlier program version, so already dated
-            act(
-                self._context, lambda _p: app.minute_book.finish(detail.id), on_done=self._on_finished, owner=self._view
-            )
-            return
-
         self._save_now()
         act(
             self._context,
@@ -69,13 +62,10 @@ class MinutesWorkflow(QObject):
         )
 
     @needs(Permission.SECRETARIAT)
-    def correct(self, *, has_errata: bool = False) -> None:
+    def correct(self) -> None:
         """Start the next version of finished minutes."""
         detail = self.detail
-        if detail is None:
-            return
-        warning = _("The new version will also replace the errata. Copy their corrections into the minutes.")
-        if not has_errata or self._context.ask(self._view, _("Correct"), warning, verb=_("Correct")):
+        if detail is not None:
             act(self._context, lambda _p: self._app.minute_book.correct(detail.id), owner=self._view)
 
     @needs(Permission.SECRETARIAT)
@@ -131,7 +121,7 @@ class MinutesWorkflow(QObject):
             act(self._context, lambda _p: None, on_done=lambda _none: self._context.go_to(route), owner=self._view)
 
     def open_document(self, document: SignedDocumentRow) -> None:
-        """Show the archived PDF of minutes or of an erratum, to print and sign."""
+        """Show the archived PDF of a version of the minutes, to print and sign."""
         window = find_parent_window(self._view)
         name = f"{_(document.kind.label)} {document.reference}"
         act(

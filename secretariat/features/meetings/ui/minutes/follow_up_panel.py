@@ -24,12 +24,10 @@ from secretariat.features.meetings.finished_minutes.rows import (
     ApprovalRow,
     ApprovingMeeting,
     PostMeetingTasks,
-    select_versions,
 )
-from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.routes import MinuteBookRoute, SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOCKED_MINUTES
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, MinutesState
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog, build_fact_draft_name
 from secretariat.features.meetings.ui.prefecture_pack_dialog import open_prefecture_pack_dialog
@@ -59,7 +57,7 @@ _TOP = Qt.AlignmentFlag.AlignTop
 
 def _load_approval(app: Application, meeting_id: int) -> tuple[ApprovalRow, PostMeetingTasks | None]:
     approval = app.minute_book.approval(meeting_id)
-    tasks = app.minute_book.post_meeting_tasks(meeting_id) if approval.state in LOCKED_MINUTES else None
+    tasks = app.minute_book.post_meeting_tasks(meeting_id) if approval.state is MinutesState.SEALED else None
     return approval, tasks
 
 
@@ -122,22 +120,15 @@ class FinishedMinutesPanel(Panel):
             self.buttons.get(focused_key, buttons[0]).setFocus()
 
     def _show_versions(self, approval: ApprovalRow) -> None:
-        versions = select_versions(approval.documents)
-        if versions and versions[-1].number is not None:
-            title = _("No. {number} in the minute book", number=versions[-1].number)
+        if approval.documents and approval.documents[-1].number is not None:
+            title = _("No. {number} in the minute book", number=approval.documents[-1].number)
             see = self._create_link("register", _("See the minute book"), MinuteBookRoute())
             self._add_task("lock", "ok", title, _("Print the PDF to have it signed."), see)
-        else:
-            self._add_task("lock", "warn", _("Not in the minute book yet"), _("Click “Finish” to add these minutes."))
 
         if len(approval.documents) == 1:
             return
         for rank, document in enumerate(approval.documents):
-            day = format_date(document.signed_on)
-            if document.kind is SealKind.ERRATUM:
-                text = _("Erratum of {date}", date=day)
-            else:
-                text = _("Version {number} of {date}", number=document.version_number, date=day)
+            text = _("Version {number} of {date}", number=document.version_number, date=format_date(document.signed_on))
             show = partial(self.workflow.open_document, document)
             self._tasks.add(wrap_layout(row(self._create_button(f"document {rank}", text, show, "file", "link"), None)))
 

@@ -5,17 +5,14 @@ from __future__ import annotations
 from PySide6.QtCore import Signal
 
 from secretariat.core.i18n import _
-from secretariat.core.roles import Permission
 from secretariat.features.meetings.finished_minutes.rows import ApprovalRow
-from secretariat.features.meetings.finished_minutes.rules import SealKind
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.meetings.text.meeting_phrases import format_minutes_state
 from secretariat.features.meetings.ui.meeting_labels import format_short_title
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import Pill, button, column, icon_button, label, row, set_shown
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel
@@ -53,7 +50,7 @@ class MinutesHeader(Panel):
         )
         self.review.setAccessibleName(_("Send for review"))
         self.discard = button(_("Discard the correction"), "link", compact=True, on=self.workflow.discard_correction)
-        self.correct = button(_("Correct"), icon="edit", on=self._correct)
+        self.correct = button(_("Correct"), icon="edit", on=self.workflow.correct)
         self.finish = button(_("Finish"), "primary", icon="check", on=self.workflow.finish)
 
         titles = column(row(self.title, self.pill, self.discard, None, spacing=10), self.subtitle, spacing=0)
@@ -84,7 +81,7 @@ class MinutesHeader(Panel):
     def _lay_out(self) -> None:
         state = self._detail.minutes_state if self._detail else MinutesState.DRAFT
         documents = self._approval.documents if self._approval else ()
-        is_locked = state in LOCKED_MINUTES
+        is_locked = state is MinutesState.SEALED
         is_correction = bool(documents) and not is_locked
 
         if is_locked:
@@ -102,9 +99,4 @@ class MinutesHeader(Panel):
         set_shown(self.review, not is_locked)
         set_shown(self.discard, is_correction)
         set_shown(self.correct, is_locked)
-        set_shown(self.finish, state is not MinutesState.SEALED)
-
-    @needs(Permission.SECRETARIAT)
-    def _correct(self) -> None:
-        documents = self._approval.documents if self._approval else ()
-        self.workflow.correct(has_errata=bool(documents) and documents[-1].kind is SealKind.ERRATUM)
+        set_shown(self.finish, not is_locked)

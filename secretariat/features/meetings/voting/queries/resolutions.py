@@ -110,7 +110,7 @@ def find_late_resolution_ids(session: Session, resolutions: Sequence[Resolution]
 
 def _build_resolution_row(resolution: Resolution, recused: Iterable[RecusalRow], is_late: bool) -> ResolutionRow:
     figures = None
-    if resolution.figures and not resolution.result_text:
+    if resolution.figures:
         figures = VoteFigures.from_json(resolution.figures)
     return ResolutionRow(
         id=resolution.id,
@@ -130,7 +130,6 @@ def _build_resolution_row(resolution: Resolution, recused: Iterable[RecusalRow],
         figures=figures,
         explanation=resolution.explanation,
         recused=tuple(recused),
-        result_text=resolution.result_text,
         election_id=resolution.election_id,
     )
 

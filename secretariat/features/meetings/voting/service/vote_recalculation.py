@@ -54,7 +54,7 @@ def recompute_votes_since(unit: WriteUnit, meeting: Meeting, since: datetime) ->
     """
     session = unit.session
     for resolution in load_resolutions(session, meeting.id):
-        if resolution.figures is not None and not resolution.result_text:
+        if resolution.figures is not None:
             stored = VoteFigures.from_json(resolution.figures)
             if stored.at >= since:
                 _update_figures(unit, meeting, resolution, stored)
@@ -152,7 +152,7 @@ def decide_typed_up_vote_again(unit: WriteUnit, meeting: Meeting, resolution: Re
 
     A list is corrected one tick at a time, so an excess of votes is left to the checks of the minutes.
     """
-    if resolution.stated is None or resolution.figures is None or resolution.result_text or resolution.election_id:
+    if resolution.stated is None or resolution.figures is None or resolution.election_id:
         return []
 
     stored = VoteFigures.from_json(resolution.figures)
