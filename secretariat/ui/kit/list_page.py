@@ -6,14 +6,13 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, ClassVar, Generic, Protocol, TypeVar
 
-from PySide6.QtCore import QSize, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.dialogs.form import open_record_dialog
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.list_pane import ListPane
@@ -118,7 +117,7 @@ class ListPage(Page, Generic[R]):
         raise NotImplementedError
 
     def edit(self, row: R | None) -> None:
-        """Build the form of a row, or of a new record if None, and pass it to ``open_form`` or ``open_dialog``."""
+        """Build the form of a row, or of a new record if None, and pass it to ``open_form``."""
 
     def delete(self, app: Application, row: R) -> None:
         """Delete the record of a row. Runs in a worker thread; the window then offers to undo it."""
@@ -161,12 +160,6 @@ class ListPage(Page, Generic[R]):
     ) -> None:
         """Show a form beside the list. ``save`` runs in a worker thread and returns the id of the row to select."""
         self.pane.edit_beside(form, title, build_command, save, hint=hint, then=self.select_row)
-
-    def open_dialog(
-        self, form: FormWidget, title: str, build_command: Callable[[], C], save: Callable[[C], int], *, size: QSize
-    ) -> None:
-        """Show a form that is too long for the side panel in a dialog; otherwise as ``open_form``."""
-        open_record_dialog(self, form, title, build_command, save, size=size, then=self.select_row)
 
     def select_row(self, row_id: int) -> None:
         """Select a row, now or as soon as it is loaded."""
