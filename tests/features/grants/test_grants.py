@@ -337,6 +337,8 @@ def test_a_locked_payment_cannot_change(app: Application, service: GrantsService
     for changes in ({"amount": Decimal(300)}, {"paid_on": TODAY}, {"subsidy_id": other_id}):
         with pytest.raises(UserError, match="errouill"):
             correct(app, payment, **changes)
+    with pytest.raises(UserError, match="errouill"):
+        service.remove_payment(payment)
     assert load_incomes(app, 2026) == (3000, 10_000)
 
 

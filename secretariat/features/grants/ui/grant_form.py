@@ -36,13 +36,13 @@ class GrantForm(FormWidget):
 
     def _add_application(self, row: GrantRow | None, others: Sequence[GrantRow], year: int) -> None:
         funders = build_text_picker(other.funder for other in others)
-        self.add("funder", _("Funder"), funders, value=row.funder if row else "", missing=_("Enter the funder’s name."))
+        self.add("funder", _("Funder"), funders, value=row.funder if row else "", required=True)
         self.add_text(
             "purpose",
             _("Purpose of the grant"),
             row.purpose if row else "",
             suggestions=(other.purpose for other in others),
-            missing=_("Enter what the grant is for."),
+            required=True,
         )
 
         first_year = row.year_from if row else year

@@ -67,12 +67,12 @@ class GrantList(ListPage[GrantRow]):
         columns.add_name("purpose", _("Purpose of the grant"), lambda row: row.purpose, width=200, min_width=120)
         columns.add_text("funder", _("Funder"), lambda row: row.funder, width=170, min_width=90, stretch=3)
         columns.add_text("years", _("Year"), lambda row: row.period.label, width=88, is_brief=True)
-        add_amount("asked", pgettext("grant", "Requested"), lambda row: row.asked, is_hidden=False)
+        add_amount("asked", pgettext("grant", "Requested"), lambda row: row.asked, is_hidden=True)
         add_amount("granted", _("Granted"), lambda row: row.granted, is_hidden=False)
         add_amount("received", _("Received"), lambda row: row.received or None, is_hidden=False)
         add_amount("awaited", _("Still to receive"), lambda row: row.awaited or None, is_hidden=True)
         columns.add_date("deadline", _("Deadline"), _get_next_due_date)
-        columns.add_status("state", _("State"), _build_status, width=160)
+        columns.add_status("state", _("State"), _build_status, width=148)
         columns.add_text("aid", _("Type of aid"), lambda row: _(row.aid.label), width=160, is_hidden=True)
         columns.add_text("note", _("Note"), lambda row: row.note, width=240, is_hidden=True)
 
@@ -81,6 +81,9 @@ class GrantList(ListPage[GrantRow]):
             ("open", _("In progress"), lambda row: row.is_open),
             ("awaited", pgettext("book", "To receive"), lambda row: bool(row.awaited)),
         ]
+
+    def get_all_label(self) -> str:
+        return pgettext("transactions", "All")
 
     def format_footer(self, rows: Sequence[GrantRow]) -> str:
         count = ngettext("{count} grant", "{count} grants", len(rows))

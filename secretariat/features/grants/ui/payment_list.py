@@ -51,9 +51,6 @@ class GrantPaymentList(ListPage[GrantPaymentRow]):
         columns.add_text("payer", _("Funder"), lambda row: row.funder or row.payer, width=200, stretch=3)
         columns.add_number("amount", _("Amount"), lambda row: row.amount, _format_amount, width=120, is_brief=True)
 
-    def get_all_label(self) -> str:
-        return _("All")
-
     def format_footer(self, rows: Sequence[GrantPaymentRow]) -> str:
         count = ngettext("{count} grant payment", "{count} grant payments", len(rows))
         if not rows:
