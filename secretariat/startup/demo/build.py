@@ -70,11 +70,11 @@ def check_demo_member_count(profile: str, members: int | None) -> None:
 
 def is_demo_reusable(file: Path, today: date) -> bool:
     """Return whether the file holds a finished demonstration of this version, with a meeting still to come."""
+    if not file.exists():
+        return False
     from secretariat.db.file_checks import read_file_revision
     from secretariat.db.migrate import get_head_revision
 
-    if not file.exists():
-        return False
     facts = _inspect_file(file)
     is_current = read_file_revision(file) == get_head_revision()
     return facts.is_replaceable and is_current and facts.last_meeting_day >= today.isoformat()
