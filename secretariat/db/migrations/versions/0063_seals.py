@@ -1,4 +1,4 @@
-"""Compare the seals of 1.2.0 with the tables for the last time, then drop the columns that only earlier files used.
+"""Compare the seals of 1.2.0 with the tables for the last time, then drop the columns that nothing reads any more.
 
 Those seals hold the rows of a meeting under the names of their tables and columns, so this revision must come before
 any other change of the schema. Its comparison is that of 1.2.0 (decision 050).
@@ -73,7 +73,7 @@ _COMPUTED_COLUMNS = {
 
 _DROPPED_COLUMNS = {
     "meeting": ("quorum_counts_voters_only", "quorum_counts_proxies_apart", "quorum_counts_list_only"),
-    "minutes": ("rewordings", "submitted_on"),
+    "minutes": ("rewordings", "submitted_on", "signed_on"),  # Each version has its own date.
     "proxy": ("holder_name",),
     "resolution": ("result_text", "former_columns"),
     "election": ("former_ids",),

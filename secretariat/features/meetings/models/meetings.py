@@ -217,7 +217,6 @@ class MeetingMinutes(Record):
     saved_at: Mapped[datetime] = mapped_column(UtcDateTime)
     approved_on: Mapped[date | None] = mapped_column(default=None)
     approved_in_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
-    signed_on: Mapped[date | None] = mapped_column(default=None)
     # A « compte rendu », whose text has no placeholders.
     is_short: Mapped[bool] = mapped_column(default=False, server_default=false())
     # Of short minutes: the ids of the "decisions" and "tasks" of their lines, in order, and the "followed" tasks.

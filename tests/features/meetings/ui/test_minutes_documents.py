@@ -29,6 +29,7 @@ def test_extract_dialog_takes_the_ticked_resolutions_and_proposes_who_certifies(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle, qtbot: QtBot
 ) -> None:
     save_complete_minutes(app, meeting)
+    app.minutes.begin_minutes(meeting)
     settle()
     detail = page.view.detail
     assert detail is not None

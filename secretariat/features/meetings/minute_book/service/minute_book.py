@@ -240,7 +240,6 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
     freeze_final_roll(unit, meeting, today)
     draft = describe_text(minutes)
     minutes.body = add_signing_line(render_minutes(facts, minutes.body), format_signing_line(place, day))
-    minutes.signed_on = day
     minutes.chaired_by = minutes.chaired_by or (facts.signing_chair.text if facts.signing_chair else "")
     minutes.secretary = minutes.secretary or (facts.signing_secretary.text if facts.signing_secretary else "")
 

@@ -159,7 +159,6 @@ class ShortMinutesService(MinutesPrintingActions, LetterServiceBase):
                 return
 
             update_reference(unit, meeting)
-            minutes.signed_on = today
             meeting.statutes = load_meeting_statutes(session, meeting).to_json()
             store_committee_roll(unit, meeting, page.content, today)
 
