@@ -13,11 +13,10 @@ from secretariat.core.i18n import get_language, set_language
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMinutes
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
-from tests.helpers.meetings import generate_minutes
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services import meetings_sample
 from tests.helpers.services.board_sample import at
@@ -76,7 +75,7 @@ def hold_assembly(app: Application, clock: FixedClock, typed: str) -> dict[str, 
     clock.instant = at(19, 0)
     app.live_meeting.close_meeting(meeting)
 
-    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=generate_minutes(app, meeting)))
+    app.minutes.begin_minutes(meeting)
     return {
         "minutes": lambda file: app.minute_book.print_minutes(meeting, file),
         "extract": lambda file: app.minute_book.print_extract(meeting, (1,), file),
