@@ -33,7 +33,7 @@ def volunteer_hours(scene: Scene) -> Subject:
 
 @picture("subventions", on="cluster", size=_WIDE)
 def grant(scene: Scene) -> Subject:
-    scene.go_to(GrantsRoute(4))  # this year's main grant, which is partly paid
+    scene.go_to(GrantsRoute(1))  # last year's main grant, which has payments and a file on any date
     return scene.page
 
 
