@@ -88,6 +88,7 @@ def test_results_follow_edits_undo_redo_imports_and_other_workstations(
 
 
 def test_updating_the_index_reads_only_the_changed_sources_and_adds_no_history(app: Application, caillou: int) -> None:
+    app.association.set_feature_enabled("grants", False)  # their column ``task`` is taken for the table
     app.search.find("caillou")
     app.notes.save_task(SaveTask(text="Commander des badges"))
 

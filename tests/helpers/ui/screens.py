@@ -94,6 +94,11 @@ def _open_member_record(window: MainWindow) -> None:
     window.current_page().page_layout.toggle_enlarged()  # type: ignore[attr-defined]
 
 
+def _open_grant_payments(window: MainWindow) -> None:
+    if "grants" in window.context.features:
+        show_grant_payments(window)
+
+
 def _open_report_text(window: MainWindow) -> None:
     window.go_to(YearReportRoute())
     settle(window)
@@ -121,7 +126,7 @@ SCREENS: dict[str, ScreenOpener] = {
     "payments": lambda window: window.go_to(PaymentsRoute()),
     "pile": lambda window: window.go_to(NewDepositSlipRoute()),
     "subsidy": lambda window: window.go_to(GrantsRoute(1)),
-    "subsidies": show_grant_payments,
+    "subsidies": _open_grant_payments,
     "accountant": lambda window: window.go_to(AccountingRoute()),
     "transactions": lambda window: window.go_to(TransactionsRoute()),
     "receivables": lambda window: window.go_to(ReceivablesRoute()),
