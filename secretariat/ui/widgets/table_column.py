@@ -7,9 +7,6 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import Any, Literal
 
-from PySide6.QtCore import QRect
-from PySide6.QtGui import QPainter
-
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.core.tones import ForegroundColour
@@ -54,7 +51,6 @@ class TableColumn:
     sign: Callable[[Any], str] | None = None
     second: Callable[[Any], str] | None = None
     tip: Callable[[Any], str] | None = None
-    paint: Callable[[QPainter, Any, QRect], None] | None = None  # paint(painter, row, rect) replaces the text
     is_hidden: bool = False
     is_brief: bool = False
     is_sortable: bool = True

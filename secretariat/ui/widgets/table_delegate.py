@@ -94,12 +94,7 @@ class CellPainter:
 
         inner_left = left + lead
         inner_width = width - lead - PADDING
-        if column.paint is not None:
-            painter.save()
-            painter.setClipRect(left, top, width, height, Qt.ClipOperation.IntersectClip)
-            column.paint(painter, row, QRect(inner_left, top, inner_width, height))
-            painter.restore()
-        elif kind == "pill":
+        if kind == "pill":
             self._paint_pill(painter, column, row, inner_left - 2, top, width - lead, height)
         elif kind == "icon_text":
             self._paint_icon_text(painter, column, row, inner_left, top, inner_width, height)
