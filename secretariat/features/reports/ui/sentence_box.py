@@ -182,7 +182,7 @@ class ReportSentenceBox(QWidget):
         """Save the typed sentence, or just close the editor if it is unchanged."""
         field = self.field
         service = self._context.opened.reports
-        if collapse_spaces(field.text.toPlainText()) == self._sentence.text:
+        if collapse_spaces(field.text.toPlainText()) == collapse_spaces(self._sentence.text):
             self._discard_and_close()
             return
 

@@ -101,6 +101,17 @@ def test_escape_keeps_the_typed_sentence(page: ReportPage, user: SimulatedUser) 
     assert card.sentence.pencil.hasFocus()
 
 
+def test_leaving_a_suggested_sentence_unchanged_does_not_store_it(page: ReportPage, user: SimulatedUser) -> None:
+    assert page.detail is not None
+    sentences = page.detail.report.sentences
+    key = next(key for key in page.cards.cards if key in sentences and "\u00a0" in sentences[key].text)
+
+    page.cards.cards[key].sentence.start_editing()
+    user.press("Esc")
+
+    assert page.detail.report.sentences[key] == (sentences[key].text, False)
+
+
 def test_a_sentence_is_saved_discarded_validated_protected_from_conflicts_and_reset(
     page: ReportPage, user: SimulatedUser
 ) -> None:
