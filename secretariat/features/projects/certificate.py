@@ -32,7 +32,7 @@ class LabelCertificate:
     number: str
     statement: str
     facts: tuple[tuple[str, str], ...]
-    terms: tuple[str, ...]
+    remark: str
     place_and_date: str
     signatories: tuple[DocumentSignatory, ...]
 
@@ -58,8 +58,8 @@ def write_label_certificate(target: Target, certificate: LabelCertificate) -> in
         strips += [*paragraph(text, x=x, wide=wide, size=size, pitch=size * 0.48, face=Face.SEMIBOLD), gap(3.5)]
 
     strips.append(gap(3.0))
-    for text in certificate.terms:
-        strips += [*paragraph(text, size=9.5, pitch=4.8), gap(1.5)]
+    if certificate.remark:
+        strips += paragraph(certificate.remark, size=9.5, pitch=4.8)
 
     with create_pdf(target, title=title, author=letterhead.name) as pdf:
         strips += [gap(6.0), *paragraph(certificate.place_and_date, x=120.0, wide=70.0, keeps_with_next=True)]
@@ -79,15 +79,7 @@ def build_label_certificate(stationery: Stationery, project: ProjectRow) -> Labe
         (_("Labelled on"), format_date(project.granted_on)),
     )
 
-    terms = []
-    if project.state is ProjectState.RESERVES:
-        terms.append(_("The label was awarded with reservations."))
-    terms.append(
-        _(
-            "The project leader may mention the label and use the association’s logo in the project’s documents, "
-            "unless the label is withdrawn."
-        )
-    )
+    has_reservations = project.state is ProjectState.RESERVES
 
     today = format_date(stationery.on)
     return LabelCertificate(
@@ -98,7 +90,7 @@ def build_label_certificate(stationery: Stationery, project: ProjectRow) -> Labe
             "The association {name} certifies that it awarded its label to this project.", name=association.name
         ),
         facts=tuple((title, text) for title, text in facts if text),
-        terms=tuple(terms),
+        remark=_("The label was awarded with reservations.") if has_reservations else "",
         place_and_date=_("{city}, {date}", city=association.city, date=today) if association.city else today,
         signatories=tuple(
             DocumentSignatory(role=signatory.title, name=signatory.name, image=signatory.signature)

@@ -27,7 +27,7 @@ def count_projects(context: ReportContext, span: AccountingPeriod) -> Iterator[C
 
 
 def list_labelled_projects(context: ReportContext, span: AccountingPeriod) -> str:
-    """List the projects that hold a label given in a period. The others are confidential (NET-36)."""
+    """List the projects labelled in a period, even if no longer. The others are confidential (NET-36)."""
     return format_bullets(
         format_entry(
             row.title,
@@ -35,7 +35,6 @@ def list_labelled_projects(context: ReportContext, span: AccountingPeriod) -> st
             note=_("labelled on {day}", day=format_day_month(day)),
         )
         for day, row in _load_labels(context, span)
-        if row.has_label
     )
 
 

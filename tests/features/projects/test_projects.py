@@ -147,7 +147,7 @@ def test_a_project_without_a_valid_label_has_no_certificate(
         read_certificate(app, save(app, firms, **values))
 
 
-def test_the_report_counts_the_labels_of_its_year_and_names_those_that_stand(app: Application, firms: Firms) -> None:
+def test_the_report_counts_and_names_the_labels_of_its_year_even_if_withdrawn(app: Application, firms: Firms) -> None:
     save(app, firms, "Hydra", **LABEL)
     save(app, firms, "Ibis", state=ProjectState.WITHDRAWN, granted_on=date(2027, 1, 1))
     save(app, firms, "Jacana", state=ProjectState.FINISHED, granted_on=date(2026, 12, 31))
@@ -159,4 +159,4 @@ def test_the_report_counts_the_labels_of_its_year_and_names_those_that_stand(app
 
     assert [line.label for line in detail.lines["labelled"]] == ["Ibis", "Hydra"]
     printed = extract_pdf_text(pdf.getvalue())
-    assert [title for title in ("Hydra", "Ibis", "Jacana", "Kiwi") if title in printed] == ["Hydra"]
+    assert [title for title in ("Hydra", "Ibis", "Jacana", "Kiwi") if title in printed] == ["Hydra", "Ibis"]
