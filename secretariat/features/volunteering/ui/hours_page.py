@@ -135,7 +135,6 @@ class HoursPage(ListPage[HoursRow]):
         today = self.context.today()
         person = _build_volunteer_picker(choices.people, row)
         committees = [(None, NOTHING), *((body.id, body.name) for body in choices.committees)]
-        rate_source = row or next(iter(self.rows), None)  # a new entry starts with the rate of the latest one
 
         form = FormWidget(self.context, "hours", row)
         form.add("person_id", _("Person"), person, required=True)
@@ -159,7 +158,7 @@ class HoursPage(ListPage[HoursRow]):
             "hourly_rate",
             _("Hourly rate"),
             MoneyEdit(currency=choices.currency),
-            value=rate_source.hourly_rate if rate_source else None,
+            value=row.hourly_rate if row else None,
             help=_("Optional. It gives these hours a value in the notes to the accounts."),
         )
 

@@ -53,7 +53,7 @@ def add_hours(app: Application, given_on: date, minutes: int, **values: object) 
 
 
 @pytest.mark.gate
-def test_hours_in_a_commission_are_totalled_and_their_rate_is_proposed_again(
+def test_hours_in_a_commission_are_totalled_and_their_rate_is_not_given_to_the_next(
     page: HoursPage, app: Application, settle: Settle
 ) -> None:
     body_id = app.committees.save_committee(SaveCommittee(name="Commission Cyber", kind=CommitteeKind.COMMISSION))
@@ -69,7 +69,7 @@ def test_hours_in_a_commission_are_totalled_and_their_rate_is_proposed_again(
     (row,) = page.rows
     assert (row.organisation, row.body, row.minutes) == ("Abeille Data", "Commission Cyber", 150)
     assert flat(page.format_footer(page.rows)) == "2 h 30 de bénévolat, 1 ligne · Valeur : 100,00 €"
-    assert open_new_form(page, settle).value("hourly_rate") == Decimal(40)
+    assert open_new_form(page, settle).value("hourly_rate") is None
 
 
 def test_hours_are_given_to_an_event_on_its_day(page: HoursPage, app: Application, settle: Settle) -> None:
