@@ -8,7 +8,8 @@ from secretariat.core.i18n import N_
 from secretariat.features.charters import FEATURE
 from secretariat.features.charters.queries import load_charter_details
 from secretariat.features.charters.routes import ChartersRoute
-from secretariat.features.charters.rules import SignatoryKey, build_signatory_key
+from secretariat.features.charters.rows import CharterDetail, SignatureRow
+from secretariat.features.charters.rules import SignatoryKey, SignatureStatus, build_signatory_key
 from secretariat.features.charters.text import format_signatory_count
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
@@ -22,7 +23,7 @@ def count_signatories(context: ReportContext, span: AccountingPeriod) -> Iterato
     """Yield the number of distinct organisations whose signature of a charter counts at the period's end."""
     lines: dict[SignatoryKey, FigureSourceLine] = {}
     for detail in load_charter_details(context.session, span.last_on):
-        for signature in detail.signatories:
+        for signature in _list_signatories(context, detail):
             if not signature.is_person:
                 line = FigureSourceLine(signature.name, "pledge", signature.pledge_id)
                 lines.setdefault(build_signatory_key(signature), line)
@@ -37,11 +38,18 @@ def list_charters(context: ReportContext, span: AccountingPeriod) -> str:
     entries = []
     for detail in load_charter_details(context.session, span.last_on):
         charter = detail.charter
-        count = len(detail.signatories)
+        count = len(_list_signatories(context, detail))
         is_adopted = charter.dated_on is not None and charter.dated_on <= span.last_on
         if count or (is_adopted and not charter.has_ended(span.last_on)):
             entries.append(format_entry(charter.title, format_signatory_count(count) if count else ""))
     return format_bullets(entries)
+
+
+def _list_signatories(context: ReportContext, detail: CharterDetail) -> list[SignatureRow]:
+    """List the signatures that count, with those of the members whom the report counts on the day they leave."""
+    members = context.members_on(detail.on)
+    leavers = [row for row in detail.signatures if row.status is SignatureStatus.NOT_MEMBER and row.party_id in members]
+    return [*detail.signatories, *leavers]
 
 
 REPORT_CONTRIBUTION = ReportContribution(

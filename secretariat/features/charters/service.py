@@ -110,7 +110,8 @@ class ChartersService(BaseService):
     def record_signatures(self, command: RecordSignatures) -> int:
         """Record as one action the signatures of those members who have not signed yet, and return their number.
 
-        Raises ``ValidationError``, ``NotFoundError``, or ``UserError`` if all have signed.
+        An agreement to be named also goes to the signatures that were already there. Raises ``ValidationError``,
+        ``NotFoundError``, or ``UserError`` if there is nothing to record.
         """
         with self._store.write() as unit:
             charter = unit.get(Charter, command.pledge_id)
@@ -118,6 +119,7 @@ class ChartersService(BaseService):
 
             latest = queries.load_party_signatures(unit.session, charter.id)
             parties = []
+            agreed_count = 0
             for party_id in dict.fromkeys(command.party_ids):
                 party = unit.get(Party, party_id)
                 earlier = latest.get(party_id)
@@ -125,6 +127,14 @@ class ChartersService(BaseService):
                     parties.append(party)
                 elif earlier.withdrawn_on is not None:
                     raise _build_overlap_error(earlier, party.name)
+                elif command.is_public and not earlier.is_public:
+                    _check_publication_allowed(unit, [party], earlier.signed_on)
+                    earlier.is_public = True
+                    agreed_count += 1
+
+            if not parties and agreed_count:
+                unit.label(N_("Agreement to be named publicly recorded"))
+                return 0
             if not parties:
                 raise UserError(N_("All the selected members have already signed."))
 

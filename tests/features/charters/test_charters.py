@@ -4,19 +4,21 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 
 import pytest
 from sqlalchemy import delete
 
 from secretariat.application import Application
+from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.features.charters.commands import RecordSignatures
 from secretariat.features.charters.rules import CharterKind, SignatureStatus
 from secretariat.features.charters.service import ChartersService
+from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.models import Consent
-from secretariat.features.members.rules.members import Purpose
+from secretariat.features.members.rules.members import Purpose, State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.services.charters import FIRST, SECOND, TODAY, change_signature, list_signatories, sign, write
 from tests.helpers.services.newsletter_sample import MAN, PAPER, WOMAN, add_newsletter_readers
@@ -101,6 +103,30 @@ def test_several_members_sign_in_one_step_and_those_who_had_signed_keep_their_da
 
     app.undo()
     assert list_signatories(app, charter) == [WOMAN]
+
+
+def test_agreement_to_be_named_is_recorded_for_members_who_had_already_signed(app: Application) -> None:
+    charters = app.service(ChartersService)
+    ids = add_newsletter_readers(app)
+    charter = write(app)
+    sign(app, charter, ids[WOMAN])
+    sign(app, charter, ids[MAN])
+
+    charters.record_signatures(RecordSignatures(pledge_id=charter, party_ids=(ids[WOMAN],), is_public=True))
+
+    assert [(row.name, row.signed_on) for row in charters.detail(charter).published] == [(WOMAN, SECOND)]
+    app.undo()
+    assert charters.detail(charter).published == ()
+
+
+def test_report_counts_a_signatory_who_leaves_on_the_last_day_of_its_year(app: Application, clock: FixedClock) -> None:
+    ids = add_newsletter_readers(app)
+    sign(app, write(app), ids[WOMAN])
+    clock.instant = datetime(2028, 3, 1, 12, tzinfo=UTC)
+
+    app.members.change_state(ChangeState(party_id=ids[WOMAN], state=State.RESIGNED, since=date(2027, 12, 31)))
+
+    assert [app.reports.report(year).value("signatories") for year in (2027, 2028)] == [1, 0]
 
 
 def test_a_member_who_withdrew_is_not_published_and_may_sign_again(app: Application) -> None:

@@ -201,7 +201,7 @@ class ChartersPage(ListPage[SignatureRow]):
 
         form, build_command = build_signatures_form(self.context, self.data.charters, charter.id, party_ids)
         title = ngettext("Record {count} signature", "Record {count} signatures", len(party_ids))
-        hint = _("Members who have already signed keep their signature.")
+        hint = _("Members who have already signed keep their date. Their agreement to be named can be added here.")
         self.pane.edit_beside(form, title, build_command, save, hint=hint, then=self.go_to)
 
     def delete(self, app: Application, row: SignatureRow) -> None:
@@ -251,7 +251,10 @@ class ChartersPage(ListPage[SignatureRow]):
         """Ask for a file, and export the signatories who agreed to be named as HTML, JSON or a spreadsheet."""
         charter = self.data.charter
         if charter is None or not any(row.is_published for row in self.rows):
-            message = _("Nobody can be named yet. Tick “Agrees to be named publicly” in the signatures concerned.")
+            message = _(
+                "Nobody has agreed to be named yet. Edit a signature, or select several members in “Members” and "
+                "record their signature with “Agrees to be named publicly”."
+            )
             self.context.notify(message, kind="refused")
             return
 
@@ -308,8 +311,8 @@ class ChartersPage(ListPage[SignatureRow]):
 
 
 def _format_publication(row: SignatureRow) -> str:
-    if not row.is_public:
+    if not row.is_public or not row.is_counted:
         return _("Not to be published")
-    if row.is_counted and not row.is_published:
+    if not row.is_published:
         return _("The member’s record refuses publication.")
     return _("Publication allowed, with the signer’s name") if row.is_signer_public else _("Publication allowed")
