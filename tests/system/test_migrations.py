@@ -22,6 +22,14 @@ pytestmark = pytest.mark.gate(postgresql=True)
 FROZEN = {
     "0061_base.py": "8b1e7f58e25fcb44",
     "0062_unnumbered_dues.py": "0563cfd72360e0d9",
+    "0063_seals.py": "d6ff9710d1e0764b",
+    "0064_stored_names.py": "943f102341ce7afc",
+    "0065_book_columns.py": "55783a6529c7a3b7",
+    "0066_press_register.py": "326bff65f97e32af",
+    "0067_charter_register.py": "12ac481ddd7359db",
+    "0068_project_register.py": "f65a00a1039d3e9b",
+    "0069_grant_register.py": "a6403dcb6cf6bcaf",
+    "0070_hours_register.py": "5d4c065d75b0bd66",
 }
 
 

@@ -9,13 +9,16 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
+from secretariat.bootstrap import open_association
 from secretariat.core.clock import FixedClock
 from secretariat.core.user_dirs import backups_root
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import list_backups, read_backup
 from secretariat.db.file_checks import read_file_revision
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.queries import load_association, load_enabled_features
+from secretariat.features.mail.rules.message_states import MessageState
 from tests.helpers.cli.runner import Run
 from tests.helpers.schemas import describe_file, describe_server, list_differences
 from tests.helpers.version_1_2_0 import Demonstration, load_command_outputs, restore_dump, unpack_file
@@ -116,3 +119,18 @@ def test_records_merged_by_1_2_0_can_be_separated(tmp_path: Path, clock: FixedCl
 
         assert {kept_id, absorbed_id} <= {row.id for row in app.overview.rows()}
         assert app.store.check_integrity() == "ok"
+
+
+@pytest.mark.parametrize("kind", ["press_release", "pledge_request", "pledge_certificate"])
+def test_queued_mail_that_nothing_can_check_any_more_is_not_sent(tmp_path: Path, kind: str) -> None:
+    of_releases = "mailing_id IN (SELECT id FROM mailing WHERE kind = 'press_release')"
+    file = unpack_file(
+        "cluster",
+        tmp_path,
+        f"UPDATE message SET state = 'waiting', sent_on = NULL WHERE {of_releases}",
+        f"UPDATE mailing SET kind = '{kind}', title = 'En attente' WHERE kind = 'press_release'",
+    )
+
+    with closing(open_association(file, Settings())) as app:
+        (mailing,) = (row for row in app.outbox.mailings() if row.title == "En attente")
+        assert {message.state for message in app.outbox.messages(mailing.id)} == {MessageState.WITHDRAWN}

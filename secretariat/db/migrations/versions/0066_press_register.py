@@ -17,6 +17,12 @@ _FORMER_PLACEHOLDER = re.compile(r"^[ \t]*\[communiqu[ée]\][ \t]*$", re.IGNOREC
 def upgrade() -> None:
     _name_releases_in_notes()
     _convert_template()
+
+    # Nothing could check any more that a queued release is unchanged, or that its reader accepts its embargo.
+    op.execute(
+        "UPDATE message SET state = 'withdrawn', reply = 'upgrade' WHERE state IN ('waiting', 'later')"
+        " AND mailing_id IN (SELECT id FROM mailing WHERE kind = 'press_release')"
+    )
     op.execute("UPDATE mailing SET about_table = '', about_id = NULL WHERE about_table = 'press_release'")
 
     drop_columns("press_contact", "accepts_embargo")

@@ -65,7 +65,11 @@ def upgrade() -> None:
     drop_tables("pledge_approach", "pledge_edition")
     drop_columns("pledge", "is_open")
 
-    # The messages hold their own content, so they stay readable, and those that are queued still leave.
+    # The messages hold their own content, so they stay readable. Nothing could check that a queued one is still true.
+    op.execute(
+        "UPDATE message SET state = 'withdrawn', reply = 'upgrade' WHERE state IN ('waiting', 'later')"
+        " AND mailing_id IN (SELECT id FROM mailing WHERE kind IN ('pledge_request', 'pledge_certificate'))"
+    )
     op.execute("UPDATE mailing SET about_table = '', about_id = NULL WHERE about_table = 'pledge_edition'")
     op.execute("DELETE FROM wording WHERE name IN ('pledge_request', 'pledge_certificate')")
 

@@ -77,6 +77,7 @@ class StaleReason(TextChoices):
     TEXT = "text", N_("Not sent: the text has changed since")
     SIGNATURE = "signature", N_("Not sent: the signature is no longer valid")  # stored by version 1.2.0
     RELEASE = "release", N_("Not sent: no longer accepts such releases")
+    UPGRADE = "upgrade", N_("Not sent: written before the program was updated")
     MERGED = "merged", N_("Not sent: this record was merged with another")
     GIVEN_UP = "given_up", N_("Not sent: the rest of the mailing was cancelled")
     KEPT = "kept", N_("Not posted: removed from the mailing")
