@@ -17,9 +17,9 @@ from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import load_attachment_content, read_attachment_file, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.queries import load_currency, load_today
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.grants import payments, queries
-from secretariat.features.grants.awards import set_award, set_given_up
+from secretariat.features.grants.awards import load_grant_receivables, set_award, set_given_up
 from secretariat.features.grants.commands import CorrectGrantPayment, SaveGrant
 from secretariat.features.grants.models import Funder, Grant, GrantFile
 from secretariat.features.grants.queries import load_grant
@@ -55,7 +55,9 @@ class GrantsService(BaseService):
         with self._store.write() as unit:
             _check_amounts_and_dates(unit, command)
             if command.id is not None:
-                _check_covers_payments(load_grant(unit.session, command.id), command)
+                stored = load_grant(unit.session, command.id)
+                _check_covers_payments(stored, command)
+                _check_years_can_change(unit, stored, command)
 
             is_in_kind = command.aid is AidType.IN_KIND
             grant = unit.save(
@@ -102,12 +104,17 @@ class GrantsService(BaseService):
     def give_up_remainder(self, subsidy_id: int, given_up_on: date) -> int:
         """Stop awaiting what is unpaid of a grant, from a date or from the first open day; return the grant's id.
 
-        Raises ``UserError`` if nothing is awaited, or ``ValidationError`` for a date that cannot be.
+        Raises ``UserError`` if nothing is awaited or a part was already given up outside the locked periods, or
+        ``ValidationError`` for a date that cannot be.
         """
         with self._store.write() as unit:
             row = load_grant(unit.session, subsidy_id)
             if not row.awaited:
                 raise UserError(N_("There is nothing left to pay."))
+            if row.given_up_on is not None and row.given_up_on >= load_first_unlocked_date(unit.session):
+                # All that is given up in open periods has one date, so the earlier part would change year.
+                message = N_("A part was already given up on {date}. Choose “Await the remainder again” first.")
+                raise UserError(message, date=format_short_date(row.given_up_on))
             if not (row.decided_on or date.min) <= given_up_on <= self._today(unit):
                 message = N_("This amount dates from {date}. Enter a date between then and today.")
                 since = format_short_date(row.decided_on or self._today(unit))
@@ -202,6 +209,17 @@ def _check_amounts_and_dates(unit: WriteUnit, command: SaveGrant) -> None:
     for field, day in (("decided_on", command.decided_on), ("reported_on", command.reported_on)):
         if day is not None and day > load_today(unit):
             raise ValidationError({field: UserError(N_("This date is in the future. Check it."))})
+
+
+def _check_years_can_change(unit: WriteUnit, row: GrantRow, command: SaveGrant) -> None:
+    """Raise ``ValidationError`` if the years change although the ledger has locked what each one is owed."""
+    if (command.year_from, command.year_to or command.year_from) == (row.year_from, row.year_to):
+        return
+
+    open_on = load_first_unlocked_date(unit.session)
+    if any(receivable.called_on < open_on for receivable in load_grant_receivables(unit, row.id)):
+        message = N_("The funder’s answer is in a locked period. Unlock it before you change the years.")
+        raise ValidationError({"year_from": UserError(message)})
 
 
 def _check_covers_payments(row: GrantRow, command: SaveGrant) -> None:

@@ -324,7 +324,27 @@ def test_what_was_given_up_shrinks_with_corrections_and_keeps_its_date(
     assert load_incomes(app, 2026) == (4200, 4200)
 
 
+def test_a_second_remainder_is_refused_rather_than_move_the_first(app: Application, service: GrantsService) -> None:
+    id_ = granted(app, 5000)
+    pay(app, id_, 4000)
+    service.give_up_remainder(id_, AUTUMN)
+    edit(app, row(app, id_), granted=Decimal(5200))
+
+    with pytest.raises(UserError, match="déjà été abandonnée"):
+        service.give_up_remainder(id_, TODAY)
+    assert load_incomes(app, 2026) == (4000, 4200)
+
+
 # Locked periods
+
+
+@pytest.mark.parametrize("years", [{"year_from": 2027, "year_to": 2027}, {"year_to": 2027}])
+def test_the_years_of_a_locked_grant_cannot_change(app: Application, years: dict[str, int]) -> None:
+    id_ = granted(app, 5000)
+    lock_year(app)
+
+    with pytest.raises(ValidationError, match="errouill"):
+        edit(app, row(app, id_), **years)
 
 
 def test_a_locked_payment_cannot_change(app: Application, service: GrantsService) -> None:

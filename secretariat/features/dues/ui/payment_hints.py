@@ -108,6 +108,8 @@ def _get_debt_warning(entry: PaymentEntry, cache: PayerCache) -> FieldHint:
                 amount = format_money(debt.balance, cache.currency)
                 name = join_details(format_account_debts(account, {debt.id}), account.name)
                 text = _("A payment of {amount} is expected: {name}", amount=amount, name=name)
+                if entry.payer:
+                    text = _("{debt}. If this is that payment, untick “The whole amount”.", debt=text)
                 return FieldHint(state="warning", text=text)
     return _NO_HINT
 

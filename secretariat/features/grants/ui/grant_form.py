@@ -54,7 +54,11 @@ class GrantForm(FormWidget):
 
     def _add_answer(self, row: GrantRow | None) -> None:
         self.add_section(_("Funder’s answer"))
-        self.add("granted", _("Amount granted"), MoneyEdit(currency=self._currency), 6, value=row and row.granted)
+
+        # A changed amount counts from the answer, and so may alter the result of an earlier year.
+        hint = _("If the funder pays less in the end, use “Give up the remainder…”.") if row and row.awaited else ""
+        amount = MoneyEdit(currency=self._currency)
+        self.add("granted", _("Amount granted"), amount, 6, value=row and row.granted, help=hint)
         self.add_date(
             "decided_on", _("Date of the answer"), row.decided_on if row else None, tense=DateTense.PAST, span=6
         )
