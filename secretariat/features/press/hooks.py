@@ -50,7 +50,7 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
 
     from secretariat.features.press.letters import PressLettersService
 
-    return app.service(PressLettersService).build_letters(route.contact_id)
+    return app.service(PressLettersService).build_letters(route.contact_ids)
 
 
 @PALETTE_COMMANDS.implement(FEATURE, order=100)

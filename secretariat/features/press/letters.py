@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from secretariat.core.i18n import N_, _, document_language
@@ -20,12 +21,12 @@ class PressLettersService(LetterServiceBase):
     """The service that addresses a message to press contacts."""
 
     @document_language()
-    def build_letters(self, contact_id: int | None = None) -> PressLetters:
-        """Build a blank message to one contact, or else to all. Those who opted out are excluded (NET-71)."""
+    def build_letters(self, contact_ids: Collection[int] = ()) -> PressLetters:
+        """Build a blank message to some contacts, or else to all. Those who opted out are excluded (NET-71)."""
         with self._store.read() as unit:
             contacts = load_press_contacts(unit.session, self._today(unit))
-            if contact_id is not None:
-                contacts = tuple(contact for contact in contacts if contact.id == contact_id)
+            if contact_ids:
+                contacts = tuple(contact for contact in contacts if contact.id in contact_ids)
 
             recipients = [_build_recipient(contact) for contact in contacts]
             letters = PressLetters(

@@ -20,12 +20,12 @@ class PressRoute(MailRoute):
 
 @dataclass(frozen=True)
 class WriteToPressRoute(ComposerRoute):
-    """The composer, with a message to one press contact or else to all."""
+    """The composer, with a message to some press contacts, or else to all."""
 
     permission = Permission.SECRETARIAT
 
-    contact_id: int | None = None
+    contact_ids: tuple[int, ...] = ()
 
     @property
     def record_ids(self) -> tuple[int, ...]:
-        return () if self.contact_id is None else (self.contact_id,)
+        return self.contact_ids

@@ -22,5 +22,5 @@ def contact(app: Application, medium: str, **overrides: Any) -> int:
 
 
 def write_message(app: Application, contact_id: int | None = None) -> Correspondence:
-    letters = app.service(PressLettersService).build_letters(contact_id)
+    letters = app.service(PressLettersService).build_letters(() if contact_id is None else [contact_id])
     return replace(letters.with_body("{{ greeting }}\n\nLe forum a lieu le 9 juin."), subject="Notre forum")

@@ -95,7 +95,7 @@ class PressContactList(ListPage[PressContactRow]):
         return "\n".join(f"{format_short_date(article.published_on)} · {article.title}" for article in articles)
 
     def list_actions(self, row: PressContactRow) -> list[MenuItem]:
-        write = partial(self.context.go_to, WriteToPressRoute(row.id))
+        write = partial(self.context.go_to, WriteToPressRoute((row.id,)))
         can_write = bool(row.email) and row.refused_on is None
         return [(pgettext("mail", "Write"), write, self.permission if can_write else False), *super().list_actions(row)]
 

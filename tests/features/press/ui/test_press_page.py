@@ -63,3 +63,19 @@ def test_a_new_contact_takes_the_area_of_its_medium_and_the_delete_key_removes_i
 
     user.press("Del")
     assert "Zoe Brun" not in [line.name for line in page.current_list.list.model.rows]
+
+
+def test_writing_to_the_press_reaches_only_the_contacts_that_are_listed(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    page = open_press_page(demo_window, "contacts")
+    page.contacts.list.search.setText("Daubrac")
+    user.wait(500)
+
+    page.write_button.click()
+    user.wait()
+
+    composer = demo_window.current_page()
+    assert isinstance(composer, MailComposerPage)
+    assert composer.correspondence is not None
+    assert len(composer.correspondence.addressees) == 1
