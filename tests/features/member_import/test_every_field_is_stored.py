@@ -85,7 +85,7 @@ SAMPLES = {
     "refuses_email": Sample("Oui", "channel", "Papier"),
     "deceased": Sample("Oui", "state", "Décédé"),
     "former_names": Sample("Alizé"),
-    "consents": Sample("Appels d’offres : 01/02/2024", stored="tenders", shown="Appels d’offres"),
+    "consents": Sample("Appels d’offres : Accord du 01/02/2024", stored="tenders", shown="Appels d’offres"),
     "notes": Sample("Rappeler en mai"),
     "extra": Sample("Alto"),
     "ordered_on": Sample("13/03/2024", "joined_on"),

@@ -10,6 +10,7 @@ import pytest
 
 from secretariat.core.errors import ValidationError
 from secretariat.features.association.rules import Territory
+from secretariat.features.charters.commands import SaveSignature
 from secretariat.features.events.commands.events import BulkRegistration
 from secretariat.features.events.rules.participant_import.directory_index import DirectoryIndex
 from secretariat.features.events.rules.participant_import.text_parser import parse_participant_text
@@ -60,6 +61,8 @@ def test_an_accented_email_is_refused_with_its_unaccented_form_as_a_suggestion(c
         if field.name != "kind" or field.type == DataSubjectRight.__name__
     }
     arguments = {name: value for name, value in _REQUIRED_VALUES.items() if name in names}
+    if command is SaveSignature:
+        del arguments["party_id"]  # only an outsider has an address of her own
     with pytest.raises(ValidationError) as refused:
         command(**arguments, email="hélène.martin@example.org")
     assert "helene.martin@example.org" in str(refused.value.errors["email"])
