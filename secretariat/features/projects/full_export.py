@@ -30,6 +30,6 @@ def _export_projects(archive: ExportArchive) -> None:
 
     service = ProjectsService(archive.store)
     for project in projects:
-        if project.has_label:
+        if project.has_certificate:
             name = f"{project.label_number} {project.title}.pdf".lstrip()
             archive.add_document((folder, name), partial(service.print_certificate, project.id))

@@ -30,3 +30,8 @@ class ProjectRow:
     def has_label(self) -> bool:
         """Return whether the project received a label that was not withdrawn."""
         return self.granted_on is not None and self.state is not ProjectState.WITHDRAWN
+
+    @property
+    def has_certificate(self) -> bool:
+        """Return whether the state still tells if the label has reservations, which its certificate must say."""
+        return self.state in (ProjectState.LABELLED, ProjectState.RESERVES)

@@ -73,14 +73,15 @@ class ProjectsService(BaseService):
 
     @document_language()
     def print_certificate(self, project_id: int, target: Target) -> None:
-        """Write the certificate of a project's label as a PDF. Raises ``UserError`` without a valid label."""
+        """Write the certificate of a project's label as a PDF. Raises ``UserError`` if it has none."""
         with self._store.read() as unit:
             unit.get(Project, project_id)
             project = next(row for row in load_projects(unit.session) if row.id == project_id)
             stationery = load_stationery(unit.session, self._today(unit), self._store.person)
 
-        if not project.has_label:
-            raise UserError(N_("“{title}” has no label, so it has no certificate."), title=project.title)
+        if not project.has_certificate:
+            message = N_("“{title}” has no certificate, because its state is not “Labelled”.")
+            raise UserError(message, title=project.title)
         write_label_certificate(target, build_label_certificate(stationery, project))
 
 

@@ -80,7 +80,7 @@ class ProjectsPage(ListPage[ProjectRow]):
         return RecordSummary(row.title, [row.carrier], sections, _get_status(row))
 
     def list_actions(self, row: ProjectRow) -> list[MenuItem]:
-        print_certificate = (_("Print the certificate…"), partial(self._print_certificate, row), row.has_label)
+        print_certificate = (_("Print the certificate…"), partial(self._print_certificate, row), row.has_certificate)
         return [self.get_edit_action(row), print_certificate, self.get_delete_action(row)]
 
     def go_to(self, route: Route) -> None:

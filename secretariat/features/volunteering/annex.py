@@ -74,7 +74,7 @@ def _build_activities_section(entries: Sequence[HoursRow], currency: str) -> Sum
 def _build_rates_section(periods: Sequence[VolunteerPeriodRow], currency: str) -> SummarySection:
     texts = []
     if any(period.rate for period in periods):
-        texts.append(_("The time is valued at the hourly rates above, which the association chose."))
+        texts.append(_("The time is valued at the hourly rates above."))
     if unvalued := sum(period.minutes for period in periods if period.rate is None):
         time = format_duration(unvalued)
         texts.append(_("No hourly rate applies to {time}, so this time is counted but not valued.", time=time))

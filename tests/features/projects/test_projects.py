@@ -139,8 +139,10 @@ def test_the_certificate_gives_the_label_and_its_reservations_but_not_the_note(a
     assert "fragile" not in text
 
 
-@pytest.mark.parametrize("values", [{}, LABEL | {"state": ProjectState.WITHDRAWN}])
-def test_a_project_without_a_valid_label_has_no_certificate(
+@pytest.mark.parametrize(
+    "values", [{}, LABEL | {"state": ProjectState.WITHDRAWN}, LABEL | {"state": ProjectState.FINISHED}]
+)
+def test_a_project_that_is_not_labelled_now_has_no_certificate(
     app: Application, firms: Firms, values: dict[str, Any]
 ) -> None:
     with pytest.raises(UserError, match="Hydra"):
