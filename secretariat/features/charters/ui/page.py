@@ -201,7 +201,7 @@ class ChartersPage(ListPage[SignatureRow]):
 
         form, build_command = build_signatures_form(self.context, self.data.charters, charter.id, party_ids)
         title = ngettext("Record {count} signature", "Record {count} signatures", len(party_ids))
-        hint = _("Members who have already signed keep their date. Their agreement to be named can be added here.")
+        hint = _("All the selected members become signatories. Those who had already signed keep their date.")
         self.pane.edit_beside(form, title, build_command, save, hint=hint, then=self.go_to)
 
     def delete(self, app: Application, row: SignatureRow) -> None:
@@ -252,7 +252,7 @@ class ChartersPage(ListPage[SignatureRow]):
         charter = self.data.charter
         if charter is None or not any(row.is_published for row in self.rows):
             message = _(
-                "Nobody has agreed to be named yet. Edit a signature, or select several members in “Members” and "
+                "Nobody has agreed to be named yet. Edit a signature, or select several signatories in “Members” and "
                 "record their signature with “Agrees to be named publicly”."
             )
             self.context.notify(message, kind="refused")
