@@ -273,7 +273,7 @@ class _Archive:
                     "held_on": day,
                     "starts": time(18),
                     "state": "closed",
-                    "minutes_state": "signed",
+                    "minutes_state": "sealed",
                 }
                 for index, (day, kind, title) in enumerate(_list_meetings(years))
             ],
