@@ -563,7 +563,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     ],
     "mail": [(FailedDeliveryRow._open_form, a_refused_address)],
     "pledges": [
-        (build_charter_form, lambda window: click_button(open_charters_page(window).new_charter_button)),
+        (build_charter_form, lambda window: open_charters_page(window).create_charter()),
         (SignatureForm, lambda window: click_button(open_charters_page(window).new_button)),
     ],
     "mail, press": [

@@ -64,14 +64,12 @@ class ChartersPage(ListPage[SignatureRow]):
         self.selector = with_accessible_name(ComboField(), _("Charter"), min_width=200, max_width=340)
         self.selector.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.selector.activated.connect(lambda _index: self.go_to(ChartersRoute(self.selector.value())))
-        self.edit_charter_button = button(_("Edit the charter"), on=self.edit_charter)
         self.charter_menu_button = icon_button("more", _("Other actions"), kind="secondary", on=self._show_charter_menu)
-        self.header.add_filters(self.selector, self.edit_charter_button, self.charter_menu_button)
+        self.header.add_filters(self.selector, self.charter_menu_button)
 
-        self.new_charter_button = button(_("New charter"), on=self.create_charter)
         self.import_button = button(_("Import…"), on=self.import_signatures)
         self.public_list_button = button(_("Public list…"), icon="globe", on=self.export_public_list)
-        self.header.add_actions(self.new_charter_button, self.import_button, self.public_list_button)
+        self.header.add_actions(self.import_button, self.public_list_button)
 
         self.list.table.notes = self._build_export_notes
         self.live.set_query(self._load_data, self._show_data)
@@ -96,7 +94,7 @@ class ChartersPage(ListPage[SignatureRow]):
         self.selector.set_options([(row.id, row.title) for row in data.charters])
         if charter is not None:
             self.selector.set_value(charter.id)
-        for control in (self.selector, self.edit_charter_button, self.charter_menu_button):
+        for control in (self.selector, self.charter_menu_button):
             control.setVisible(charter is not None)
         self.header.set_actions_shown(charter is not None)
 
@@ -238,6 +236,8 @@ class ChartersPage(ListPage[SignatureRow]):
         charter = self.data.charter
         assert charter is not None
         items: list[MenuItem] = [
+            (_("Edit the charter"), self.edit_charter, True),
+            (_("New charter"), self.create_charter, True),
             (_("Open the attached text"), partial(self.open_file, charter.digest or ""), charter.digest is not None),
             (_("Delete the charter and its signatures"), partial(self.delete_charter, charter), True),
         ]
