@@ -40,7 +40,7 @@ def _attestation() -> bytes:
         number="1",
         statement="Atteste",
         facts=(("Projet", "Pixel"),),
-        terms=(),
+        remark="",
         place_and_date="Niort",
         signatories=SIGNATORIES,
     )
