@@ -30,7 +30,7 @@ KIND_LABELS = get_choice_labels(SealKind)
 
 
 class UpgradeFault(enum.StrEnum):
-    """What differed from a seal of 1.2.0 when the upgrade compared it with the tables for the last time."""
+    """The difference that the upgrade found when it last compared a seal of 1.2.0 with the tables."""
 
     TEXT = "text"
     RECORDS = "records"
