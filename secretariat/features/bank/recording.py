@@ -246,7 +246,7 @@ class BankMatchRecorder:
                 reserve_credit(transaction, transaction.paid_on, share.year)
 
         if amount > 0:
-            return receive_money(self._unit, transaction, splits, source=MoneySource.STATEMENT)
+            return receive_money(self._unit, transaction, splits, source=MoneySource.STATEMENT, is_another=True)
         return add_transaction(self._unit, transaction, splits)
 
     def _find_family_payer(

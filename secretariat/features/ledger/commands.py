@@ -133,7 +133,7 @@ class SaveTransaction:
     bank: str = ""
     note: str = ""
     receipt: ReceiptFile | None = None
-    is_another: bool = False  # the user confirmed that a similar income is not this one
+    is_another: bool = False  # the user confirmed that a similar transaction is not this one
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)

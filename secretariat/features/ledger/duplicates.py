@@ -2,37 +2,55 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Collection
-from datetime import date, timedelta
+from collections import defaultdict
+from collections.abc import Collection, Hashable, Iterable, Sequence
+from dataclasses import replace
+from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, Select, false, func, or_, select
+from sqlalchemy import ColumnElement, Select, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import DuplicatePaymentError, UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.name_comparison import is_same_name
-from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import name_key
+from secretariat.db.id_chunks import MAX_IDS_IN_QUERY, iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
-from secretariat.features.ledger.models import FinanceCategory, GrantReceivable, Receivable, Split, Transaction
-from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod, ReceivableKind, TransactionKind
+from secretariat.features.ledger.bank_models import BankMatch
+from secretariat.features.ledger.commands import SplitDraft, clean_cheque_number
+from secretariat.features.ledger.models import Receivable, Split, Transaction
+from secretariat.features.ledger.rules.duplicates import (
+    STATEMENT_WINDOW,
+    DuplicateReason,
+    Movement,
+    PaidDebt,
+    find_duplicate_reason,
+)
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, TransactionKind
 from secretariat.features.members.models import Party
 
-_TRANSFER_WINDOW = timedelta(days=10)  # delay in entering a transfer; instalments are further apart
-_INCOME_WINDOW = timedelta(days=10)  # between the day of a payment and that of its bank line
-_GRANT_WINDOW = timedelta(days=15)
-_GRANT_NOTICE_WINDOW = timedelta(days=120)  # one entry may bear the date of the funder's notice, the other the bank's
 _RECEIVED_KINDS = (TransactionKind.PAYMENT, TransactionKind.OTHER)
-_SEPARATELY_PAID_KINDS = (ReceivableKind.TICKET, ReceivableKind.GRANT)
+_COMPARED_KINDS = (*_RECEIVED_KINDS, TransactionKind.REFUND)
 _CHEQUE_NUMBER = func.ltrim(Transaction.cheque_number, "0")
 
 
 class DuplicateChequeError(UserError):
     """Raised when a cheque with the same bank and number exists; the value ``number`` identifies its payment."""
+
+
+class NewMoney(NamedTuple):
+    """Hold a transaction that is not saved yet, or is being replaced, with as many of its splits as are known."""
+
+    transaction: Transaction
+    splits: Collection[SplitDraft] = ()
+
+
+class Duplicate(NamedTuple):
+    """Hold the recorded transaction that new money may be."""
+
+    transaction: Transaction
+    reason: DuplicateReason
 
 
 def get_payer_name(unit: WriteUnit, payment: Transaction) -> str:
@@ -69,113 +87,184 @@ def load_cheques_by_number(session: Session) -> dict[str, list[Transaction]]:
     return cheques
 
 
-def check_not_duplicate_payment(
-    unit: WriteUnit, money: Transaction, receivable_ids: Collection[int] = (), *, is_another: bool = False
+def check_not_duplicate(
+    unit: WriteUnit, money: NewMoney, *, is_on_statement: bool = False, is_another: bool = False
 ) -> None:
-    """Raise ``UserError`` if ``money``, which is to settle ``receivable_ids``, repeats another transaction.
+    """Raise ``UserError`` if an income, an expense or a transfer repeats a recorded one.
 
-    The same cheque always raises ``DuplicateChequeError``. A similar payment raises ``DuplicatePaymentError``, unless
-    the user said that this one ``is_another``.
+    The same cheque of the same bank always raises ``DuplicateChequeError``. What :func:`find_duplicates` finds raises
+    ``DuplicatePaymentError``, unless the user said that this one ``is_another``.
     """
-    check_new_cheques(unit, [(money.cheque_number, money.bank)], money.id)
+    transaction = money.transaction
+    if transaction.amount > 0:
+        check_new_cheques(unit, [(transaction.cheque_number, transaction.bank)], transaction.id)
     if is_another:
         return
 
-    query = _select_received(money.id).where(_is_similar(unit, money, receivable_ids))
-    duplicate = unit.session.scalar(query.limit(1))
-    if duplicate is None:
-        return
+    (duplicate,) = find_duplicates(unit.session, [money], is_on_statement=is_on_statement)
+    if duplicate is not None:
+        raise build_duplicate_error(unit, duplicate)
 
-    name = get_payer_name(unit, duplicate)
-    if not name:
-        message = N_("An income of {amount} is already recorded on {date}.")
-    elif duplicate.number:
+
+def find_duplicates(
+    session: Session, entries: Sequence[NewMoney], *, is_on_statement: bool = False, excluded_ids: Collection[int] = ()
+) -> list[Duplicate | None]:
+    """Return for each entry the recorded transaction that it may be, or None.
+
+    The entries are not compared with each other, and a transaction is returned for one of them at most.
+    ``excluded_ids`` are the transactions that the caller knows to be other money, such as a file's earlier lines.
+    """
+    if not entries:
+        return []
+
+    with session.no_autoflush:
+        movements = _build_movements(session, entries, is_on_statement=is_on_statement)
+        recorded = _load_candidates(session, movements)
+    for transaction_id in (*excluded_ids, *(entry.transaction.id for entry in entries)):
+        recorded.pop(transaction_id, None)
+
+    ids_by_key: dict[Hashable, list[int]] = defaultdict(list)
+    for transaction_id, movement in recorded.items():
+        for key in movement.iter_keys():
+            ids_by_key[key].append(transaction_id)
+
+    duplicates: list[Duplicate | None] = []
+    for movement in movements:
+        candidate_ids = {id_ for key in movement.iter_keys() for id_ in ids_by_key.get(key, ()) if id_ in recorded}
+        found = [(reason, id_) for id_ in candidate_ids if (reason := find_duplicate_reason(movement, recorded[id_]))]
+        if not found:
+            duplicates.append(None)
+            continue
+
+        reason, transaction_id = min(found)
+        del recorded[transaction_id]
+        duplicates.append(Duplicate(session.get_one(Transaction, transaction_id), reason))
+    return duplicates
+
+
+def build_duplicate_error(unit: WriteUnit, duplicate: Duplicate) -> DuplicatePaymentError:
+    """Build the error that names a recorded transaction. Its text also serves for a line that an import leaves out."""
+    transaction = duplicate.transaction
+    name = get_payer_name(unit, transaction)
+
+    if duplicate.reason is DuplicateReason.WAITING_CHEQUE:
+        message = N_(
+            "A cheque of {amount} from {name}, received on {date}, is already recorded and is still to be deposited: "
+            "payment {number}."
+        )
+    elif duplicate.reason is DuplicateReason.INCOME_FOR_DEBT:
+        message = N_(
+            "An income of {amount} is already recorded on {date}, but pays nothing that is owed. If it is the same "
+            "money, open it in Accounts › Transactions and save it again: you will be offered to pay with it."
+        )
+    elif transaction.amount < 0:
+        message = N_("An expense of {amount} is already recorded on {date}.")
+    elif not name:
+        message = N_("A transaction of {amount} is already recorded on {date}.")
+    elif transaction.number:
         message = N_("{amount} from {name} are recorded already, received on {date}: payment {number}.")
     else:
         message = N_("A payment of {amount} from {name} is already recorded on {date}.")
-    raise DuplicatePaymentError(
+
+    return DuplicatePaymentError(
         message,
-        amount=format_money(duplicate.amount, load_currency(unit.session)),
+        amount=format_money(abs(transaction.amount), load_currency(unit.session)),
         name=name,
-        date=format_short_date(duplicate.paid_on),
-        number=duplicate.number,
+        date=format_short_date(transaction.paid_on),
+        number=transaction.number or "",
     )
 
 
-def check_not_recorded_as_income(unit: WriteUnit, money: Transaction, periods: Collection[tuple[date, date]]) -> None:
-    """Raise ``DuplicatePaymentError`` if the party who pays dues has an income of that amount at a near date.
+def _load_candidates(session: Session, movements: Sequence[Movement]) -> dict[int, Movement]:
+    """Load by id the recorded transactions among which any duplicate of some movements is."""
+    query = select(Transaction).where(Transaction.kind.in_(_COMPARED_KINDS), Transaction.cancelled_on.is_(None))
+    query = query.where(_may_repeat(movements))
+    transactions = session.scalars(query).all()
+    if not transactions:
+        return {}
 
-    An income in the category of dues may also be of any date in ``periods``, each given as (first day, last day).
-    """
-    if money.party_id is None:
-        return
+    splits: dict[int, list[SplitDraft]] = defaultdict(list)
+    for condition in iter_id_filters(Split.transaction_id, [transaction.id for transaction in transactions]):
+        for split in session.scalars(select(Split).where(condition)):
+            draft = SplitDraft(split.amount, split.receivable_id, split.category_id, split.account_id)
+            splits[split.transaction_id].append(draft)
 
-    query = _select_received(money.id).filter_by(party_id=money.party_id, amount=money.amount)
-    query = query.where(~_has_split(Split.category_id.is_(None)))
-    if money.cheque_number:
-        query = query.where(_CHEQUE_NUMBER.in_(["", money.cheque_number.lstrip("0")]))
+    # A cheque on a slip is on a statement through that slip.
+    banked_ids = {transaction.slip_id or transaction.id for transaction in transactions}
+    matched_ids = set[int | None]()
+    for condition in iter_id_filters(BankMatch.transaction_id, banked_ids):
+        matched_ids.update(session.scalars(select(BankMatch.transaction_id).where(condition)))
 
-    is_near = _is_near(money, _INCOME_WINDOW)
-    in_periods = [Transaction.paid_on.between(first_on, last_on) for first_on, last_on in periods]
-    is_in_dues = _has_split(Split.category_id.in_(select(FinanceCategory.id).filter_by(key=CategoryKey.DUES)))
-
-    if income := unit.session.scalar(query.where(is_in_dues, or_(is_near, *in_periods)).limit(1)):
-        message = N_(
-            "An income of {amount} from {name} is already recorded on {date}, but pays no dues. If it is these dues, "
-            "edit it in Accounts › Transactions, save it unchanged, then click “Record the dues payment”."
+    entries = [NewMoney(transaction, splits[transaction.id]) for transaction in transactions]
+    recorded = {}
+    for transaction, movement in zip(transactions, _build_movements(session, entries), strict=True):
+        slip = session.get(Transaction, transaction.slip_id) if transaction.slip_id else None
+        recorded[transaction.id] = replace(
+            movement,
+            bank_on=(slip or transaction).booked_on,
+            is_on_statement=(slip or transaction).id in matched_ids,
+            is_waiting=transaction.deposit_from is not None and slip is None and not transaction.is_cleared,
         )
-    elif income := unit.session.scalar(query.where(is_near).limit(1)):
-        message = N_(
-            "An income of {amount} from {name} is already recorded on {date}. If it is these dues, edit it in "
-            "Accounts › Transactions and choose the category of dues."
+    return recorded
+
+
+def _may_repeat(movements: Sequence[Movement]) -> ColumnElement[bool]:
+    """Build a condition that spares loading the transactions of other amounts, or that were banked long before."""
+    first_on = min(movement.paid_on for movement in movements) - STATEMENT_WINDOW
+    is_banked_since = Transaction.slip_id.in_(
+        select(Transaction.id).where(Transaction.paid_on >= first_on).correlate(None)
+    )
+    is_waiting = Transaction.deposit_from.is_not(None) & Transaction.slip_id.is_(None)
+    is_income = select(Split.id).where(Split.transaction_id == Transaction.id, Split.category_id.is_not(None)).exists()
+    condition = (Transaction.booked_on >= first_on) | is_banked_since | is_waiting | is_income
+
+    # A file may hold more amounts and cheques than a statement takes parameters.
+    amounts = {amount for movement in movements for amount in (movement.amount, -movement.amount)}
+    numbers = {movement.cheque_number for movement in movements} - {""}
+    if len(amounts) + len(numbers) > MAX_IDS_IN_QUERY:
+        return condition | (Transaction.cheque_number != "")
+    return (condition & Transaction.amount.in_(amounts)) | _CHEQUE_NUMBER.in_(numbers)
+
+
+def _build_movements(session: Session, entries: Sequence[NewMoney], *, is_on_statement: bool = False) -> list[Movement]:
+    debts = _load_debts(session, (split.receivable_id for entry in entries for split in entry.splits))
+
+    movements = []
+    for transaction, splits in entries:
+        movement = Movement(
+            amount=transaction.amount,
+            paid_on=transaction.paid_on,
+            method=transaction.method or PaymentMethod.UNKNOWN,
+            account_id=transaction.account_id,
+            source_account_id=next((split.account_id for split in splits if split.account_id), None),
+            party_id=transaction.party_id,
+            guardian_id=transaction.guardian_id,
+            payer=transaction.payer or "",
+            cheque_number=clean_cheque_number(transaction.cheque_number or "").lstrip("0"),
+            category_ids=frozenset(split.category_id for split in splits if split.category_id),
+            debts=tuple(debts[split.receivable_id] for split in splits if split.receivable_id in debts),
+            is_on_statement=is_on_statement,
+            is_waiting=False,
         )
-    else:
-        return
+        if movement.source_account_id is not None and movement.amount < 0:
+            movement = replace(
+                movement,
+                amount=-movement.amount,
+                account_id=movement.source_account_id,
+                source_account_id=movement.account_id,
+            )
+        movements.append(movement)
+    return movements
 
-    raise DuplicatePaymentError(
-        message,
-        amount=format_money(income.amount, load_currency(unit.session)),
-        name=get_payer_name(unit, income),
-        date=format_short_date(income.paid_on),
+
+def _load_debts(session: Session, receivable_ids: Iterable[int | None]) -> dict[int | None, PaidDebt]:
+    query = select(
+        Receivable.id, Receivable.kind, Receivable.finance_category_id, Receivable.starts_on, Receivable.ends_on
     )
-
-
-def confirm_repeated_transaction(unit: WriteUnit, typed: Transaction) -> None:
-    """Ask whether to keep a new transaction that is identical to another. Raises ``UserError`` if not."""
-    query = select(Transaction).where(Transaction.id != typed.id, Transaction.cancelled_on.is_(None))
-    query = query.filter_by(paid_on=typed.paid_on, amount=typed.amount, account_id=typed.account_id)
-    if not any(_is_repeat(unit.session, typed, other) for other in unit.session.scalars(query).all()):
-        return
-
-    question = ActionQuestion(
-        title=_("Record this transaction a second time?"),
-        text=_(
-            "An identical transaction of {amount} is already recorded on {date}.",
-            amount=format_money(abs(typed.amount), load_currency(unit.session)),
-            date=format_short_date(typed.paid_on),
-        ),
-        proposed=_("Record another transaction"),
-        alternative=_("Do not record it again"),
-        highlights_alternative=True,
-    )
-    if chooses_alternative(question):
-        raise UserError(N_("This transaction was not recorded a second time."))
-
-
-def _is_repeat(session: Session, typed: Transaction, other: Transaction) -> bool:
-    if typed.cheque_number and other.cheque_number and typed.cheque_number != other.cheque_number:
-        return False
-    return (
-        typed.party_id == other.party_id
-        and name_key(typed.payer) == name_key(other.payer)
-        and name_key(typed.description) == name_key(other.description)
-        and _count_splits(session, typed) == _count_splits(session, other)
-    )
-
-
-def _count_splits(session: Session, transaction: Transaction) -> Counter[object]:
-    query = select(Split.amount, Split.category_id, Split.receivable_id, Split.account_id)
-    return Counter(session.execute(query.where(Split.transaction_id == transaction.id)).all())
+    debts: dict[int | None, PaidDebt] = {}
+    for condition in iter_id_filters(Receivable.id, set(filter(None, receivable_ids))):
+        debts |= {debt.id: debt for debt in map(PaidDebt._make, session.execute(query.where(condition)))}
+    return debts
 
 
 def _select_received(excluded_id: int | None) -> Select[Transaction]:
@@ -184,69 +273,3 @@ def _select_received(excluded_id: int | None) -> Select[Transaction]:
     if excluded_id is not None:
         query = query.where(Transaction.id != excluded_id)
     return query.order_by(Transaction.id)
-
-
-def _is_similar(unit: WriteUnit, money: Transaction, receivable_ids: Collection[int]) -> ColumnElement[bool]:
-    """Match the transactions that may be the same money as ``money``, which is to settle ``receivable_ids``."""
-    same_payer = _has_same_payer(unit, money)
-    same_amount = Transaction.amount == money.amount
-    same_day: ColumnElement[bool] = Transaction.paid_on == money.paid_on
-    if money.method is PaymentMethod.TRANSFER and money.id is None:
-        # Bank lines always have a reference.
-        from_statement = (Transaction.method == money.method) & (Transaction.reference != "")
-        same_day |= from_statement & _is_near(money, _TRANSFER_WINDOW)
-    similar = same_payer & same_amount & same_day
-
-    is_separate = Receivable.kind.in_(_SEPARATELY_PAID_KINDS)
-    query = select(Receivable).where(is_separate, Receivable.id.in_(receivable_ids))
-    debts = unit.session.scalars(query).all() if receivable_ids else []
-    if debts:
-        # A company often pays two places of one price on one day.
-        similar &= ~_has_split(Split.receivable_id.in_(select(Receivable.id).where(is_separate)))
-        for debt in debts:
-            similar |= _settles_likewise(unit, money, debt)
-
-    if not money.cheque_number:
-        return similar
-
-    # The cheque may have been recorded under a namesake, on another date, or without its number.
-    has_number = Transaction.cheque_number != ""
-    same_number = has_number & (money.cheque_number.lstrip("0") == _CHEQUE_NUMBER)
-    return (same_number & (same_payer | same_amount)) | (~has_number & similar)
-
-
-def _has_same_payer(unit: WriteUnit, money: Transaction) -> ColumnElement[bool]:
-    if money.party_id:
-        return Transaction.party_id == money.party_id
-    if money.payer:
-        names = unit.session.scalars(select(Transaction.payer).distinct())
-        return Transaction.payer.in_([money.payer, *(name for name in names if is_same_name(money.payer, name))])
-    if money.description:  # takings have no payer
-        return Transaction.description == money.description
-    return false()
-
-
-def _settles_likewise(unit: WriteUnit, money: Transaction, debt: Receivable) -> ColumnElement[bool]:
-    """Match the transactions that brought the same amount for a place or a grant, whoever paid."""
-    same_amount = (Transaction.amount == money.amount) | (Split.amount == money.amount)
-    if isinstance(debt, GrantReceivable):
-        years = select(GrantReceivable.id).filter_by(grant_id=debt.grant_id)
-        tied = _has_split(same_amount & Split.receivable_id.in_(years))
-        if money.id is not None:
-            return tied & _is_near(money, _GRANT_NOTICE_WINDOW)
-        untied = _has_split(same_amount & (Split.category_id == debt.finance_category_id))
-        return (tied & _is_near(money, _GRANT_WINDOW)) | (untied & _is_near(money, _GRANT_NOTICE_WINDOW))
-
-    settles = _has_split(same_amount & (Split.receivable_id == debt.id))
-    owed, paid = load_amount_and_paid(unit.session, debt.id)
-    if money.amount > owed - paid:
-        return settles
-    return settles & (Transaction.paid_on == money.paid_on)
-
-
-def _has_split(condition: ColumnElement[bool]) -> ColumnElement[bool]:
-    return select(Split.id).where(Split.transaction_id == Transaction.id, condition).exists()
-
-
-def _is_near(money: Transaction, window: timedelta) -> ColumnElement[bool]:
-    return Transaction.paid_on.between(money.paid_on - window, money.paid_on + window)

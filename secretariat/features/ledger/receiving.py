@@ -11,7 +11,7 @@ from sqlalchemy import select
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.ledger.commands import SplitDraft, clean_cheque_number
-from secretariat.features.ledger.duplicates import check_new_cheques, check_not_duplicate_payment
+from secretariat.features.ledger.duplicates import NewMoney, check_new_cheques, check_not_duplicate
 from secretariat.features.ledger.models import Account, Credit, Payment, Split, Transaction
 from secretariat.features.ledger.mutations import add_account, build_credit_values, replace_splits, take_payment_number
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
@@ -55,8 +55,8 @@ def receive_money(
     A cheque in hand is held if ``deposit_from`` is later than ``paid_on``. Other money goes to ``account_id``, by
     default the online account if it was paid online, or else the account of its method.
 
-    Raises ``DuplicateChequeError``, or ``DuplicatePaymentError`` for a typed payment that resembles an earlier one,
-    unless it ``is_another``.
+    Raises ``DuplicateChequeError``, or ``DuplicatePaymentError`` for money that may be recorded already, unless
+    it ``is_another``.
     """
     with unit.session.no_autoflush:
         if isinstance(money, Payment) and not money.number:
@@ -69,9 +69,8 @@ def receive_money(
         for column, value in _Routing(unit, source).complete(values, is_online=is_online).items():
             setattr(money, column, value)
 
-        receivable_ids = [split.receivable_id for split in splits if split.receivable_id]
-        skips_similar = is_another or source is not MoneySource.FORM
-        check_not_duplicate_payment(unit, money, receivable_ids, is_another=skips_similar)
+        is_on_statement = source is MoneySource.STATEMENT
+        check_not_duplicate(unit, NewMoney(money, splits), is_on_statement=is_on_statement, is_another=is_another)
 
     replace_splits(unit, unit.add(money), splits)
     return money

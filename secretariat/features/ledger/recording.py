@@ -29,7 +29,7 @@ from secretariat.features.ledger.commands import (
     SplitDraft,
     clean_cheque_number,
 )
-from secretariat.features.ledger.duplicates import check_new_cheques, confirm_repeated_transaction
+from secretariat.features.ledger.duplicates import NewMoney, check_new_cheques, check_not_duplicate
 from secretariat.features.ledger.field_checks import check_book_date, check_field_amount
 from secretariat.features.ledger.hookspecs import INCOME_CORRECTED
 from secretariat.features.ledger.models import (
@@ -84,8 +84,6 @@ class _Placement(NamedTuple):
 def record_typed_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction:
     """Do what :func:`record_transaction` does, and ask about likely typing mistakes. Raises ``UserError``."""
     transaction = record_transaction(unit, command)
-    if command.id is None and not command.is_another:
-        confirm_repeated_transaction(unit, transaction)
     confirm_early_bank_money(unit)
     if command.id is None or command.amount < 0:
         return transaction
@@ -136,6 +134,8 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
         transaction.deposit_from = None
         receive_money(unit, transaction, command.splits, is_another=command.is_another or is_correction)
     else:
+        if not is_correction:
+            check_not_duplicate(unit, NewMoney(transaction, command.splits), is_another=command.is_another)
         replace_splits(unit, unit.add(transaction), command.splits)
 
     if command.receipt is not None:

@@ -367,23 +367,3 @@ def test_the_same_cheque_for_another_member_is_a_possible_duplicate_that_names_t
 
     # Another amount is no duplicate.
     app.dues.record_payment(replace(cheque, party_id=members["Brume"], amount=Decimal(50)))
-
-
-def test_the_same_transfer_typed_a_few_days_later_is_a_possible_duplicate(app: Application) -> None:
-    party_id = prepare_with_dues(app)["Caillou"]
-
-    def record(day: int, reference: str = "") -> None:
-        app.dues.record_payment(
-            RecordPayment(
-                party_id=party_id,
-                paid_on=date(2027, 5, day),
-                amount=Decimal(50),
-                method=PaymentMethod.TRANSFER,
-                reference=reference,
-            )
-        )
-
-    record(9, "VIR CAILLOU")
-    with pytest.raises(DuplicatePaymentError):
-        record(14)
-    record(30)  # three weeks later, it is another payment

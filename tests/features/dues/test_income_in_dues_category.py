@@ -107,29 +107,14 @@ def test_an_income_from_a_paid_up_member_is_said_to_pay_no_dues(
     assert "ne règle aucune cotisation" in notices[-1]
 
 
-@pytest.mark.parametrize("days_later", [0, 6])
-def test_marking_as_paid_asks_about_an_income_of_the_member(
-    app: Application, club: RenewingClub, days_later: int
-) -> None:
+def test_marking_as_paid_asks_about_an_income_of_the_member(app: Application, club: RenewingClub) -> None:
     record_income(app, club.anne)
-    paid_on = PAID_ON + timedelta(days=days_later)
 
-    with pytest.raises(DuplicatePaymentError, match="recette"):
-        app.dues.mark_paid([club.anne], PaymentMethod.TRANSFER, paid_on)
+    with pytest.raises(DuplicatePaymentError, match="Anne Royer"):
+        app.dues.mark_paid([club.anne], PaymentMethod.TRANSFER, PAID_ON)
 
     assert club.balances(club.anne) == {2026: 0}
-    assert app.dues.mark_paid([club.anne], PaymentMethod.TRANSFER, paid_on, is_another=True) == 1
-
-
-def test_a_typed_payment_asks_about_an_income_of_a_near_date(app: Application, club: RenewingClub) -> None:
-    record_income(app, club.anne)
-    paid_on = PAID_ON - timedelta(days=3)
-    payment = RecordPayment(party_id=club.anne, paid_on=paid_on, amount=Decimal(40), method=PaymentMethod.CASH)
-
-    with pytest.raises(DuplicatePaymentError, match="recette"):
-        app.dues.record_payment(payment)
-
-    app.dues.record_payment(replace(payment, is_another=True))
+    assert app.dues.mark_paid([club.anne], PaymentMethod.TRANSFER, PAID_ON, is_another=True) == 1
 
 
 def test_marking_as_paid_ignores_distant_incomes_and_those_of_others(app: Application, club: RenewingClub) -> None:
@@ -155,13 +140,12 @@ def test_paying_asks_about_an_income_of_the_season_in_the_category_of_dues(
 ) -> None:
     club.go_to(date(2028, 3, 10))
     income = keep_in_dues_category(app, club.anne, received_on)
-    payment = RecordPayment(party_id=club.anne, paid_on=app.today, amount=Decimal(40), method=PaymentMethod.CASH)
+    payment = RecordPayment(party_id=club.anne, paid_on=app.today, amount=Decimal(40), method=PaymentMethod.TRANSFER)
 
-    with pytest.raises(DuplicatePaymentError, match="Enregistrer la cotisation"):
+    with pytest.raises(DuplicatePaymentError, match="enregistrez-la de nouveau"):
         app.dues.record_payment(payment)
-    with pytest.raises(DuplicatePaymentError, match="Enregistrer la cotisation") as refusal:
-        app.dues.mark_paid([club.anne], PaymentMethod.CASH, app.today)
-    assert "choisissez la catégorie" not in str(refusal.value)
+    with pytest.raises(DuplicatePaymentError, match="enregistrez-la de nouveau"):
+        app.dues.mark_paid([club.anne], PaymentMethod.TRANSFER, app.today)
 
     app.ledger.save_transaction(income)  # as the message advises
     assert club.balances(club.anne) == {2026: 0, 2027: 0}
@@ -170,15 +154,15 @@ def test_paying_asks_about_an_income_of_the_season_in_the_category_of_dues(
 def test_paying_early_ignores_an_income_in_the_dues_of_the_season_before(app: Application, club: RenewingClub) -> None:
     keep_in_dues_category(app, club.anne, date(2026, 10, 20))
 
-    assert app.dues.mark_paid([club.anne], PaymentMethod.CASH, date(2027, 7, 5), 2027) == 1
+    assert app.dues.mark_paid([club.anne], PaymentMethod.TRANSFER, date(2027, 7, 5), 2027) == 1
 
 
 def test_paying_an_old_due_asks_about_an_income_of_its_season(app: Application, club: RenewingClub) -> None:
     keep_in_dues_category(app, club.paul, date(2026, 10, 20))
     (due,) = app.dues.member_dues(club.paul)
-    payment = RecordPayment(party_id=club.paul, paid_on=app.today, amount=Decimal(40), method=PaymentMethod.CASH)
+    payment = RecordPayment(party_id=club.paul, paid_on=app.today, amount=Decimal(40), method=PaymentMethod.TRANSFER)
 
     with pytest.raises(DuplicatePaymentError, match="recette"):
         app.dues.record_payment(replace(payment, allocation={due.id: due.balance}))
     with pytest.raises(DuplicatePaymentError, match="recette"):
-        app.dues.mark_paid([club.paul], PaymentMethod.CASH, app.today, 2026)
+        app.dues.mark_paid([club.paul], PaymentMethod.TRANSFER, app.today, 2026)

@@ -264,14 +264,14 @@ def test_a_payment_or_refund_that_looks_like_a_duplicate_needs_confirmation(app:
 
     # The same amount again, then a form opened before the first payment.
     with pytest.raises(DuplicatePaymentError, match="01/06/2027"):
-        pay(app, row, 40, "cheque")
+        pay(app, row, 40)
     with pytest.raises(DuplicatePaymentError, match=r"de 90,00.€ à 50,00"):
         pay(app, row, 90, seen_balances={row.receivable_id: row.left})
 
-    # An earlier date passes; the same amount on the day after it does not, unless confirmed.
+    # An earlier date passes; the same amount on that day does not, unless confirmed.
     assert pay(app, row, 40, paid_on=date(2027, 5, 2)).left == 10
     with pytest.raises(DuplicatePaymentError):
-        pay(app, row, 40, paid_on=date(2027, 5, 3))
+        pay(app, row, 40, paid_on=date(2027, 5, 2))
     assert pay(app, row, 40, is_another=True).left == 0
     # The excess is an advance, which pays her company's overdue dues.
     debts = [debt for debt in app.ledger.receivables(ReceivableFilter()) if debt.party_id == row.organisation_id]

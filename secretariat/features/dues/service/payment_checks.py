@@ -6,8 +6,6 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import select
-
 from secretariat.core.date_arithmetic import add_months
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
 from secretariat.core.i18n import N_
@@ -17,23 +15,16 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.commands import (
     RecordPayment,
 )
-from secretariat.features.dues.models import Campaign, Due
-from secretariat.features.dues.queries.season_periods import load_period, load_season
-from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.rules.settlement import (
     Charge,
-    ExpectedDueId,
     OverAllocationError,
     PaymentSplit,
     split_payment,
 )
 from secretariat.features.dues.service.payer_debts import load_payer_dues
 from secretariat.features.dues.service.payment_drafts import build_payment_values
-from secretariat.features.ledger.duplicates import (
-    check_not_duplicate_payment,
-    check_not_recorded_as_income,
-    get_payer_name,
-)
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.duplicates import NewMoney, check_not_duplicate, get_payer_name
 from secretariat.features.ledger.field_checks import RETENTION_YEARS
 from secretariat.features.ledger.models import (
     DepositSlip,
@@ -48,29 +39,10 @@ def check_not_duplicates(
     unit: WriteUnit, command: RecordPayment, cheques: Sequence[RecordPayment], payment: Payment
 ) -> None:
     """Raise ``DuplicatePaymentError`` or ``DuplicateChequeError`` if one of the cheques repeats another payment."""
-    may_pay_dues = bool(command.allocation) or command.rest_category is None
+    splits = [SplitDraft(part, debt_id) for debt_id, part in (command.allocation or {}).items()]
     for cheque in cheques:
         typed = Payment(id=payment.id, **build_payment_values(cheque))
-        check_not_duplicate_payment(unit, typed, list(command.allocation or ()), is_another=command.is_another)
-        if may_pay_dues and not command.is_another:
-            check_dues_not_recorded_as_income(unit, typed, _load_paid_years(unit, command))
-
-
-def check_dues_not_recorded_as_income(unit: WriteUnit, payment: Payment, years: Collection[int]) -> None:
-    """Raise ``DuplicatePaymentError`` if a payment for the seasons that start in ``years`` resembles an income."""
-    seasons = [load_season(unit.session, year) for year in years]
-    periods = [(season.starts_on - EARLY_PAYMENT, season.ends_on) for season in seasons]
-    check_not_recorded_as_income(unit, payment, periods)
-
-
-def _load_paid_years(unit: WriteUnit, command: RecordPayment) -> set[int]:
-    """Load the starting years of the ticked dues; without any allocation, that of the payment's season."""
-    if not command.allocation:
-        return {command.year or load_period(unit.session, command.paid_on).year}
-
-    expected_years = {due_id.year for due_id in command.allocation if isinstance(due_id, ExpectedDueId)}
-    stored = select(Campaign.year).join(Due, Due.campaign_id == Campaign.id).where(Due.id.in_(command.allocation))
-    return expected_years.union(unit.session.scalars(stored))
+        check_not_duplicate(unit, NewMoney(typed, splits), is_another=command.is_another)
 
 
 def check_balance_as_seen(unit: WriteUnit, command: RecordPayment, name: str, currency: Currency) -> None:

@@ -226,10 +226,10 @@ def _receive_cheques(
         for column, value in (build_payment_values(cheque) | {"operation": payment.operation}).items():
             setattr(payment, column, value)
 
-        # They were checked against earlier payments, and are meant to resemble each other.
-        receive_money(
-            unit, payment, _take_splits(remaining, cheque.amount), is_another=True, is_online=cheque.is_online
-        )
+        # The later cheques are meant to resemble the first, and were compared with earlier payments beforehand.
+        is_another = cheque.is_another or bool(ids)
+        own_splits = _take_splits(remaining, cheque.amount)
+        receive_money(unit, payment, own_splits, is_another=is_another, is_online=cheque.is_online)
         ids.append(payment.id)
     return ids
 

@@ -1,0 +1,175 @@
+"""Decide whether two movements of money may be the same one, entered twice (decision 070)."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Hashable, Iterator
+from dataclasses import dataclass
+from datetime import date, timedelta
+from decimal import Decimal
+from typing import NamedTuple
+
+from secretariat.core.name_comparison import list_name_rotations
+from secretariat.features.ledger.rules.kinds import PaymentMethod, ReceivableKind
+
+STATEMENT_WINDOW = timedelta(days=10)
+"""Longest usual delay between a payment and its bank line. Instalments are further apart."""
+
+DEBT_MARGIN = timedelta(days=120)
+"""How long before or after its period a due or a grant is usually paid."""
+
+_CHEQUE_METHODS = (PaymentMethod.CHEQUE, PaymentMethod.UNKNOWN)
+_SEPARATELY_PAID_KINDS = (ReceivableKind.TICKET, ReceivableKind.GRANT)
+
+
+class DuplicateReason(enum.IntEnum):
+    """List why money may repeat a recorded transaction, the strongest reason first."""
+
+    SAME_CHEQUE = enum.auto()
+    WAITING_CHEQUE = enum.auto()
+    """It may be the deposit of the payer's cheque that is held or waits for its slip."""
+    SIMILAR = enum.auto()
+    INCOME_FOR_DEBT = enum.auto()
+    """It pays a due or a grant whose money seems to have been entered as a plain income."""
+
+
+class PaidDebt(NamedTuple):
+    """Hold a receivable that a movement settles, with the period that it is for."""
+
+    id: int
+    kind: ReceivableKind
+    category_id: int | None
+    starts_on: date
+    ends_on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Movement:
+    """Hold what is compared of a transaction, whether new or recorded.
+
+    Attributes:
+        amount: Negative for money that leaves. A transfer between accounts is positive, and seen from its target.
+        bank_on: When it reached the bank, if that is known and is not ``paid_on``.
+        cheque_number: Without its leading zeros.
+        category_ids: The categories that its splits go to directly, not through a debt.
+        is_waiting: A cheque that is held or waits for its slip.
+    """
+
+    amount: Decimal
+    paid_on: date
+    bank_on: date | None = None
+    method: PaymentMethod
+    account_id: int | None
+    source_account_id: int | None = None
+    party_id: int | None
+    guardian_id: int | None = None
+    payer: str
+    cheque_number: str
+    category_ids: frozenset[int]
+    debts: tuple[PaidDebt, ...]
+    is_on_statement: bool
+    is_waiting: bool
+
+    @property
+    def has_known_payer(self) -> bool:
+        """Return whether somebody named the payer. A statement's wording is no name to compare."""
+        return self.party_id is not None or (bool(self.payer) and not self.is_on_statement)
+
+    def iter_keys(self) -> Iterator[Hashable]:
+        """Yield values of which a movement shares at least one with any duplicate, for indexing."""
+        if self.cheque_number:
+            yield "cheque", self.cheque_number
+        for key in _list_payer_keys(self):
+            yield self.amount, key
+        if self.guardian_id is not None:
+            yield self.amount, ("party", self.guardian_id)
+
+        grant_category_ids = {debt.category_id for debt in self.debts if debt.kind is ReceivableKind.GRANT}
+        for category_id in self.category_ids | grant_category_ids:
+            yield self.amount, ("category", category_id)
+
+
+def find_duplicate_reason(new: Movement, recorded: Movement) -> DuplicateReason | None:
+    """Return why a new movement may be a recorded one, or None if they are distinct."""
+    has_same_payer = _has_same_payer(new, recorded)
+    if new.cheque_number and recorded.cheque_number:
+        if new.cheque_number != recorded.cheque_number or (new.amount > 0) != (recorded.amount > 0):
+            return None
+        # The cheque may have been recorded under a namesake, on another date, or with another amount.
+        return DuplicateReason.SAME_CHEQUE if has_same_payer or new.amount == recorded.amount else None
+
+    is_other_line = new.is_on_statement and recorded.is_on_statement
+    if new.amount != recorded.amount or is_other_line or _has_other_means(new, recorded):
+        return None
+
+    may_be_deposit = new.method in _CHEQUE_METHODS and recorded.paid_on <= new.paid_on
+    if recorded.is_waiting and has_same_payer and may_be_deposit and not _pay_separate_debts(new, recorded):
+        return DuplicateReason.WAITING_CHEQUE
+    if _is_near(new, recorded) and _is_similar(new, recorded, has_same_payer=has_same_payer):
+        return DuplicateReason.SIMILAR
+    if any(_is_income_for(debt, recorded, has_same_payer=has_same_payer) for debt in new.debts):
+        return DuplicateReason.INCOME_FOR_DEBT
+    return None
+
+
+def _list_payer_keys(movement: Movement) -> list[tuple[str, Hashable]]:
+    """List what identifies the other side: its record or its name, the debts that it pays, or a transfer's account."""
+    keys: list[tuple[str, Hashable]] = [("debt", debt.id) for debt in movement.debts]
+    if movement.party_id is not None:
+        keys.append(("party", movement.party_id))
+    elif rotations := list_name_rotations(movement.payer):
+        keys.append(("name", min(rotations)))
+    if movement.source_account_id is not None:
+        keys.append(("account", movement.source_account_id))
+    return keys
+
+
+def _has_same_payer(one: Movement, other: Movement) -> bool:
+    # Two children of one guardian are two payers, since siblings often pay the same amount on the same day.
+    if (one.party_id and one.party_id == other.guardian_id) or (other.party_id and other.party_id == one.guardian_id):
+        return True
+    return not set(_list_payer_keys(one)).isdisjoint(_list_payer_keys(other))
+
+
+def _has_other_means(one: Movement, other: Movement) -> bool:
+    """Return whether two movements differ in their means or, where it tells more, in their account."""
+    methods = {one.method, other.method} - {PaymentMethod.UNKNOWN}
+    # The means of a debit is only deduced from its bank line's text.
+    is_deduced = one.amount < 0 and (one.is_on_statement or other.is_on_statement)
+    if len(methods) > 1 and not is_deduced:
+        return True
+
+    # Somebody's cheque changes account when it is deposited, and a list may not say where a payment went.
+    is_from_payer = one.amount > 0 and (one.has_known_payer or other.has_known_payer)
+    follows_means = is_from_payer and PaymentMethod.VOUCHER not in methods
+    return not follows_means and one.account_id != other.account_id
+
+
+def _is_near(one: Movement, other: Movement) -> bool:
+    window = STATEMENT_WINDOW if one.is_on_statement or other.is_on_statement else timedelta(0)
+    return any(abs(one.paid_on - day) <= window for day in (other.paid_on, other.bank_on) if day)
+
+
+def _is_similar(one: Movement, other: Movement, *, has_same_payer: bool) -> bool:
+    """Return whether two movements have one payer or, for an expense or when a payer is unknown, one category."""
+    if has_same_payer:
+        return not _pay_separate_debts(one, other)
+
+    are_other_payers = one.amount > 0 and one.has_known_payer and other.has_known_payer
+    return not are_other_payers and not one.category_ids.isdisjoint(other.category_ids)
+
+
+def _pay_separate_debts(one: Movement, other: Movement) -> bool:
+    """Return whether each movement pays its own place or grant. A company often pays two places on one day."""
+    ids = {debt.id for debt in one.debts if debt.kind in _SEPARATELY_PAID_KINDS}
+    other_ids = {debt.id for debt in other.debts if debt.kind in _SEPARATELY_PAID_KINDS}
+    return bool(ids and other_ids) and ids.isdisjoint(other_ids)
+
+
+def _is_income_for(debt: PaidDebt, income: Movement, *, has_same_payer: bool) -> bool:
+    is_in_period = debt.starts_on - DEBT_MARGIN <= income.paid_on <= debt.ends_on + DEBT_MARGIN
+    if debt.category_id not in income.category_ids or not is_in_period:
+        return False
+
+    # A funder goes by many names, and few grants have the same amount.
+    return debt.kind is ReceivableKind.GRANT or (debt.kind is ReceivableKind.DUE and has_same_payer)
