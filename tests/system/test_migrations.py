@@ -30,6 +30,7 @@ FROZEN = {
     "0068_project_register.py": "f65a00a1039d3e9b",
     "0069_grant_register.py": "a6403dcb6cf6bcaf",
     "0070_hours_register.py": "5d4c065d75b0bd66",
+    "0071_tender_register.py": "591334c626ca61e1",
 }
 
 

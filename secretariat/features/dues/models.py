@@ -215,6 +215,23 @@ class Instalment(Record):
     ended_on: Mapped[date | None] = mapped_column(default=None)
 
 
+class DueRise(Record):
+    """Store that a due was raised from ``noted_on``, and when that sum is payable. It is in no account (decision 035).
+
+    A negative amount lowers the latest rises. From ``planned_on``, the due's instalments include the rise.
+    """
+
+    __tablename__ = "due_rise"
+    __caused_by__ = (Membership, MembershipState)
+    __is_derived__ = True
+
+    due_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    noted_on: Mapped[date]  # ``date.min`` if the due's first amount was changed
+    due_on: Mapped[date]
+    planned_on: Mapped[date | None] = mapped_column(default=None)
+
+
 class OrderItem(Record):
     """Store a membership or class of an online order, a ticket (with ``receivable_id``), or its gift (decision 080).
 
@@ -284,6 +301,16 @@ PERSONAL_DATA_SPECS = (
             kept_column(Instalment.amount, N_("Sum")),
         ),
         whose=(Instalment.due_id,),
+    ),
+    PersonalDataSpec(
+        DueRise,
+        N_("Increases of dues"),
+        (
+            kept_column(DueRise.due_on, N_("Due date")),
+            kept_column(Receivable.reference, N_("Reference")),
+            kept_column(DueRise.amount, N_("Sum")),
+        ),
+        whose=(DueRise.due_id,),
     ),
     PersonalDataSpec(
         Enrolment,

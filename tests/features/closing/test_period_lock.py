@@ -62,6 +62,7 @@ TABLES_OUTSIDE_THE_ACCOUNTS = {
     "activity_price",
     "enrolment",
     "enrolment_activity",
+    "due_rise",
     "due_share",
     "former_choice",
     "member_discount",
