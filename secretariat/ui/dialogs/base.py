@@ -181,6 +181,11 @@ class ModalDialog(QDialog):
                 return
         super().keyPressEvent(event)
 
+    def set_title(self, text: str) -> None:
+        self.setWindowTitle(text)
+        self.setAccessibleName(text)
+        self.title.setText(text)
+
     def set_subtitle(self, text: str) -> None:
         """Set the text below the title; an empty text hides it."""
         self.subtitle.setText(text)

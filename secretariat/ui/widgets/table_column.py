@@ -11,7 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.core.tones import ForegroundColour
 
-ColumnKind = Literal["text", "strong", "muted", "amount", "number", "pill", "tick", "icon_text", "two_lines"]
+ColumnKind = Literal["text", "strong", "muted", "amount", "number", "pill", "tick", "icon_text", "two_lines", "button"]
 ColumnAlign = Literal["left", "right", "center"]
 
 TICK_COLUMN_KEY = "tick"
@@ -31,6 +31,7 @@ class TableColumn:
         tone: Colour token of the text, or tone of a pill.
         sign: Symbol of a pill (done, part, act, wait, none or empty), or icon of an ``icon_text``.
         second: Second line of a ``two_lines`` cell.
+        on_click: Called with the row when its ``button`` is clicked. A row without a text has no button.
         is_brief: Whether the column is kept when there is no space for all.
     """
 
@@ -51,6 +52,7 @@ class TableColumn:
     sign: Callable[[Any], str] | None = None
     second: Callable[[Any], str] | None = None
     tip: Callable[[Any], str] | None = None
+    on_click: Callable[[Any], object] | None = None
     is_hidden: bool = False
     is_brief: bool = False
     is_sortable: bool = True

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Literal, NamedTuple, cast
 
-from PySide6.QtCore import QPoint, QRect, Qt
+from PySide6.QtCore import QPoint, QRect, QRectF, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QStaticText, QTextOption
 
 from secretariat.core.tones import Tone
@@ -100,8 +100,26 @@ class CellPainter:
             self._paint_icon_text(painter, column, row, inner_left, top, inner_width, height)
         elif kind == "two_lines":
             self._paint_two_lines(painter, column, row, inner_left, top, inner_width, height)
+        elif kind == "button":
+            self._paint_button(painter, column.text(row), inner_left, top, inner_width, height)
         else:
             self._paint_one_line(painter, column, row, inner_left, top, inner_width, height)
+
+    def _paint_button(self, painter: QPainter, text: str, left: int, top: int, width: int, height: int) -> None:
+        if not text:
+            return
+
+        look = theme.current()
+        frame_height = self._heights["strong"] + 6
+        frame = QRectF(left + 0.5, top + (height - frame_height) // 2 + 0.5, width - 1, frame_height - 1)
+        painter.save()
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        painter.setPen(look.color("accent"))
+        painter.setBrush(look.color("surface"))
+        painter.drawRoundedRect(frame, 6, 6)
+        painter.restore()
+
+        self._paint_text(painter, "strong", look.color("accent"), text, left, top, width, height, "center")
 
     def _paint_icon_text(
         self, painter: QPainter, column: TableColumn, row: Any, left: int, top: int, width: int, height: int

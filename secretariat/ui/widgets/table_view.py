@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from itertools import pairwise
 from typing import Any, NamedTuple
 
@@ -518,7 +519,7 @@ class RowTableView(QTableView):
         self._keyboard_search.add(search)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        """Collapse or expand a clicked group, toggle a clicked check box, or select the row."""
+        """Collapse or expand a clicked group, toggle a clicked check box, or select the row and press its button."""
         index = self.indexAt(event.position().toPoint())
         if event.button() == Qt.MouseButton.LeftButton and index.isValid():
             model = self.rows_model()
@@ -530,6 +531,26 @@ class RowTableView(QTableView):
                 self._toggle(index.row())
                 return
         self._selection_state.handle_input(super().mousePressEvent, event)
+
+        if press_button := self._find_clicked_button(event):
+            press_button()
+
+    def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
+        """Activate the row, unless the first click has pressed its button."""
+        if self._find_clicked_button(event) is None:
+            super().mouseDoubleClickEvent(event)
+
+    def _find_clicked_button(self, event: QMouseEvent) -> Callable[[], object] | None:
+        """Return the action of the cell's button under a left click, if there is one."""
+        index = self.indexAt(event.position().toPoint())
+        if event.button() != Qt.MouseButton.LeftButton or not index.isValid():
+            return None
+
+        column = self.rows_model().columns[index.column()]
+        row = self.rows_model().row_at(index.row())
+        if column.on_click is None or row is None or not column.text(row):
+            return None
+        return partial(column.on_click, row)
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
         """Highlight the hovered row."""

@@ -10,7 +10,7 @@ from PySide6.QtCore import QObject, Signal
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import pgettext
 from secretariat.core.roles import Permission
 from secretariat.db.change_feed import Changes
 from secretariat.features.events.commands.events import RegisterParticipant
@@ -29,7 +29,6 @@ from secretariat.features.events.ui import checkin_messages
 from secretariat.features.events.ui.change_date_form import is_typed_late
 from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner
 from secretariat.features.events.ui.participant_actions import ParticipantActions
-from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.permissions import needs
@@ -170,20 +169,8 @@ class EventCheckInController(QObject):
         message = checkin_messages.build_arrival_message(check_in)
         if check_in.left and self.detail is not None:
             message = checkin_messages.add_amount_due(message, check_in, self.detail.currency)
-            open_payment_form = partial(self._open_payment_form, check_in.registration_id)
-            self._result.show_message(*message, can_undo=True, next_text=_("Paid…"), on_next=open_payment_form)
-        else:
-            self._result.show_message(*message, can_undo=True)
+        self._result.show_message(*message, can_undo=True)
         self.done.emit()
-
-    @needs(Permission.MONEY)
-    def _open_payment_form(self, registration_id: int) -> None:
-        if self.detail is None:
-            return
-        for row in self.detail.registrations:
-            if row.id == registration_id:
-                self._result.hide()
-                self._participant_actions.record_payment(row, method=PaymentMethod.CASH)
 
     def _finish_with_message(self, message: checkin_messages.CheckInMessage) -> None:
         self.show_message(message)

@@ -31,6 +31,7 @@ from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner, 
 from secretariat.features.events.ui.participant_actions import ParticipantActions
 from secretariat.features.events.ui.participant_columns import (
     build_participant_columns,
+    build_payment_column,
     build_wide_participant_columns,
     sort_participants,
 )
@@ -59,6 +60,8 @@ class EventCheckInPanel(QWidget):
         super().__init__(parent)
         self._context = context
         self._detail: EventDetail | None = None
+        self._is_wide = False
+        self._takes_payments = False
         self._searched_text = ""  # the text of the search that is under way
         self._consumed_text = ""  # the text that was cleared from the field, to put back after a refusal
 
@@ -125,13 +128,21 @@ class EventCheckInPanel(QWidget):
 
     def set_wide(self, is_wide: bool) -> None:
         """Show the participants as a table with sortable headings, or as the side panel's short list."""
-        build_columns = build_wide_participant_columns if is_wide else build_participant_columns
-        self.model.sort_by(None)
-        self.model.set_columns(build_columns(self._is_over, self._format_second_line))
-        self.people.column_layout.set_columns(self.model.columns)
-        self.people.restore_columns()
+        self._is_wide = is_wide
+        self._set_columns()
         self.people.horizontalHeader().setVisible(is_wide)
         self.people.set_row_height(_ONE_LINE_HEIGHT if is_wide else _TWO_LINE_HEIGHT)
+
+    def _set_columns(self) -> None:
+        build_columns = build_wide_participant_columns if self._is_wide else build_participant_columns
+        columns = list(build_columns(self._is_over, self._format_second_line))
+        if self._takes_payments:
+            columns.insert(-1, build_payment_column(self.participant_actions.record_payment))
+
+        self.model.sort_by(None)
+        self.model.set_columns(columns)
+        self.people.column_layout.set_columns(self.model.columns)
+        self.people.restore_columns()
 
     def set_detail(self, detail: EventDetail) -> None:
         """Show an event's participants; the last result stays visible if the event is the same."""
@@ -140,6 +151,12 @@ class EventCheckInPanel(QWidget):
         if is_other:
             self.field.clear()
             self.result.hide()
+
+        has_prices = any(registration.price for registration in detail.registrations)
+        takes_payments = has_prices and self._context.can_write(Permission.MONEY)
+        if takes_payments != self._takes_payments:
+            self._takes_payments = takes_payments
+            self._set_columns()
 
         self._show_prompts()
         self.field.setEnabled(detail.row.state is not EventState.CANCELLED)

@@ -20,7 +20,7 @@ from secretariat.features.events.ui.change_date_form import open_change_date_for
 from secretariat.features.events.ui.participant_lists import build_caterer_list, build_participant_list
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute, NewTransactionRoute, TransactionsRoute
 from secretariat.features.ledger.rows.book import TransactionFilter
-from secretariat.features.ledger.rules.kinds import CategoryKind, PaymentMethod
+from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.icons import icon
@@ -127,8 +127,8 @@ class ParticipantActions(QObject):
     def iter_registration_actions(self, detail: EventDetail, row: RegistrationRow) -> Iterator[ParticipantMenuEntry]:
         """Yield the menu entries that edit one registration or its payments."""
         yield _("Edit the registration…"), "edit", partial(self.edit, detail, row)
-        if row.left > 0:
-            yield _("Record a payment…"), "euro", partial(self.record_payment, row)
+        if row.uncovered > 0:
+            yield _("Has paid"), "euro", partial(self.record_payment, row)
         if row.paid > 0:
             yield _("Record a refund…"), "euro", partial(self.refund, detail, row)
         if row.left < 0:
@@ -170,11 +170,11 @@ class ParticipantActions(QObject):
         act(self._context, lambda _progress: tickets.known_employers(detail.row.starts_on), on_done=show, owner=self)
 
     @needs(Permission.MONEY)
-    def record_payment(self, row: RegistrationRow, *, method: PaymentMethod | None = None) -> None:
+    def record_payment(self, row: RegistrationRow) -> None:
         """Open the payment form for a place."""
         from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 
-        open_payment_form(self._page, self._context, receivable_id=row.receivable_id, method=method)
+        open_payment_form(self._page, self._context, receivable_id=row.receivable_id)
 
     @needs(Permission.MONEY)
     def refund(self, detail: EventDetail, row: RegistrationRow) -> None:

@@ -107,6 +107,20 @@ def build_wide_participant_columns(
     )
 
 
+def build_payment_column(pay: Callable[[RegistrationRow], object]) -> TableColumn:
+    """Build the column that shows « A payé » on the rows with something left to pay."""
+    return TableColumn(
+        key="payment",
+        title=lambda: "",
+        text=lambda row: _("Has paid") if row.uncovered > 0 else "",
+        kind="button",
+        on_click=pay,
+        width=84,
+        min_width=84,
+        is_sortable=False,
+    )
+
+
 def _format_tooltip(row: RegistrationRow, second_line: str) -> str:
     answers = [event_text.format_question_with_answer(option) for option in row.options]
     return "\n".join((row.name, second_line, *answers, row.note)).strip()

@@ -114,6 +114,8 @@ def open_payment_form(
 
         dialog = PaymentDialog(parent, context, year, choices, then)
         dialog.form.reset_date(asks_date=asks_date)
+        if is_income:
+            dialog.set_title(_("New income"))
         if options is not None:
             dialog.offer_options(options)
         dialog.begin(entry, destinations, draft)
