@@ -31,6 +31,7 @@ FROZEN = {
     "0069_grant_register.py": "a6403dcb6cf6bcaf",
     "0070_hours_register.py": "5d4c065d75b0bd66",
     "0071_tender_register.py": "591334c626ca61e1",
+    "0072_due_rises.py": "d2b2a83b14d068da",
 }
 
 

@@ -208,6 +208,10 @@ class Correspondence(ABC):
         """Return the name of the text variant that the addressee gets, if passages are conditional."""
         return ""
 
+    def list_reminded_ids(self, addressee: Addressee) -> list[int]:
+        """List the ids of the addressee's own debts for which this letter counts as a reminder."""
+        return []
+
     @document_language()
     def build_attachments(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Build all files of an addressee's e-mail: enclosures, then files added in the composer.

@@ -100,7 +100,7 @@ class MailMerge:
                 messages = [self._build_printed_letter(letter) for letter in letters]
                 # If one letter serves the whole group, each member's record gets a copy of it.
                 for message, member in zip(cycle(messages), address_together(group)):
-                    yield _assign_to(message, member)
+                    yield self._assign_to(message, member)
                 done += len(group)
                 progress.update(done, total)
 
@@ -149,7 +149,7 @@ class MailMerge:
                 digest=_compute_digest(files) if self.text.letter_key in self.enclosures else "",
                 contact_id=recipient.contact_id,
             )
-            yield _assign_to(email, together)
+            yield self._assign_to(email, together)
 
     def _build_parent_copy(self, children: Sequence[Addressee], *, is_for_one_address: bool) -> OutgoingMessage:
         """Build a second parent's e-mail, without personal documents such as the proxy form and its code."""
@@ -203,15 +203,20 @@ class MailMerge:
             contact_id=recipient.contact_id,
         )
 
+    def _assign_to(self, message: OutgoingMessage, member: Addressee) -> OutgoingMessage:
+        """Return a message, which may be a family's, as it is recorded for one member."""
+        message = replace(message, receivable_ids=self.text.list_reminded_ids(member) or None)
+        if member.family is None:
+            return message
 
-def _assign_to(message: OutgoingMessage, member: Addressee) -> OutgoingMessage:
-    """Return a family's message as it is recorded for one member."""
-    if member.family is None:
-        return message
-    relative_ids = sorted(member.family.party_ids - {member.party_id}) or None
-    return replace(
-        message, party_id=member.party_id, name=member.name, addressed_to=member.addressed_to, relative_ids=relative_ids
-    )
+        relative_ids = sorted(member.family.party_ids - {member.party_id}) or None
+        return replace(
+            message,
+            party_id=member.party_id,
+            name=member.name,
+            addressed_to=member.addressed_to,
+            relative_ids=relative_ids,
+        )
 
 
 def _compute_digest(files: Sequence[MailAttachment]) -> str:

@@ -83,6 +83,8 @@ class Message(Record):
     seat: Mapped[str] = mapped_column(default="", server_default="")
     addressed_to: Mapped[str] = mapped_column(default="", server_default="")
     relative_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
+    # The debts for which it is a reminder or a formal notice. No foreign key: a due that is not owed may be deleted.
+    receivable_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
     # A second parent's copy has no party, so that it proves nothing; ``relative_ids`` lists the children.
     is_parent_copy: Mapped[bool] = mapped_column(default=False, server_default=false())
 
@@ -137,6 +139,7 @@ PERSONAL_DATA_SPECS = (
             kept_column(Message.number),
             kept_column(Message.digest),
             kept_column(Message.paper),
+            kept_column(Message.receivable_ids),
             kept_column(Message.seat),
             kept_column(Message.return_reason),
         ),

@@ -129,7 +129,8 @@ class OutgoingMessage:
 
     ``address`` is an e-mail address or the lines of an envelope. ``text`` and ``page`` (HTML) are the bodies of an
     e-mail; a letter's PDF is in ``files``. ``also_for`` holds the messages of other members with the same address and
-    text, which are sent in the same e-mail. ``addressed_to`` and ``relative_ids`` are as in ``Message``.
+    text, which are sent in the same e-mail. ``addressed_to``, ``relative_ids`` and ``receivable_ids`` are as in
+    ``Message``.
     """
 
     party_id: int
@@ -146,6 +147,7 @@ class OutgoingMessage:
     replaces_id: int | None = None
     addressed_to: str = ""
     relative_ids: list[int] | None = None
+    receivable_ids: list[int] | None = None
     is_parent_copy: bool = False
     also_for: tuple[OutgoingMessage, ...] = ()
 

@@ -45,6 +45,9 @@ def pay(app: Application, party_id: int, amount: str) -> None:
 
 def add_sent_letter(app: Application, party_id: int, kind: str = REMINDER, **changes: Any) -> None:
     values: dict[str, Any] = {"state": MessageState.ACCEPTED, "sent_on": date(2027, 4, 2)}
+    if kind in (REMINDER, NOTICE):
+        late = (due for due in app.dues.debts() if due.due_on < (changes.get("sent_on") or values["sent_on"]))
+        values["receivable_ids"] = [due.id for due in late if due.party_id == party_id]
     now = datetime(2027, 4, 1, 23, 30, tzinfo=UTC)  # the 2nd in Paris
     with app.store.write("Sample") as unit:
         mailing = unit.add(Mailing(kind=kind, title="Relance", created_at=now))
@@ -109,10 +112,12 @@ def test_the_reminder_history_holds_the_reminders_and_notices_that_were_not_lost
     add_sent_letter(app, members["Nacelle"])
 
     day = date(2027, 4, 2)
-    assert load_debtor(app, company).reminder_history == (
+    letters = (
         PastReminder(created_on=day, sent_on=day),
         PastReminder(created_on=day, sent_on=None, is_notice=True, is_sent_by_hand=True),
     )
+    debtor = load_debtor(app, company)
+    assert debtor.reminder_history == {due.id: letters for due in debtor.dues}
 
 
 def test_a_due_has_the_date_of_its_last_reminder(app: Application, members: dict[str, int]) -> None:

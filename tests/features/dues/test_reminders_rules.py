@@ -8,11 +8,11 @@ from typing import Any
 import pytest
 
 from secretariat.features.dues.rules.reminder_schedule import (
+    LateDebt,
     PastReminder,
     ReminderLevel,
     ReminderSchedule,
     find_reminder_hold,
-    list_reminder_dates,
 )
 from secretariat.features.mail.rules.kinds import BILLING_MAILING_KINDS
 from tests.helpers.dues_status import reason_text
@@ -33,7 +33,8 @@ def describe_hold(
     on: date, history: list[PastReminder] | None = None, since: date | None = DUE_ON, **others: Any
 ) -> str:
     """Return why no reminder is sent on a day, or an empty string if one may be sent."""
-    held = find_reminder_hold(since, history or [], on, others.pop("cycle", DEFAULT_SCHEDULE), **others)
+    debts = [LateDebt(id=1, late_after=since, letters=tuple(history or ()))] if since else []
+    held = find_reminder_hold(debts, on, others.pop("cycle", DEFAULT_SCHEDULE), **others)
     return reason_text(held.reason) if held else ""
 
 
@@ -99,10 +100,13 @@ def test_no_letter_is_proposed_after_a_formal_notice() -> None:
         assert describe_hold(date(2027, 9, 1), notice, is_notice=is_notice) == "mise en demeure du 14 juin 2027"
 
 
-def test_reminders_of_earlier_dues_do_not_count() -> None:
+def test_the_first_reminder_of_a_new_debt_waits_for_its_own_delay_and_precedes_the_notice_of_an_old_one() -> None:
     earlier = build_sent_reminders(date(2026, 4, 1), date(2026, 5, 1), date(2026, 6, 1))
-    assert list_reminder_dates(earlier, DUE_ON) == ()
-    assert describe_hold(FIRST_REMINDER_ON, earlier) == ""
+    debts = [LateDebt(id=1, late_after=date(2026, 2, 28), letters=tuple(earlier)), LateDebt(id=2, late_after=DUE_ON)]
+
+    assert find_reminder_hold(debts, FIRST_REMINDER_ON - timedelta(1), DEFAULT_SCHEDULE).day == DUE_ON
+    assert find_reminder_hold(debts, FIRST_REMINDER_ON, DEFAULT_SCHEDULE) is None
+    assert find_reminder_hold(debts, FIRST_REMINDER_ON, DEFAULT_SCHEDULE, is_notice=True) is not None
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.features.association.commands import SaveSignatory, UpdateAssociation
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import RecordPayment, SaveScale
-from secretariat.features.dues.rules.reminder_schedule import REMINDER
+from secretariat.features.dues.rules.reminder_schedule import NOTICE, OTHER_REMINDER, REMINDER
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.models import Mailing, Message
@@ -110,7 +110,14 @@ def record_sent_letter(
     about_id: int | None = None,
     **more: Any,
 ) -> None:
-    """Record a delivered letter, created shortly after midnight in Paris on ``on``."""
+    """Record a delivered letter, created shortly after midnight in Paris on ``on``.
+
+    A reminder names the member's debts that are late on that day.
+    """
+    if kind in (REMINDER, NOTICE, OTHER_REMINDER):
+        debts = app.dues.other_debts() if kind == OTHER_REMINDER else app.dues.debts(on)
+        more["receivable_ids"] = [debt.id for debt in debts if debt.party_id == party_id and debt.due_on <= on]
+
     at = datetime(on.year, on.month, on.day - 1, 23, 30, tzinfo=UTC)
     values = {"state": MessageState.ACCEPTED, "sent_on": on, "channel": Channel.EMAIL, "state_at": at, **more}
     with app.store.write("Sample") as unit:

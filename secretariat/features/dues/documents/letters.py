@@ -20,7 +20,6 @@ from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.pricing import Enrollee
-from secretariat.features.dues.rules.reminder_schedule import list_reminder_dates
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
 from secretariat.features.dues.text.dues_phrases import (
     format_due_period,
@@ -75,29 +74,31 @@ class DebtLetters(LetterCorrespondence):
     def _get_debtor(self, addressee: Addressee) -> Debtor:
         """Return an addressee's debtor.
 
-        For a family's joint letter, it has all the family's dues, and the history of the member who was reminded most.
+        For a family's joint letter, it has all the family's dues, each with its own reminders.
         """
         if not addressee.joint_ids:
             return self.debtors[addressee.party_id]
 
         family = [self.debtors[party_id] for party_id in addressee.joint_ids]
-        most_reminded = max(
-            family, key=lambda debtor: len(list_reminder_dates(debtor.reminder_history, debtor.late_after))
-        )
+        history = {due_id: letters for debtor in family for due_id, letters in debtor.reminder_history.items()}
         dues = sorted((due for debtor in family for due in debtor.dues), key=lambda due: due.year)
         bounces = tuple(bounce for debtor in family for bounce in debtor.bounces)
-        return replace(most_reminded, dues=tuple(dues), bounces=bounces)
+        return replace(family[0], dues=tuple(dues), bounces=bounces, reminder_history=history)
 
     def _build_dues_values(self, debtor: Debtor, dues: Collection[DueRow]) -> dict[str, Any]:
         """Build the merge values that describe some of a debtor's dues."""
         received = sum((due.paid for due in dues), ZERO)
-        is_family = len({due.party_id for due in dues}) > 1
         return {
-            "dues": format_family_dues_phrase(dues) if is_family else format_dues_phrase(dues, debtor.reader),
+            "dues": self._format_dues(debtor, dues),
             "dues_title": format_dues_title(dues),
             "received": self._format_money(received) if received else "",
             "due_on": format_date(min(due.due_on for due in dues)),
         }
+
+    def _format_dues(self, debtor: Debtor, dues: Collection[DueRow]) -> str:
+        """Name some of a debtor's dues; a family's letter says whose they are."""
+        is_family = len({due.party_id for due in debtor.dues}) > 1
+        return format_family_dues_phrase(dues) if is_family else format_dues_phrase(dues, debtor.reader)
 
     def _format_money(self, amount: Decimal) -> str:
         return format_money(amount, self.stationery.association.currency)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -15,9 +15,10 @@ from secretariat.features.dues.documents.letter_blocks import (
     build_owed_shares_table,
 )
 from secretariat.features.dues.documents.letters import DebtLetters
+from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.shares import NamedShare
-from secretariat.features.dues.rules.reminder_schedule import REMINDER_GRACE_PERIOD, ReminderLevel, list_reminder_dates
+from secretariat.features.dues.rules.reminder_schedule import REMINDER_GRACE_PERIOD, ReminderLevel
 from secretariat.features.dues.text.dues_phrases import (
     format_reminders_phrase,
 )
@@ -57,20 +58,32 @@ class ReminderLetters(DebtLetters):
         return super().build_placeholder_part(placeholder, addressee)
 
     def format_variant_name(self, addressee: Addressee) -> str:
-        return _(self._get_level(addressee).label)
+        debtor = self._get_debtor(addressee)
+        level = debtor.cycle.choose_level(debtor.late_debts)
+        return _("Reminder") if level is ReminderLevel.NOTICE else _(level.label)
+
+    def list_reminded_ids(self, addressee: Addressee) -> list[int]:
+        return [due.id for due in self.debtors[addressee.party_id].dues]
 
     def format_subtitle(self, addressee: Addressee) -> str:
         return self.format_variant_name(addressee)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Add reminder history, bounced payment, reply deadline and assembly date to the template values."""
-        reminder_dates = self._get_reminder_dates(addressee)
+        debtor = self._get_debtor(addressee)
+        debts = debtor.late_debts
+        common_dates = [day for day in debts[0].reminder_dates if all(day in debt.reminder_dates for debt in debts)]
+        most_reminded = debtor.cycle.list_most_reminded(debts)
+        threatened = [due for due in debtor.dues if any(debt.id == due.id for debt in most_reminded)]
+
         return {
             **super().build_extra_values(addressee),
             "due_on": self._format_due_dates(addressee),
             "bounced": self._format_bounced_payment(addressee),
-            "earlier_reminders": format_reminders_phrase(reminder_dates),
-            "is_last_reminder": len(reminder_dates) + 1 == self._get_debtor(addressee).cycle.count,
+            "earlier_reminders": format_reminders_phrase(common_dates),
+            "partial_reminders": self._format_partial_reminders(debtor, common_dates),
+            "most_reminded_dues": self._format_dues(debtor, threatened) if len(threatened) < len(debts) else "",
+            "is_last_reminder": len(most_reminded[0].reminder_dates) + 1 == debtor.cycle.count,
             "answer_by": format_date(self.stationery.on + REMINDER_GRACE_PERIOD),
             "assembly": format_long_date(self.assembly) if self.assembly else "",
         }
@@ -108,12 +121,18 @@ class ReminderLetters(DebtLetters):
             return _("the cheque no. {number} of {amount}", number=bounce.cheque_number, amount=amount)
         return _("the payment of {amount}", amount=amount)
 
-    def _get_reminder_dates(self, addressee: Addressee) -> tuple[date, ...]:
-        debtor = self.debtors[self._get_debtor(addressee).reader.party_id]
-        return list_reminder_dates(debtor.reminder_history, debtor.late_after)
+    def _format_partial_reminders(self, debtor: Debtor, common_dates: Collection[date]) -> str:
+        """Cite the reminders that named only some of the dues, each with those dues; empty if there is none."""
+        dues_by_dates: dict[tuple[date, ...], list[DueRow]] = {}
+        for due, debt in zip(debtor.dues, debtor.late_debts, strict=True):
+            if own_dates := tuple(day for day in debt.reminder_dates if day not in common_dates):
+                dues_by_dates.setdefault(own_dates, []).append(due)
 
-    def _get_level(self, addressee: Addressee) -> ReminderLevel:
-        return self._get_debtor(addressee).cycle.get_next_level(len(self._get_reminder_dates(addressee)))
+        phrases = [
+            _("of {dues} in {reminders}", dues=self._format_dues(debtor, dues), reminders=format_reminders_phrase(days))
+            for days, dues in dues_by_dates.items()
+        ]
+        return format_list(phrases)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -137,6 +156,11 @@ class FormalNoticeLetters(ReminderLetters):
 
     days_to_pay: int
     article: str
+
+    def list_reminded_ids(self, addressee: Addressee) -> list[int]:
+        """List the dues for which the notice threatens. It only asks for the others, whose reminders go on."""
+        debtor = self.debtors[addressee.party_id]
+        return [debt.id for debt in debtor.cycle.list_most_reminded(debtor.late_debts)]
 
     def format_variant_name(self, addressee: Addressee) -> str:
         return ""

@@ -27,7 +27,7 @@ from secretariat.features.dues.rules.reminder_schedule import (
     ReminderHold,
     ReminderHoldReason,
     ReminderLevel,
-    list_reminder_dates,
+    list_letter_dates,
 )
 from secretariat.features.ledger.models import (
     Payment,
@@ -112,8 +112,7 @@ def _build_debt_row(
     late = replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
     dated_debtor = late if late.dues else debtor  # the dates are those of the overdue dues, if there are any
     since = dated_debtor.since
-    reminded = list_reminder_dates(debtor.reminder_history, dated_debtor.late_after)
-    level = debtor.cycle.get_next_level(len(reminded))
+    level = debtor.cycle.choose_level(dated_debtor.late_debts)
 
     is_notice = level is ReminderLevel.NOTICE
     hold = late.find_hold(on, is_notice=is_notice) if late.dues else None
@@ -138,7 +137,8 @@ def _build_debt_row(
         since=since,
         level=level,
         held=hold,
-        reminded=reminded,
+        reminded=list_letter_dates(dated_debtor.late_debts),
+        last_level=dated_debtor.last_level,
         next_on=next_on,
         phone=reader.facts[_PHONE_INDEX] if reader.facts else "",
         bounced_on=debtor.bounce.on if debtor.bounce else None,

@@ -8,7 +8,7 @@ from decimal import Decimal
 from functools import cache
 from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Select, SQLColumnExpression, case, exists, func, select
+from sqlalchemy import ColumnElement, Select, SQLColumnExpression, Text, case, cast, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
@@ -24,7 +24,7 @@ from secretariat.features.dues.rules.expected_payments import (
     find_next_due_date,
     get_last_day_to_pay,
 )
-from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
+from secretariat.features.dues.rules.reminder_schedule import CALL
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.rules.settlement import (
     DuesOrigin,
@@ -290,7 +290,7 @@ def _build_due_row(
         last_paid_on=due.last_paid_on,
         last_sent_on=last_sent_on,
         awaits_call=due.origin is DuesOrigin.UNCALLED and not last_sent_on,
-        reminded_on=_get_reminder_date(due.reminded_on, due.due_on, due.origin),
+        reminded_on=due.reminded_on,
         promised_on=due.promised_on,
         debited_on=due.debited_on,
         awaited_online_until=due.awaited_online_until,
@@ -373,24 +373,13 @@ def _select_call_sent_on() -> ColumnElement[date | None]:
     )
 
 
-def _get_reminder_date(reminded_on: date | None, due_on: date, origin: DuesOrigin) -> date | None:
-    """Return the date of the last reminder, unless it came too early to concern this due."""
-    if reminded_on is None or reminded_on < due_on:
-        return None
-    if reminded_on == due_on and origin is not DuesOrigin.AUTOMATIC:
-        return None
-    return reminded_on
-
-
 @cache_statement
 def _select_reminded_on() -> ColumnElement[date | None]:
-    """Build the SQL expression for the date of the last reminder or formal notice sent to a due's holder."""
-    return (
-        select(func.max(Message.sent_on))
-        .join(Mailing, Mailing.id == Message.mailing_id)
-        .where(Message.party_id == Due.party_id, Mailing.kind.in_((REMINDER, NOTICE)))
-        .scalar_subquery()
-    )
+    """Build the SQL expression for the date of the last reminder or formal notice that named a due to its holder."""
+    # SQLite and PostgreSQL share no JSON function, so « [4, 12] » is searched as « , 4, 12, ».
+    listed_ids = func.replace(func.replace(Message.receivable_ids, "[", ", "), "]", ",", type_=Text)
+    is_named = listed_ids.contains(", " + cast(Due.id, Text) + ",")
+    return select(func.max(Message.sent_on)).where(Message.party_id == Due.party_id, is_named).scalar_subquery()
 
 
 @cache_statement

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import enum
-from collections.abc import Collection
-from dataclasses import dataclass
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
 from typing import Self
@@ -12,12 +12,13 @@ from typing import Self
 from secretariat.features.dues.rows.dues import DueRow, DuesTotal, OutsiderId
 from secretariat.features.dues.rules.reminder_schedule import (
     REMINDER_GRACE_PERIOD,
+    LateDebt,
     PastReminder,
     ReminderHold,
     ReminderLevel,
     ReminderSchedule,
     find_reminder_hold,
-    list_reminder_dates,
+    list_letter_dates,
 )
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.rows import MemberAddressee
@@ -46,7 +47,7 @@ class Debtor:
     dues: tuple[DueRow, ...]
     cycle: ReminderSchedule
     left_on: date | None = None
-    reminder_history: tuple[PastReminder, ...] = ()
+    reminder_history: Mapping[int, tuple[PastReminder, ...]] = field(default_factory=dict)  # by due id
     at_bank_on: date | None = None
     bounces: tuple[BouncedPayment, ...] = ()
     has_credit: bool = False  # the association holds money that could pay these dues
@@ -89,12 +90,22 @@ class Debtor:
         return min(due.due_on for due in unpaid or self.dues)
 
     @property
-    def late_after(self) -> date:
-        """Return the last date whose reminders do not count: an automatic due can be reminded on its first day."""
-        if not self.is_for_dues:  # a place can be reminded before the event
-            return min(due.called_on for due in self.dues) - timedelta(days=1)
-        is_late_at_once = all(due.is_reminded_at_once and not due.instalments for due in self.dues)
-        return self.since - timedelta(days=1) if is_late_at_once else self.since
+    def late_debts(self) -> list[LateDebt]:
+        """Return the debtor's dues, each with the letters that count for it."""
+        return [build_late_debt(due, self.reminder_history.get(due.id, ())) for due in self.dues]
+
+    @property
+    def last_level(self) -> ReminderLevel | None:
+        """Return the level of the latest letter that was sent for these dues, or None."""
+        debts = self.late_debts
+        if not (sent := list_letter_dates(debts)):
+            return None
+
+        earlier_counts = [len(debt.reminder_dates) - 1 for debt in debts if sent[-1] in debt.reminder_dates]
+        if not earlier_counts:
+            return ReminderLevel.NOTICE
+        last_count = self.cycle.count - 1
+        return self.cycle.get_next_level(max((n for n in earlier_counts if n <= last_count), default=last_count))
 
     def find_hold(self, on: date, *, is_notice: bool) -> ReminderHold | None:
         """Return the reason not to send a reminder or formal notice on a date, or None to send it.
@@ -102,8 +113,7 @@ class Debtor:
         The debtor's dues are assumed to be overdue.
         """
         return find_reminder_hold(
-            self.late_after,
-            self.reminder_history,
+            self.late_debts,
             on,
             self.cycle,
             is_notice=is_notice,
@@ -123,15 +133,32 @@ class Debtor:
 
         Returns None if something other than a waiting period blocks the letter.
         """
-        earliest_days = [self.since + self.cycle.after]
+        debts = self.late_debts
+        earliest_days = [self.since + self.cycle.after, self.cycle.find_start(debts) + self.cycle.after]
         earliest_days += [due.promised_on + timedelta(days=1) for due in self.dues if due.promised_on]
         if self.debited_on:
             earliest_days.append(self.debited_on + REMINDER_GRACE_PERIOD)
-        for sent_on in list_reminder_dates(self.reminder_history, self.late_after):
+        for sent_on in list_letter_dates(debts):
             earliest_days.append(sent_on + self.cycle.every)
 
         day = max(earliest_days)
         return None if self.find_hold(day, is_notice=is_notice) else day
+
+
+def build_late_debt(due: DueRow, letters: Collection[PastReminder]) -> LateDebt:
+    """Pair a debt with those of the letters naming it that asked for what is late now.
+
+    Earlier ones were for an instalment or an amount that has been paid since, or for an invoice that was replaced.
+    """
+    if not due.is_due:  # a place can be reminded before the event
+        late_after = due.called_on - timedelta(days=1)
+    elif due.is_reminded_at_once and not due.instalments:
+        late_after = due.due_on - timedelta(days=1)
+    else:
+        late_after = due.due_on
+
+    counted = tuple(letter for letter in letters if (letter.sent_on or letter.created_on) > late_after)
+    return LateDebt(id=due.id, late_after=late_after, letters=counted)
 
 
 class CollectionStatus(enum.StrEnum):
@@ -161,8 +188,8 @@ class DebtRow:
 
     A debtor's places and sales have their own reminders, so they are in a second row, with an ``OtherDebtsRowId``.
     ``level`` is the level of the next letter, and ``held`` the reason not to send it today. ``reminded`` lists the
-    dates of earlier reminders. ``person`` and ``email`` identify the recipient. ``next_on`` is the date of the next
-    letter, if only a waiting period blocks it.
+    dates of earlier letters, the last of which had ``last_level``. ``person`` and ``email`` identify the recipient.
+    ``next_on`` is the date of the next letter, if only a waiting period blocks it.
     """
 
     id: int
@@ -179,6 +206,7 @@ class DebtRow:
     level: ReminderLevel
     held: ReminderHold | None
     reminded: tuple[date, ...]
+    last_level: ReminderLevel | None = None
     next_on: date | None = None
     phone: str = ""  # of the member
     bounced_on: date | None = None  # date of the latest bounced payment for these dues

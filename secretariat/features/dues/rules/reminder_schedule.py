@@ -50,6 +50,29 @@ class ReminderSchedule:
         """Return the level of the letter that follows ``sent_count`` reminders."""
         return tuple(ReminderLevel)[sent_count] if sent_count < self.count else ReminderLevel.NOTICE
 
+    def choose_level(self, debts: Collection[LateDebt]) -> ReminderLevel:
+        """Return the level of the next letter for a debtor's debts.
+
+        A debt that has had all its reminders leads to a formal notice, once each of the others has had its first.
+        """
+        counts = [len(debt.reminder_dates) for debt in debts if not debt.has_notice]
+        pending = [count for count in counts if count < self.count]
+        if 0 in pending:
+            return self.get_next_level(max(pending))
+        return self.get_next_level(max(counts, default=self.count))
+
+    def list_most_reminded(self, debts: Collection[LateDebt]) -> list[LateDebt]:
+        """List the debts that are nearest to a formal notice: the only ones for which a letter may threaten."""
+        candidates = [debt for debt in debts if not debt.has_notice] or debts
+        highest = min(max(len(debt.reminder_dates) for debt in candidates), self.count)
+        return [debt for debt in candidates if len(debt.reminder_dates) >= highest]
+
+    def find_start(self, debts: Collection[LateDebt]) -> date:
+        """Return the date from which the delay ``after`` runs: that of the oldest debt which the next letter is for."""
+        if self.choose_level(debts) is not ReminderLevel.NOTICE:
+            debts = [debt for debt in debts if not debt.has_notice and len(debt.reminder_dates) < self.count]
+        return min(debt.late_after for debt in debts)
+
 
 class ReminderHoldReason(TextChoices):
     """Reason why a debtor gets no letter today; ``brief`` is the short column text and may contain ``{day}``."""
@@ -121,14 +144,31 @@ class PastReminder:
     is_sent_by_hand: bool = False  # on paper or as a draft, so only the user knows whether it left
 
 
-def list_reminder_dates(history: Collection[PastReminder], since: date) -> tuple[date, ...]:
-    """Return the sorted dates of the reminders sent after the due date ``since``."""
-    return tuple(sorted(letter.sent_on for letter in history if letter.sent_on and letter.sent_on > since))
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LateDebt:
+    """Hold a debt with the letters that named it since ``late_after``, oldest first."""
+
+    id: int
+    late_after: date
+    letters: tuple[PastReminder, ...] = ()
+
+    @property
+    def reminder_dates(self) -> tuple[date, ...]:
+        """Return the sorted dates on which its reminders were sent, without the formal notice."""
+        return tuple(sorted(letter.sent_on for letter in self.letters if letter.sent_on and not letter.is_notice))
+
+    @property
+    def has_notice(self) -> bool:
+        return any(letter.is_notice and letter.sent_on for letter in self.letters)
+
+
+def list_letter_dates(debts: Collection[LateDebt]) -> tuple[date, ...]:
+    """Return the sorted days on which a reminder or a formal notice was sent for any of the debts."""
+    return tuple(sorted({letter.sent_on for debt in debts for letter in debt.letters if letter.sent_on}))
 
 
 def find_reminder_hold(
-    since: date | None,
-    history: Collection[PastReminder],
+    debts: Collection[LateDebt],
     on: date,
     cycle: ReminderSchedule,
     *,
@@ -146,14 +186,13 @@ def find_reminder_hold(
     """Return the first reason not to send a debtor a reminder on a date, or None to send it.
 
     Args:
-        since: Due date of the oldest overdue amount; None if nothing is overdue.
         relative_with_credit: Name of a relative whose credit can pay some of the debt.
         promised_on: Latest promised payment date.
         debited_on: Date of a planned direct debit; a grace period follows because the statement comes later.
         kept_until: Deposit date of the last held cheque, if they cover the whole debt.
         at_bank_on: Date of a bank line that probably pays the debt.
     """
-    if since is None:
+    if not debts:
         return ReminderHold(ReminderHoldReason.NOT_LATE)
     if left_on is not None:
         return ReminderHold(ReminderHoldReason.LEFT, left_on)
@@ -173,32 +212,32 @@ def find_reminder_hold(
         return ReminderHold(ReminderHoldReason.CREDIT)
     if relative_with_credit:
         return ReminderHold(ReminderHoldReason.FAMILY_CREDIT, name=relative_with_credit)
-
-    letters_since = [letter for letter in history if (letter.sent_on or letter.created_on) > since]
-    return _find_schedule_hold(since, letters_since, on, cycle, is_notice)
+    return _find_schedule_hold(debts, on, cycle, is_notice)
 
 
 def _find_schedule_hold(
-    since: date, history: Collection[PastReminder], on: date, cycle: ReminderSchedule, is_notice: bool
+    debts: Collection[LateDebt], on: date, cycle: ReminderSchedule, is_notice: bool
 ) -> ReminderHold | None:
     # A letter that nobody marked as posted proves nothing, but must not stop the reminders for ever.
-    history = [
-        letter
-        for letter in history
-        if letter.sent_on or not letter.is_sent_by_hand or on < letter.created_on + cycle.every
+    unsent = [
+        letter.created_on
+        for debt in debts
+        for letter in debt.letters
+        if letter.sent_on is None and (not letter.is_sent_by_hand or on < letter.created_on + cycle.every)
     ]
-    if any(letter.sent_on is None for letter in history):
-        return ReminderHold(ReminderHoldReason.UNSENT, max(letter.created_on for letter in history))
+    if unsent:
+        return ReminderHold(ReminderHoldReason.UNSENT, max(unsent))
 
-    sent = list_reminder_dates(history, since)
+    sent = list_letter_dates(debts)
+    since = cycle.find_start(debts)
     if sent and on < sent[-1] + REMINDER_GRACE_PERIOD:
         return ReminderHold(ReminderHoldReason.REMINDED, sent[-1])
     if on < since + cycle.after:
         return ReminderHold(ReminderHoldReason.RECENT, since)
-    if any(letter.is_notice for letter in history):
+    if all(debt.has_notice for debt in debts):
         return ReminderHold(ReminderHoldReason.NOTICE_GIVEN, sent[-1])
 
-    is_notice_next = cycle.get_next_level(len(sent)) is ReminderLevel.NOTICE
+    is_notice_next = cycle.choose_level(debts) is ReminderLevel.NOTICE
     if is_notice and not is_notice_next:
         return ReminderHold(ReminderHoldReason.REMINDERS_FIRST)
     if not is_notice and is_notice_next:

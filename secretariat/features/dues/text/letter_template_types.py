@@ -75,6 +75,18 @@ _OVERDUE_FIELDS = OWED_FIELDS | {
         if_so=N_("there were reminders before"),
         if_not=N_("it is the first reminder"),
     ),
+    "partial_reminders": MergeField(
+        label=N_("Earlier reminders for some of the debts"),
+        is_personal=True,
+        if_so=N_("some debts had more reminders than others"),
+        if_not=N_("all the debts had the same reminders"),
+    ),
+    "most_reminded_dues": MergeField(
+        label=N_("Dues concerned by the formal notice"),
+        is_personal=True,
+        if_so=N_("the formal notice concerns only some of the dues"),
+        if_not=N_("the formal notice concerns all the dues"),
+    ),
 }
 
 DUES_TABLE = Placeholder(mark="[cotisations]", label=N_("Dues owed"), origin=N_("one line a year, and the total"))
@@ -200,7 +212,10 @@ PAYMENT_REMINDER = TemplateType(
     name=OTHER_REMINDER,
     label=N_("Reminder (event or sale)"),
     fields=add_common_fields(
-        {key: _OVERDUE_FIELDS[key] for key in ("owed", "received", "due_on", "bounced", "earlier_reminders")}
+        {
+            key: _OVERDUE_FIELDS[key]
+            for key in ("owed", "received", "due_on", "bounced", "earlier_reminders", "partial_reminders")
+        }
         | {"debts": MergeField(label=N_("Places and sales concerned"), is_personal=True)},
         MergeFieldOrigin.DUES,
     ),

@@ -63,9 +63,8 @@ def format_last_letter(row: DebtRow, today: date) -> str:
     """Format a debtor's latest reminder or sent call, such as « Relance 2 · 2 avr. »; empty if none."""
     if row.reminded and not row.is_for_dues:
         return _("Reminder · {day}", day=format_short_day_month(row.reminded[-1], today))
-    if row.reminded:
-        level = tuple(ReminderLevel)[min(len(row.reminded), len(ReminderLevel)) - 1]
-        return f"{format_reminder_level(level)} · {format_short_day_month(row.reminded[-1], today)}"
+    if row.last_level:
+        return f"{format_reminder_level(row.last_level)} · {format_short_day_month(row.reminded[-1], today)}"
     day = _get_last_sent_date(row)
     return _("Request · {day}", day=format_short_day_month(day, today)) if day else ""
 
