@@ -111,6 +111,12 @@ class BankLinesRoute(DuesRoute):
     file: Path | None = None
 
 
+class ImportStatementRoute(BankLinesRoute):
+    """Ask for a bank statement and import it, after switching bank statements on if need be."""
+
+    permission = Permission.MONEY
+
+
 @dataclass(frozen=True)
 class PaymentsRoute(DuesRoute):
     """List all payments; with ``payment_id``, offer to cancel that payment as of today."""

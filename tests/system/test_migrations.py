@@ -32,6 +32,7 @@ FROZEN = {
     "0070_hours_register.py": "5d4c065d75b0bd66",
     "0071_tender_register.py": "591334c626ca61e1",
     "0072_due_rises.py": "d2b2a83b14d068da",
+    "0073_reminded_debts.py": "33d20e24a588ddf3",
 }
 
 

@@ -29,6 +29,7 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.queries.accounts import (
     load_account_balances,
     load_category_rows,
+    load_imported_account_ids,
 )
 from secretariat.features.ledger.queries.conditions import is_booked, select_splits
 from secretariat.features.ledger.queries.entries import load_accounting_basis, load_entries, load_money_held
@@ -72,7 +73,9 @@ def load_book_listing(session: Session, chosen: TransactionFilter, today: date) 
         )
 
     cleared_balance = None
-    account = None if chosen.account_id is None else session.get(Account, chosen.account_id)
+    account = None
+    if chosen.account_id is not None and chosen.account_id not in load_imported_account_ids(session):
+        account = session.get(Account, chosen.account_id)
     if account is not None and account.kind is not AccountKind.CHEQUES:
         cleared_balance = load_cleared_balance(session, account.id)
     return BookListing(lines=lines, cleared_balance=cleared_balance)

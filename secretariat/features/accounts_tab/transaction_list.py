@@ -43,6 +43,7 @@ from secretariat.features.ledger.queries.accounts import (
     load_account_rows,
     load_category_rows,
     load_default_account_id,
+    load_imported_account_ids,
 )
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.recording import record_typed_transaction
@@ -79,6 +80,7 @@ class TransactionListService(BaseService):
                 owed=(*load_receivable_rows(session, ReceivableFilter()), *iter_vat_rows(session, self._today(unit))),
                 first_on=session.scalar(select(func.min(Transaction.booked_on))),
                 cleared_balance=load_cleared_balance(session, load_default_account_id(session)),
+                imported_account_ids=frozenset(load_imported_account_ids(session)),
             )
 
     def propose_opening_date(self) -> date:

@@ -55,6 +55,7 @@ class BookOverview:
     first_on: date | None
     financial_years: FinancialYears
     cleared_balance: Decimal = ZERO  # of the main bank account
+    imported_account_ids: frozenset[int] = frozenset()  # their statements replace the ticks
 
     def find_account(self, kind: AccountKind) -> AccountRow | None:
         """Return the oldest open account of a kind."""

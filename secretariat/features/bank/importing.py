@@ -271,6 +271,7 @@ class StatementImporter:
                     closing=from_optional_cents(section.closing),
                     closing_on=section.closing_on,
                     unread_count=section.unread_count,
+                    had_opening_balance=self._accounts[index].opened_on is not None,
                 )
             )
         return self._statements[index]

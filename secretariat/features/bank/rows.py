@@ -42,6 +42,7 @@ class StatementRow:
     closing: Decimal | None
     closing_on: date | None
     unread_count: int | None
+    had_opening_balance: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import BigInteger, ForeignKey, Index, Text, UniqueConstraint
+from sqlalchemy import BigInteger, ForeignKey, Index, Text, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -31,7 +31,7 @@ class BankStatement(Record):
     ``layout`` identifies the file's format or headers. ``shared`` describes the lines already imported from earlier
     files: ``runs`` lists their ``(first, last)`` id ranges, and ``prints`` holds this file's fingerprints of those with
     a different text. ``digest`` identifies the stored file; it is None if the file was too large or came from a
-    website.
+    website. ``had_opening_balance`` means that the account did not get its opening balance from this statement.
     """
 
     __tablename__ = "bank_statement"
@@ -49,6 +49,7 @@ class BankStatement(Record):
     unread_count: Mapped[int | None] = mapped_column(default=None)
     shared: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     digest: Mapped[str | None] = mapped_column(default=None)
+    had_opening_balance: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class BankLine(Record):

@@ -70,6 +70,7 @@ from secretariat.features.ledger.queries.accounts import (
     load_account_rows,
     load_category_id,
     load_category_rows,
+    load_imported_account_ids,
 )
 from secretariat.features.ledger.queries.consistency import count_unbalanced_transactions
 from secretariat.features.ledger.queries.entries import load_accounting_basis
@@ -221,6 +222,7 @@ class LedgerService(BaseService):
         """
         with self._store.write(N_("Ticked on the statement") if is_cleared else N_("Tick removed")) as unit:
             at_bank = set(unit.session.scalars(select(Account.id).where(Account.kind.in_(STATEMENT_ACCOUNT_KINDS))))
+            imported_ids = load_imported_account_ids(unit.session)
             for transaction_id in transaction_ids:
                 transaction = unit.get(Transaction, transaction_id)
                 side_ids = at_bank if account_id is None else {account_id}
@@ -233,6 +235,8 @@ class LedgerService(BaseService):
                     query = select(Split).where(Split.transaction_id == transaction.id, Split.account_id.in_(side_ids))
                     transfers = unit.session.scalars(query).all()
                 for side in transfers or (transaction,):
+                    if side.account_id in imported_ids:
+                        raise UserError(N_("The statements of this account are imported. Match their lines in “Bank”."))
                     side.is_cleared = is_cleared
 
     def attach_receipt(self, record_id: int, receipt: ReceiptFile, *, is_receivable: bool = False) -> None:

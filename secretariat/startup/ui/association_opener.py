@@ -465,6 +465,20 @@ class AssociationOpener(QObject):
 
         act(window.context, lambda _progress: load_association_summary(app), on_done=on_done, owner=self)
 
+    def switch_feature_on(self, name: str, then: Callable[[], object]) -> None:
+        """Switch an optional feature on, and call ``then`` once the window has its pages."""
+        app = self._window.context.opened
+
+        def switch_on(_progress: object) -> OpenedAssociation:
+            app.association.set_feature_enabled(name, True)
+            return load_association_summary(app)
+
+        def on_done(opened: OpenedAssociation) -> None:
+            self._window.show_summary(opened)
+            then()
+
+        act(self._window.context, switch_on, on_done=on_done, owner=self)
+
     def rebuild_pages(self, app: Application, page_key: str) -> None:
         """Rebuild the pages of an open association, after a change of language."""
         window = self._window

@@ -304,6 +304,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         from secretariat.core.routes import (
             DeleteDemonstrationRoute,
             HelpRoute,
+            ImportStatementRoute,
             OtherDemonstrationRoute,
             PreviousPageRoute,
             ReopenFileRoute,
@@ -327,6 +328,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
                     self._close_settings()
             case OtherDemonstrationRoute():
                 self.opening.switch_demonstration()
+            case ImportStatementRoute() if "bank" not in self.context.features:
+                self.opening.switch_feature_on("bank", then=lambda: self.go_to(route))
             case WindowRoute():
                 self._open_dialog(route)
             case _:

@@ -207,7 +207,6 @@ def test_a_recurring_text_is_proposed_after_one_match_and_certain_after_two_unle
         PastMatch(
             build_line(f"PRLV SCI LOYER {name} 2027", -820, day=date(2027, month, 5)),
             counterpart=CATEGORIES[CategoryKey.RENT],
-            label="Loyer",
         )
         for month, name in ((3, "MARS"), (4, "AVRIL"))
     ]
@@ -217,7 +216,7 @@ def test_a_recurring_text_is_proposed_after_one_match_and_certain_after_two_unle
         for history in (before[1:], before)
     )
     assert not once.is_certain
-    assert once.shares[0].label == "Loyer"
+    assert once.shares[0].category_key is CategoryKey.RENT
     assert twice.is_certain
     assert format_match_proof(twice) == "Même opération qu’en avril"
     assert not get_best_proposal(build_line("PRLV SCI LOYER MAI 2027", -8200), past_matches=before).is_certain

@@ -8,6 +8,7 @@ from decimal import Decimal
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.errors import UserError
 from secretariat.core.questions import answering
 from secretariat.features.accounts_tab.report_service import FinancialReportService
 from secretariat.features.bank.commands import MatchLine
@@ -159,3 +160,96 @@ def test_days_around_a_statement_are_reported_missing_only_if_money_may_have_mov
     assert list_missing_days(1000) == []
     record(app, "-75", CategoryKey.RENT, april.last_on)
     assert list_missing_days(900) == [(1, 27), (29, 30)]
+
+
+def type_opening_balance(app: Application, day: date, amount: int) -> None:
+    bank = app.ledger.accounts()[0]
+    app.ledger.save_account(
+        SaveAccount(
+            id=bank.id,
+            version=bank.version,
+            name=bank.name,
+            kind=bank.kind,
+            opened_on=day,
+            opening_balance=Decimal(amount),
+        )
+    )
+
+
+def import_period(app: Application, balance: str, balance_on: str, *lines: str) -> None:
+    """Import a statement that gives only its balance on the day of the download, and categorise its lines."""
+    text = "\n".join((f"Solde au {balance_on} : {balance} EUR", "", "Date;Libellé;Débit;Crédit", *lines, ""))
+    take(app, text, account_id=app.ledger.accounts()[0].id)
+    for row in app.service(BankService).unmatched_lines():
+        class_line(app, row, CategoryKey.BANK_FEES)
+
+
+def list_missing_statements(app: Application, span: AccountingPeriod) -> list[AccountingPeriod | None]:
+    with app.store.read() as unit:
+        issues = find_bank_issues(unit.session, span, app.today)
+    return [issue.days for issue in issues if issue.lack is ClosingIssueKind.STATEMENT]
+
+
+@pytest.mark.parametrize(("is_opening_typed", "tone"), [(True, "ok"), (False, "")])
+def test_a_first_statement_is_green_if_it_agrees_with_a_typed_opening_balance(
+    app: Application, is_opening_typed: bool, tone: str
+) -> None:
+    if is_opening_typed:
+        type_opening_balance(app, date(2027, 4, 2), 1000)
+    import_period(app, "980,00", "20/04/2027", "02/04/2027;FRAIS;10,00;", "20/04/2027;FRAIS;10,00;")
+    assert describe_balance_check(app.service(BankService).detail().accounts[0])[0] == tone
+
+
+def test_removing_a_statement_keeps_a_typed_opening_balance_that_it_confirmed(app: Application) -> None:
+    type_opening_balance(app, date(2027, 4, 2), 1000)
+    take(app, f"{HEADERS}02/04/2027;FRAIS;10,00;;990,00\n")
+    bank = app.service(BankService)
+    bank.remove_statement(bank.detail().accounts[0].statements[0].id)
+    assert app.ledger.accounts()[0].balance == 1000
+
+
+@pytest.mark.parametrize(("balance", "is_missing"), [("990,00", False), ("900,00", True)])
+def test_quiet_months_around_one_statement_are_not_missing_if_its_balance_agrees(
+    app: Application, balance: str, is_missing: bool
+) -> None:
+    type_opening_balance(app, date(2027, 1, 1), 1000)
+    import_period(app, balance, "05/05/2027", "15/02/2027;FRAIS;10,00;")
+    assert bool(list_missing_statements(app, AccountingPeriod(date(2027, 1, 1), date(2027, 4, 30)))) is is_missing
+
+
+@pytest.mark.parametrize(("balance", "is_missing"), [("980,00", False), ("900,00", True)])
+def test_quiet_months_between_two_statements_are_not_missing_if_their_balances_agree(
+    app: Application, balance: str, is_missing: bool
+) -> None:
+    import_period(app, "990,00", "18/01/2027", "15/01/2027;FRAIS;10,00;")
+    import_period(app, balance, "05/05/2027", "20/04/2027;FRAIS;10,00;")
+    assert bool(list_missing_statements(app, AccountingPeriod(date(2027, 2, 1), date(2027, 3, 31)))) is is_missing
+
+
+def test_a_similar_line_gives_its_category_but_not_its_label(app: Application) -> None:
+    (first,) = import_bank_lines(app, "15/01/2027;VIR GABRIEL SOREL DIRECTION T1;1440,00;")
+    class_line(app, first, CategoryKey.OTHER_EXPENSES, "Chef de choeur T1")
+    (second,) = import_bank_lines(app, "15/04/2027;VIR GABRIEL SOREL DIRECTION T2;1440,00;")
+
+    (share,) = second.proposals[0].shares
+    assert (share.category_key, share.label) == (CategoryKey.OTHER_EXPENSES, "")
+
+
+def test_an_account_whose_statements_are_imported_is_no_longer_ticked_by_hand(app: Application) -> None:
+    app.association.set_feature_enabled("bank", True)
+    rent_id = record(app, "-75", CategoryKey.RENT, MAY)
+    import_bank_lines(app, "20/05/2027;FRAIS;10,00;")
+    with pytest.raises(UserError, match="Banque"):
+        app.ledger.set_cleared([rent_id], True)
+
+    app.association.set_feature_enabled("bank", False)
+    app.ledger.set_cleared([rent_id], True)
+
+
+def test_a_former_tick_does_not_hide_a_transaction_that_the_statement_lacks(app: Application) -> None:
+    rent_id = record(app, "-75", CategoryKey.RENT, date(2027, 4, 5))
+    app.ledger.set_cleared([rent_id], True)
+    import_period(app, "980,00", "20/04/2027", "02/04/2027;FRAIS;10,00;", "20/04/2027;FRAIS;10,00;")
+
+    reconciliation = app.service(BankService).detail().accounts[0].reconciliation
+    assert [item.id for item in reconciliation.overdue] == [rent_id]

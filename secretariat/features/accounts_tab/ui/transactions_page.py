@@ -15,7 +15,7 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import EUR
 from secretariat.core.roles import Permission
-from secretariat.core.routes import Route
+from secretariat.core.routes import ImportStatementRoute, Route
 from secretariat.features.accounts_tab.transaction_list import TransactionListService
 from secretariat.features.accounts_tab.transaction_routes import (
     AccountListRoute,
@@ -150,8 +150,11 @@ class TransactionsPage(Page):
         self.balances = QWidget()
         self._balances_layout = FlowLayout(self.balances, 8)
         self.cleared_balance = label("", "strong")
+        self.import_button = self._build_button(
+            _("Import a statement"), partial(self.context.go_to, ImportStatementRoute()), icon="upload"
+        )
         self._list_buttons = {
-            "transactions": [self.transfer_button],
+            "transactions": [self.import_button, self.transfer_button],
             "receivables": [
                 self._build_button(_("Amount to receive"), lambda: self.receivables.start(CategoryKind.INCOME)),
                 self._build_button(_("Amount to pay"), lambda: self.receivables.start(CategoryKind.EXPENSE)),
@@ -202,7 +205,8 @@ class TransactionsPage(Page):
         self._show_balances()
         if (bank := book.find_account(AccountKind.BANK)) is not None:
             amount = format_money(book.cleared_balance, book.currency)
-            self.cleared_balance.setText(_("Cleared balance ({account}): {amount}", account=bank.name, amount=amount))
+            text = _("Cleared balance ({account}): {amount}", account=bank.name, amount=amount)
+            self.cleared_balance.setText("" if bank.id in book.imported_account_ids else text)
 
         for shown in self._built_lists:
             shown.show_book()

@@ -66,7 +66,14 @@ def _find_gaps(
     """Return the days missing before, between and after one account's statements; they may exceed the period."""
     gaps = []
     first = statements[0]
-    covered_from = _find_first_covered_date(session, first)
+    account = session.get_one(Account, first.account_id)
+    # From an opening balance that leads to the bank's last one, days without lines had no transactions.
+    reconciliation = load_reconciliations(session).get(account.id)
+    is_proven = reconciliation is not None and reconciliation.has_two_balances and reconciliation.difference == 0
+
+    covered_from = first.first_on
+    if account.opened_on and (is_proven or find_opening_balance(first) == (first.first_on, account.opening_balance)):
+        covered_from = min(account.opened_on, first.first_on)
     if covered_from - span.first_on > _QUIET_DAYS:
         gaps.append(AccountingPeriod(span.first_on, covered_from - DAY))
 
@@ -79,21 +86,13 @@ def _find_gaps(
         statement.closing_on or statement.last_on for statement in statements if statement.closing is not None
     )
     # Two balances prove that nothing moved until the later one.
-    if balance_dates and balance_dates[0] <= reached and not findings:
+    if balance_dates and (is_proven or balance_dates[0] <= reached) and not findings:
         reached = max(reached, balance_dates[-1])
 
     is_expected = span.last_on < today or today - reached > _STATEMENT_DELAY
     if is_expected and reached < span.last_on and not _is_quiet_end(session, first.account_id, reached, span):
         gaps.append(AccountingPeriod(reached + DAY, today))
     return gaps
-
-
-def _find_first_covered_date(session: Session, first: StatementRow) -> date:
-    """Return the date of an account's opening balance if its first statement starts from it, else the statement's."""
-    account = session.get_one(Account, first.account_id)
-    if account.opened_on and find_opening_balance(first) == (first.first_on, account.opening_balance):
-        return min(account.opened_on, first.first_on)
-    return first.first_on
 
 
 def _is_quiet_end(session: Session, account_id: int, reached: date, span: AccountingPeriod) -> bool:

@@ -481,12 +481,11 @@ def _iter_past_matches(
     for *line, payer_id in session.execute(paid.where(party_id.is_not(None), BankLine.amount > ZERO)):
         yield PastMatch(BankMovement(*line), (payer_id,))
 
-    classed = matched.add_columns(Split.category_id, Split.account_id, Transaction.description)
+    classed = matched.add_columns(Split.category_id, Split.account_id)
     classed = classed.where(
         Split.amount == BankLine.amount, Split.receivable_id.is_(None), Transaction.kind.in_(_CLASSED_KINDS)
     )
-    for *line, category_id, account_id, label in session.execute(classed):
-        movement = BankMovement(*line)
+    for *line, category_id, account_id in session.execute(classed):
         counterpart = categories.get(category_id) or accounts.get(account_id)
         if counterpart and counterpart.account_kind is not AccountKind.CHEQUES:
-            yield PastMatch(movement, (), counterpart, "" if label == movement.text else label)
+            yield PastMatch(BankMovement(*line), (), counterpart)

@@ -12,10 +12,10 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date
+from secretariat.features.bank.opening_balances import has_given_opening_balance
 from secretariat.features.bank.queries.conditions import build_unmatched_filter
 from secretariat.features.bank.queries.statements import load_bank_statements
 from secretariat.features.bank.rows import BankReconciliation, OutstandingItem, StatementRow
-from secretariat.features.bank.rules.statement_checks import find_opening_balance
 from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
 from secretariat.features.ledger.models import Account, Split, Transaction
 from secretariat.features.ledger.queries.accounts import is_in_own_currency, load_account_balances
@@ -84,7 +84,9 @@ def _reconcile(session: Session, account: Account, until: date) -> BankReconcili
     waiting = session.execute(lines.with_only_columns(BankLine.booked_on, BankLine.amount)).all()
     waiting_amounts = Counter(amount for _day, amount in waiting)
 
-    items = _sort_open_items(_load_open_items(session, account.id, on), on, first_on=first_on, opened_on=opened_on)
+    items = _sort_open_items(
+        _load_open_items(session, account.id, on, first_on), on, first_on=first_on, opened_on=opened_on
+    )
 
     reconciliation = BankReconciliation(
         account=account.display_name,
@@ -147,8 +149,7 @@ def _load_bank_balance(session: Session, account_id: int, stated: Mapping[date, 
 
 def _has_stated_opening(account: Account, statements: Sequence[StatementRow]) -> bool:
     """Return whether the bank or the user gave an opening balance, instead of its being worked out backwards."""
-    opening = (account.opened_on, account.opening_balance)
-    is_typed = all(find_opening_balance(statement) != opening for statement in statements)
+    is_typed = not any(has_given_opening_balance(statement, account) for statement in statements)
     return is_typed or any(statement.opening is not None for statement in statements)
 
 
@@ -166,10 +167,13 @@ def _iter_overdue(
             yield item
 
 
-def _load_open_items(session: Session, account_id: int, on: date) -> list[tuple[OutstandingItem, date | None]]:
+def _load_open_items(
+    session: Session, account_id: int, on: date, first_on: date
+) -> list[tuple[OutstandingItem, date | None]]:
     """Load the unticked movements, and those whose ledger date and bank date are on opposite sides of ``on``.
 
-    Each comes with the bank's date, or None, and the oldest is first.
+    Each comes with the bank's date, or None, and the oldest is first. A tick set by hand counts only before
+    ``first_on``, where the statements start.
     """
     seen = (
         select(BankMatch.transaction_id, func.min(BankLine.booked_on).label("day"))
@@ -194,7 +198,7 @@ def _load_open_items(session: Session, account_id: int, on: date) -> list[tuple[
 
     items: list[tuple[OutstandingItem, date | None]] = []
     for query, is_cleared in ((direct, Transaction.is_cleared), (transfers, Split.is_cleared)):
-        is_unseen = seen.c.day.is_(None) & ~is_cleared
+        is_unseen = seen.c.day.is_(None) & (~is_cleared | (Transaction.booked_on >= first_on))
         for transaction, name, seen_on, amount in session.execute(query.where(is_unseen | is_early | is_late)):
             item = OutstandingItem(
                 id=transaction.id,

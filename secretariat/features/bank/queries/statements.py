@@ -76,6 +76,7 @@ def load_bank_statements(session: Session, account_id: int) -> tuple[StatementRo
             closing=statement.closing,
             closing_on=statement.closing_on,
             unread_count=statement.unread_count,
+            had_opening_balance=statement.had_opening_balance,
         )
         for statement in records
     )

@@ -276,10 +276,10 @@ class _Matcher:
         return BankMatchProposal((share,), score, (*payer_clues, clue))
 
     def _build_income(
-        self, amount: Decimal, counterpart: Counterpart, candidates: Sequence[MemberCandidate], label: str = ""
+        self, amount: Decimal, counterpart: Counterpart, candidates: Sequence[MemberCandidate]
     ) -> BankLineShare:
         """Build a classed share; an income is put under its payer, if the line identifies exactly one."""
-        share = build_category_share(amount, counterpart, label)
+        share = build_category_share(amount, counterpart)
         payers = [candidate for candidate in candidates if candidate.is_payer and candidate.is_in_directory]
         payers = [payer for payer in payers if not payer.guardian]
         payers = [payer for payer in payers if payer.name_match] or payers
@@ -332,7 +332,7 @@ class _Matcher:
         may_vary = DIRECT_DEBIT_PATTERN.search(parsed.folded) or last.counterpart.key is CategoryKey.BANK_FEES
         leeway = abs(amount) / 4 if may_vary else 0
         is_habit = (
-            len({(match.counterpart, match.label) for match in past_matches}) == 1
+            len({match.counterpart for match in past_matches}) == 1
             and len({match.line.booked_on.replace(day=1) for match in past_matches}) > 1
             and any(abs(amount - match.line.amount) <= leeway for match in past_matches)
             and not is_from_member
@@ -344,7 +344,7 @@ class _Matcher:
             N_("an identical line was given this category on {day}"),
             {"day": last.line.booked_on},
         )
-        share = self._build_income(amount, last.counterpart, candidates, last.label)
+        share = self._build_income(amount, last.counterpart, candidates)
         score = HINT_SCORE if is_from_member else GOOD_SCORE
         yield BankMatchProposal((share,), score, (clue,), MatchProof.HABIT if is_habit else None)
 

@@ -220,7 +220,6 @@ class PastMatch(NamedTuple):
     line: BankMovement
     party_ids: tuple[int, ...] = ()
     counterpart: Counterpart | None = None
-    label: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -85,7 +85,7 @@ class MemberCandidate:
         if (match := self.name_match) is not None:
             message = _NAME_MESSAGES[match.score]
             clues.append(Clue(ClueTopic.NAME, "for" if match.is_sure else "open", message, {"name": match.name}))
-        return tuple(clues) or (Clue(ClueTopic.PAYER, "against", N_("has never paid for this member")),)
+        return tuple(clues) or (Clue(ClueTopic.PAYER, "against", N_("the description does not give this name")),)
 
 
 class _Candidates(dict[int, MemberCandidate]):

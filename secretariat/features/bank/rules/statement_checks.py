@@ -66,8 +66,7 @@ def find_statement_gaps(
 
     ``sums`` holds the total of the account's lines by date.
     """
-    period_findings = list(_find_period_gaps(statements, sums))
-    yield from period_findings
+    findings = list(_find_period_gaps(statements, sums))
 
     # Two balances that are not both at the end of their period are compared through the lines between them.
     balances = sorted(
@@ -77,19 +76,35 @@ def find_statement_gaps(
         for statement in statements
         if statement.closing is not None
     )
+    mismatches = []
     for earlier, later in pairwise(balances):
-        is_reported = any(earlier.on <= found.last_on and found.first_on <= later.on for found in period_findings)
-        if is_reported or (earlier.is_period_end and later.is_period_end):
+        if earlier.is_period_end and later.is_period_end:
             continue
 
         moved = sum(amount for day, amount in sums.items() if earlier.on < day <= later.on)
         difference = later.amount - earlier.amount - moved
+        if not difference:
+            findings = [found for found in findings if not _is_quiet_time(found, earlier.on, later.on)]
 
         # A balance taken on the download date may lack that day's transactions.
         first_day_total = sums.get(earlier.on, 0)
         last_day_total = sums.get(later.on, 0)
-        if difference not in (0, first_day_total, -last_day_total, first_day_total - last_day_total):
-            yield _build_gap(later.on, later.on, difference)
+        is_reported = any(earlier.on <= found.last_on and found.first_on <= later.on for found in findings)
+        if not is_reported and difference not in (
+            0,
+            first_day_total,
+            -last_day_total,
+            first_day_total - last_day_total,
+        ):
+            mismatches.append(_build_gap(later.on, later.on, difference))
+
+    yield from findings
+    yield from mismatches
+
+
+def _is_quiet_time(finding: StatementFinding, first_on: date, last_on: date) -> bool:
+    """Return whether a finding is only a long time without lines, which the agreeing balances of two dates span."""
+    return finding.amount is None and first_on - finding.first_on <= _MAX_INACTIVITY and finding.last_on <= last_on
 
 
 def _find_period_gaps(

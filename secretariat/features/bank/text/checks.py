@@ -102,7 +102,7 @@ def _describe_reconciliation(reconciliation: BankReconciliation, currency: str) 
             day=format_short_date(reconciliation.on),
             amount=format_bank_amount(abs(difference), currency),
         )
-        advice = _("Check the opening balance, the ignored lines and the transactions ticked by hand.")
+        advice = _("Check the opening balance and the ignored lines.")
         if reconciliation.postdated:
             advice = _(
                 "The line of {day} is counted at a later date. Unlock its period, or unmatch it and match it again.",

@@ -271,8 +271,9 @@ class LineMatchPane(Panel):
             message = _("This line has no sure match. Choose a suggestion, a member or a category.")
             if self.proposals and self.proposals[0].lacks_payments:
                 message = _(
-                    "The HelloAsso account holds less than this payout. Import your HelloAsso list, or choose the "
-                    "transfer below if you typed these payments or will import them later."
+                    "Some payments of this payout are missing. Export the list of payments from HelloAsso, not the "
+                    "list of members, and import it here. If you typed them, or will import them later, choose the "
+                    "transfer below."
                 )
             cards.insert(0, ResultStrip("warn", message))
 

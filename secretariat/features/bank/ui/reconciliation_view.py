@@ -13,7 +13,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
-from secretariat.core.routes import BankLinesRoute, MembersImportRoute, Route
+from secretariat.core.routes import BankLinesRoute, ImportStatementRoute, MembersImportRoute, Route
 from secretariat.core.text_normalization import normalize
 from secretariat.core.tones import OptionalTone
 from secretariat.features.bank.commands import MatchLine
@@ -502,8 +502,10 @@ class BankView(Page):
         self.take_focus()
 
     def go_to(self, route: Route) -> None:
-        """Import the statement that the route carries, if any."""
-        if isinstance(route, BankLinesRoute) and route.file is not None:
+        """Import the statement that the route carries or asks for, if any."""
+        if isinstance(route, ImportStatementRoute):
+            self.import_panel.choose_file()
+        elif isinstance(route, BankLinesRoute) and route.file is not None:
             self.import_panel.import_file(route.file)
 
     def get_import_handler(self) -> Callable[[], object]:

@@ -716,3 +716,24 @@ def test_an_income_in_the_category_of_dues_pays_them_when_saved_unchanged(book: 
 
     assert book.window.context.choose.call_args.args[1].proposed == "Enregistrer la cotisation"
     assert book.app.dues.payments(ids=[income_id])[0].allocated_to
+
+
+def test_importing_a_statement_switches_the_bank_on_and_ends_the_ticks_of_its_account(
+    book: BookDriver, tmp_path: Path
+) -> None:
+    window = book.window
+    add_rent(book, 600)
+    file = tmp_path / "releve.csv"
+    file.write_text(f"Date;Libellé;Débit;Crédit\n{TODAY};FRAIS;3,00;\n", encoding="utf-8")
+    window.context.ask_open = lambda *_given: file
+    assert "bank" not in window.context.features
+
+    book.user.click(book.page.import_button)
+    book.user.wait(500)
+    assert window.page_key == "bank"
+    assert window.current_page().detail.waiting_count == 1
+
+    show_book(window, TransactionsRoute(TransactionFilter(account_id=1)))
+    page = window.current_page()
+    assert [page.transactions.is_ticked(row) for row in page.transactions.rows] == [True]  # it has no box
+    assert not page.cleared_balance.text()
