@@ -36,7 +36,8 @@ def ask_consent_on_terminal(question: ActionQuestion) -> bool:
         return ask_on_terminal(question)
 
     echo_error(f"{question.title}\n{question.text}")
-    raise UserError(N_("The command was not run. To agree, start it with “secretariat --yes”."))
+    message = N_("The command was not run. To choose “{answer}”, start it with “secretariat --yes”.")
+    raise UserError(message, answer=question.proposed)
 
 
 def ask_on_terminal(question: ActionQuestion) -> bool:

@@ -17,8 +17,8 @@ class ActionQuestion:
     """Hold a question and the labels of its two answers, all translated.
 
     With ``highlights_alternative``, the window puts the alternative forward: it is the likelier answer, but must not
-    be taken unless somebody chooses it. With ``needs_consent``, the proposed answer cannot be undone, so the command
-    line asks too.
+    be taken unless somebody chooses it. With ``needs_consent``, the proposed answer cannot be undone or may give wrong
+    accounts, so the command line asks too.
     """
 
     title: str

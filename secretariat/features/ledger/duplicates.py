@@ -152,7 +152,7 @@ def build_duplicate_error(unit: WriteUnit, duplicate: Duplicate) -> DuplicatePay
             "A cheque of {amount} from {name}, received on {date}, is already recorded and is still to be deposited: "
             "payment {number}."
         )
-    elif duplicate.reason is DuplicateReason.INCOME_FOR_DEBT:
+    elif duplicate.reason is DuplicateReason.INCOME_FOR_DUES:
         message = N_(
             "An income of {amount} is already recorded on {date}, but pays nothing that is owed. If it is the same "
             "money, open it in Accounts › Transactions and save it again: you will be offered to pay with it."

@@ -11,5 +11,5 @@ if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
 
 
-INCOME_CORRECTED: Hook[Callable[[WriteUnit, int], None]] = Hook()
-"""React to the user's correction of the income with this id, in the same action. It may become a ``Payment``."""
+INCOME_SAVED: Hook[Callable[[WriteUnit, int], None]] = Hook()
+"""React in the same action to an income, by id, that a user entered or corrected. It may become a ``Payment``."""

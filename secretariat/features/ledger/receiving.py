@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Collection, Mapping, Sequence
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from sqlalchemy import select
 
@@ -12,14 +12,13 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.ledger.commands import SplitDraft, clean_cheque_number
 from secretariat.features.ledger.duplicates import NewMoney, check_new_cheques, check_not_duplicate
+from secretariat.features.ledger.hookspecs import INCOME_SAVED
 from secretariat.features.ledger.models import Account, Credit, Payment, Split, Transaction
 from secretariat.features.ledger.mutations import add_account, build_credit_values, replace_splits, take_payment_number
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod, TransactionKind
 from secretariat.features.ledger.rules.numbering import format_payment_series, format_serial_number
-
-T = TypeVar("T", bound=Transaction)
 
 
 class MoneySource(enum.Enum):
@@ -43,26 +42,29 @@ class IncomingMoney(NamedTuple):
 
 def receive_money(
     unit: WriteUnit,
-    money: T,
+    money: Transaction,
     splits: Collection[SplitDraft],
     *,
     source: MoneySource = MoneySource.FORM,
     is_another: bool = False,
     is_online: bool = False,
-) -> T:
+) -> Transaction:
     """Save money received, new or corrected, with its splits. A ``Payment`` gets a number if it has none.
 
     A cheque in hand is held if ``deposit_from`` is later than ``paid_on``. Other money goes to ``account_id``, by
     default the online account if it was paid online, or else the account of its method.
 
+    The user may choose to pay a debt with a new income, which is then returned as another object, a ``Payment``.
+
     Raises ``DuplicateChequeError``, or ``DuplicatePaymentError`` for money that may be recorded already, unless
     it ``is_another``.
     """
+    is_new = money.id is None
     with unit.session.no_autoflush:
         if isinstance(money, Payment) and not money.number:
             # Taking a number blocks while another workstation records the same cheque.
             money.number = take_payment_number(unit, load_today(unit))
-        if money.id is None:
+        if is_new:
             name_payer(unit, money, money.payer_name or "")
 
         values = Transaction.column_values(money)
@@ -73,7 +75,17 @@ def receive_money(
         check_not_duplicate(unit, NewMoney(money, splits), is_on_statement=is_on_statement, is_another=is_another)
 
     replace_splits(unit, unit.add(money), splits)
+    if is_new and any(split.category_id for split in splits):
+        return offer_income_to_debts(unit, money)
     return money
+
+
+def offer_income_to_debts(unit: WriteUnit, income: Transaction) -> Transaction:
+    """Let the user pay with a saved income what its payer owes, and return it, perhaps as a ``Payment``."""
+    income_id = income.id
+    for react in INCOME_SAVED.all():
+        react(unit, income_id)
+    return unit.get(Transaction, income_id)
 
 
 def receive_money_in_bulk(unit: WriteUnit, entries: Sequence[IncomingMoney]) -> list[int]:

@@ -31,7 +31,6 @@ from secretariat.features.ledger.commands import (
 )
 from secretariat.features.ledger.duplicates import NewMoney, check_new_cheques, check_not_duplicate
 from secretariat.features.ledger.field_checks import check_book_date, check_field_amount
-from secretariat.features.ledger.hookspecs import INCOME_CORRECTED
 from secretariat.features.ledger.models import (
     Account,
     ClaimWaiver,
@@ -52,7 +51,7 @@ from secretariat.features.ledger.queries.accounts import (
 )
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
-from secretariat.features.ledger.receiving import convert_to_payment, name_payer, receive_money
+from secretariat.features.ledger.receiving import convert_to_payment, name_payer, offer_income_to_debts, receive_money
 from secretariat.features.ledger.refunds import check_expense_refund, refund_income
 from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rows.book import SplitRow, TransactionFilter, TransactionRow
@@ -88,9 +87,7 @@ def record_typed_transaction(unit: WriteUnit, command: SaveTransaction) -> Trans
     if command.id is None or command.amount < 0:
         return transaction
 
-    for react in INCOME_CORRECTED.all():
-        react(unit, command.id)
-    return unit.get(Transaction, command.id)  # it may have become a payment, which is another object
+    return offer_income_to_debts(unit, transaction)
 
 
 def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction:
@@ -132,7 +129,8 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     is_received = command.amount > 0 and not all(split.account_id for split in command.splits)
     if (is_received or isinstance(transaction, Payment)) and not placement.is_same_cheque:
         transaction.deposit_from = None
-        receive_money(unit, transaction, command.splits, is_another=command.is_another or is_correction)
+        is_another = command.is_another or is_correction
+        transaction = receive_money(unit, transaction, command.splits, is_another=is_another)
     else:
         if not is_correction:
             check_not_duplicate(unit, NewMoney(transaction, command.splits), is_another=command.is_another)

@@ -82,7 +82,10 @@ def build_parser(command_name: str = "") -> argparse.ArgumentParser:
         "--user", dest="present_user", metavar=_("NAME"), default="", help=_("work as this user, for this command only")
     )
     parser.add_argument(
-        "--yes", dest="consents", action="store_true", help=_("agree to the credit notes that the command issues")
+        "--yes",
+        dest="consents",
+        action="store_true",
+        help=_("take the first answer to a question that would stop the command"),
     )
     parser.add_argument(
         "--self-test", metavar="FILE", nargs="?", const="", default=None, help=_("check the program’s installation")

@@ -241,7 +241,7 @@ def test_the_user_chooses_between_an_unpaid_season_and_a_later_payment(app: Appl
 
 def test_each_of_many_equal_expenses_typed_on_one_day_finds_its_line(app: Application) -> None:
     names = ("Dupont", "Lemaire", "Garnier", "Fabre", "Marchand")
-    ids = [record(app, "-50", CategoryKey.RENT, app.today, description=name) for name in names]
+    ids = [record(app, "-50", CategoryKey.RENT, app.today, description=name, is_another=True) for name in names]
     rows = import_bank_lines(app, *(f"1{day}/11/2027;LOYER {name};50,00;" for day, name in enumerate(names)))
 
     in_order = sorted(rows, key=lambda row: row.line.booked_on)

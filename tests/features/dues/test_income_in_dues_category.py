@@ -47,7 +47,8 @@ def record_income(app: Application, party_id: int | None = None, paid_on: date =
 
 def file_as_dues(app: Application, income: SaveTransaction, party_id: int, *others: SplitDraft) -> None:
     splits = (build_split(app, CategoryKey.DUES), *others)
-    app.ledger.save_transaction(replace(income, party_id=party_id, splits=splits))
+    with answering(lambda _question: True):
+        app.ledger.save_transaction(replace(income, party_id=party_id, splits=splits))
 
 
 @pytest.mark.parametrize("paid_on", [PAID_ON, date(2027, 6, 25)], ids=["in the season", "early"])
@@ -81,8 +82,7 @@ def test_an_income_that_the_user_keeps_is_said_to_pay_no_dues(
 ) -> None:
     income = record_income(app)
 
-    with answering(lambda _question: True):
-        file_as_dues(app, income, club.anne)
+    app.ledger.save_transaction(replace(income, party_id=club.anne, splits=(build_split(app, CategoryKey.DUES),)))
 
     assert club.balances(club.anne) == {2026: 0}
     assert "ne règle aucune cotisation" in notices[-1]
@@ -127,8 +127,7 @@ def test_marking_as_paid_ignores_distant_incomes_and_those_of_others(app: Applic
 def keep_in_dues_category(app: Application, party_id: int, paid_on: date) -> SaveTransaction:
     """Leave an income of 40 in the category of dues, and return the command that saves it unchanged."""
     income = replace(record_income(app, party_id, paid_on), splits=(build_split(app, CategoryKey.DUES),))
-    with answering(lambda _question: True):
-        app.ledger.save_transaction(income)
+    app.ledger.save_transaction(income)
     return income
 
 
@@ -147,7 +146,8 @@ def test_paying_asks_about_an_income_of_the_season_in_the_category_of_dues(
     with pytest.raises(DuplicatePaymentError, match="enregistrez-la de nouveau"):
         app.dues.mark_paid([club.anne], PaymentMethod.TRANSFER, app.today)
 
-    app.ledger.save_transaction(income)  # as the message advises
+    with answering(lambda _question: True):
+        app.ledger.save_transaction(income)  # as the message advises
     assert club.balances(club.anne) == {2026: 0, 2027: 0}
 
 

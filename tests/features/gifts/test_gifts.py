@@ -228,7 +228,7 @@ def test_yearly_receipts_cover_what_is_left_of_each_donor_with_an_address(
 ) -> None:
     member = add_person_member(app, "Anne", "Roy", **ADDRESS)
     for day in (date(2026, 12, 30), date(2027, 1, 5), date(2027, 4, 5)):
-        give(app, "20", day, party_id=member)
+        give(app, "20", day, party_id=member, is_another=True)
     issue(app, give(app, "50"))
     give(app, "7", date(2027, 2, 2))  # her address is known from her receipt
     give(app, "9", payer="Pim Zwolle")

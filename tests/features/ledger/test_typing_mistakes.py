@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.errors import DuplicatePaymentError, ValidationError
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.commands import SaveAccount, SaveTransaction, SplitDraft
@@ -56,24 +56,33 @@ def count_transactions(app: Application) -> int:
 
 
 @pytest.mark.parametrize("kind", ["expense", "income"])
-def test_a_repeated_transaction_is_questioned_and_saved_if_nobody_can_answer(app: Application, kind: str) -> None:
+def test_a_repeated_transaction_is_questioned(app: Application, kind: str) -> None:
     record(app, kind)
-    with answering(choose_highlighted_answer), pytest.raises(UserError):
+
+    with pytest.raises(DuplicatePaymentError, match="02/02/2027"):
         record(app, kind)
     assert count_transactions(app) == 1
 
-    record(app, kind)
+
+def test_an_expense_repeated_with_another_wording_is_saved_once_confirmed(app: Application) -> None:
+    app.ledger.save_transaction(build_expense(app))
+    again = replace(build_expense(app), description="Gymnase")
+
+    with pytest.raises(DuplicatePaymentError, match="dépense de 30,00"):
+        app.ledger.save_transaction(again)
+
+    app.ledger.save_transaction(replace(again, is_another=True))
     assert count_transactions(app) == 2
 
 
-def test_expenses_that_differ_are_not_questioned(app: Application) -> None:
+def test_expenses_of_another_account_category_or_day_are_not_questioned(app: Application) -> None:
     rent = build_expense(app)
-    with answering(choose_highlighted_answer):
-        app.ledger.save_transaction(rent)
-        app.ledger.save_transaction(replace(rent, description="Gymnase"))
-        app.ledger.save_transaction(replace(rent, method=PaymentMethod.CASH))
-        app.ledger.save_transaction(build_expense(app, CategoryKey.SUPPLIES))
-    assert count_transactions(app) == 4
+    app.ledger.save_transaction(rent)
+
+    app.ledger.save_transaction(replace(rent, method=PaymentMethod.CASH))
+    app.ledger.save_transaction(build_expense(app, CategoryKey.SUPPLIES))
+    app.ledger.save_transaction(replace(rent, paid_on=date(2027, 2, 3)))
+    assert count_transactions(app) == 3
 
 
 @pytest.mark.parametrize("kind", ["expense", "income", "named income"])

@@ -29,8 +29,8 @@ class DuplicateReason(enum.IntEnum):
     WAITING_CHEQUE = enum.auto()
     """It may be the deposit of the payer's cheque that is held or waits for its slip."""
     SIMILAR = enum.auto()
-    INCOME_FOR_DEBT = enum.auto()
-    """It pays a due or a grant whose money seems to have been entered as a plain income."""
+    INCOME_FOR_DUES = enum.auto()
+    """It pays a due whose money seems to have been entered as a plain income."""
 
 
 class PaidDebt(NamedTuple):
@@ -107,8 +107,12 @@ def find_duplicate_reason(new: Movement, recorded: Movement) -> DuplicateReason 
         return DuplicateReason.WAITING_CHEQUE
     if _is_near(new, recorded) and _is_similar(new, recorded, has_same_payer=has_same_payer):
         return DuplicateReason.SIMILAR
-    if any(_is_income_for(debt, recorded, has_same_payer=has_same_payer) for debt in new.debts):
-        return DuplicateReason.INCOME_FOR_DEBT
+
+    # A funder goes by many names, and few grants have the same amount.
+    if _may_be_income_for(new, recorded, ReceivableKind.GRANT):
+        return DuplicateReason.SIMILAR
+    if has_same_payer and _may_be_income_for(new, recorded, ReceivableKind.DUE):
+        return DuplicateReason.INCOME_FOR_DUES
     return None
 
 
@@ -166,10 +170,7 @@ def _pay_separate_debts(one: Movement, other: Movement) -> bool:
     return bool(ids and other_ids) and ids.isdisjoint(other_ids)
 
 
-def _is_income_for(debt: PaidDebt, income: Movement, *, has_same_payer: bool) -> bool:
-    is_in_period = debt.starts_on - DEBT_MARGIN <= income.paid_on <= debt.ends_on + DEBT_MARGIN
-    if debt.category_id not in income.category_ids or not is_in_period:
-        return False
-
-    # A funder goes by many names, and few grants have the same amount.
-    return debt.kind is ReceivableKind.GRANT or (debt.kind is ReceivableKind.DUE and has_same_payer)
+def _may_be_income_for(payment: Movement, income: Movement, kind: ReceivableKind) -> bool:
+    """Return whether an income is in the category and the period of a debt of some kind that a payment settles."""
+    debts = [debt for debt in payment.debts if debt.kind is kind and debt.category_id in income.category_ids]
+    return any(debt.starts_on - DEBT_MARGIN <= income.paid_on <= debt.ends_on + DEBT_MARGIN for debt in debts)

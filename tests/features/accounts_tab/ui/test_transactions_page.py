@@ -691,12 +691,12 @@ def test_an_income_edited_into_the_dues_of_a_member_to_renew_enrols_her(book: Bo
     )
     book.page.transactions.narrow(first_on=None, last_on=None)
     settle(book.window)
-    book.window.context.choose = Mock(return_value=False)
+    book.window.context.choose = Mock(return_value=True)
 
     book.run_action("Divers", "Modifier")
     book.save(party_id="Alice Martin", category_id="Cotisations")
 
-    assert book.window.context.choose.call_args.args[1].proposed == "Enregistrer la cotisation"
+    assert book.window.context.choose.call_args.args[1].alternative == "Régler ce qui est dû"
     (payment,) = book.app.dues.payments(ids=[income_id])
     assert {due.year: due.balance for due in book.app.dues.member_dues(payment.party_id)}[next_season] == 0
 
@@ -709,12 +709,12 @@ def test_an_income_in_the_category_of_dues_pays_them_when_saved_unchanged(book: 
         SaveTransaction(paid_on=TODAY, splits=(split,), description="Divers", party_id=party_id)
     )
     settle(book.window)
-    book.window.context.choose = Mock(return_value=False)
+    book.window.context.choose = Mock(return_value=True)
 
     book.run_action("Divers", "Modifier")
     book.save()
 
-    assert book.window.context.choose.call_args.args[1].proposed == "Enregistrer la cotisation"
+    assert book.window.context.choose.call_args.args[1].alternative == "Régler ce qui est dû"
     assert book.app.dues.payments(ids=[income_id])[0].allocated_to
 
 
