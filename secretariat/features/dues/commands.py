@@ -368,7 +368,7 @@ class AllocatePaymentCredit:
 class ReserveCredit:
     """Keep the credit of the payment ``id`` for the season that starts in ``year``, or for a refund.
 
-    With neither, the credit may pay any due.
+    With neither, the credit pays what its payer owes now, and any due afterwards.
     """
 
     id: int

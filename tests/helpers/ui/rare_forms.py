@@ -23,9 +23,7 @@ from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.payment_side_forms import (
     build_bounce_form,
     build_cancel_payment_form,
-    build_gift_form,
-    build_refund_form,
-    build_reservation_form,
+    build_credit_form,
 )
 from secretariat.features.dues.ui.shared import payment_edit_dialog
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
@@ -61,6 +59,7 @@ from tests.helpers.ui.forms import (
 )
 from tests.helpers.ui.gift_forms import GIFT_OPENERS
 from tests.helpers.ui.menus import list_entries
+from tests.helpers.ui.payment_panel import run_payment_action
 from tests.helpers.ui.windows import settle
 
 
@@ -114,13 +113,13 @@ def _date_a_deposit_slip(window: MainWindow) -> None:
     batch.print_deposit_slip()
 
 
-def _make_credit_opener(button: str) -> WindowAction:
+def _make_credit_opener(action: str) -> WindowAction:
     def opener(window: MainWindow) -> None:
         app = window.context.opened
         paid = RecordPayment(party_id=2, paid_on=app.today, amount=Decimal(9000), keep_credit=True, is_another=True)
-        payment_id = app.dues.record_payment(replace(paid, method=PaymentMethod.CHEQUE) if button == "bounce" else paid)
+        payment_id = app.dues.record_payment(replace(paid, method=PaymentMethod.CHEQUE) if "impayé" in action else paid)
         settle(window)
-        getattr(_go_to(window, PaymentRoute(payment_id)).payments.inspector, button).click()
+        run_payment_action(_go_to(window, PaymentRoute(payment_id)).payments, action)
 
     return opener
 
@@ -185,12 +184,13 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, rare": [
         (build_follow_up_form, _with_values(_make_due_opener("Promesse"), is_disputed=True)),
         (build_cancel_due_form, _make_due_opener("Annuler la cotisation")),
-        (build_refund_form, _with_values(_make_credit_opener("refund"), amount=Decimal(10))),
-        (build_reservation_form, _with_values(_make_credit_opener("reserve"), use="refund")),
-        (build_gift_form, _with_values(_make_credit_opener("gift"), amount=Decimal(10))),
-        (build_bounce_form, _make_credit_opener("bounce")),
-        (payment_edit_dialog._build_form, _with_values(_make_credit_opener("edit"), amount=Decimal(10))),
-        (build_cancel_payment_form, _make_credit_opener("cancel")),
+        (build_credit_form, _with_values(_make_credit_opener("Avance…"), use="refund", amount=Decimal(10))),
+        (build_bounce_form, _make_credit_opener("Déclarer impayé…")),
+        (
+            payment_edit_dialog._build_form,
+            _with_values(_make_credit_opener("Modifier le paiement…"), amount=Decimal(10)),
+        ),
+        (build_cancel_payment_form, _make_credit_opener("Annuler le paiement…")),
         (open_treasurer_comment_dialog, _with_values(open_treasurer_comment, text="Bonne saison.")),
         (open_account_numbers_dialog, _with_values(open_account_numbers, **{"411000": "411100"})),
         (build_credit_note_form, _make_due_opener("Annuler la facture", is_invoiced=True)),

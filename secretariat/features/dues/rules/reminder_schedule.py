@@ -101,7 +101,7 @@ class ReminderHoldReason(TextChoices):
     CREDIT = "credit", N_("has a credit that can pay this amount"), N_("Credit to use")
     FAMILY_CREDIT = (
         "family_credit",
-        N_("{name} has a credit to deduct (Payments › Use the credit)"),
+        N_("{name} has a credit to deduct (Payments › Credit)"),
         N_("Family’s credit"),
     )
     UNSENT = "unsent", N_("the letter of {date} has not been sent yet"), N_("Letter not sent yet")

@@ -1,4 +1,4 @@
-"""Build the side forms that cancel a payment, or refund, reserve or give its credit."""
+"""Build the side forms that cancel a payment, or say what becomes of its credit."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from PySide6.QtCore import Signal
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, for_document, pgettext
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import (
     CancelPayment,
@@ -33,8 +33,13 @@ from secretariat.ui.widgets.value_edits import MoneyEdit
 _MISTAKE = "mistake"  # the choice, beside those of ``PaymentReversal``, for a payment entered by mistake
 
 # The uses of a credit, beside the seasons, whose key is their starting year.
-_FOR_ANY_DUE = "any"
-_FOR_REFUND = "refund"
+_PAY_DEBTS = "pay"
+_REFUND = "refund"
+_GIVE = "give"
+_KEEP_FOR_REFUND = "keep"
+_FIELDS_BY_USE = {_REFUND: ("amount", "refunded_on", "method"), _GIVE: ("amount", "given_on")}
+
+CreditCommand = RefundCredit | GiveCredit | ReserveCredit
 
 
 class _ReversalSelector(SegmentedControl):
@@ -58,94 +63,82 @@ class _ReversalSelector(SegmentedControl):
         self.value_changed.emit(self.current())
 
 
-def build_refund_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:
-    """Build the form that records a refund of a payment's credit."""
+def build_credit_form(
+    payment: PaymentRow, seasons: Mapping[int, str], currency_code: str, today: date, drafts: FormDrafts
+) -> FormPanel:
+    """Build the form that uses, refunds, gives or keeps a payment's credit, and makes a ``CreditCommand``.
+
+    ``seasons`` gives the labels of the seasons for which it may be kept, by starting year.
+    """
+    uses = _list_credit_uses(payment, seasons)
     form = FormWidget()
-    form.add(
-        "amount",
-        pgettext("payment", "Amount"),
-        MoneyEdit(payment.credit, currency=get_currency(currency_code)),
-        6,
-        required=True,
-    )
-    form.add("refunded_on", _("Refunded on"), DateEdit(DateTense.PAST, today, today=lambda: today), 6, required=True)
+    form.add_choice("use", _("Use of the credit"), uses[0][0], uses)
+    if payment.is_reserved:
+        form.set_values({"use": str(payment.reserved_year or _KEEP_FOR_REFUND)})
+
+    amount = MoneyEdit(payment.credit, currency=get_currency(currency_code))
+    form.add("amount", pgettext("payment", "Amount"), amount, required=True)
+    form.add("refunded_on", _("Refunded on"), DateEdit(DateTense.PAST, today, today=lambda: today), required=True)
     methods = (PaymentMethod.TRANSFER, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.CASH)
-    form.add(
-        "method",
-        pgettext("payment", "Method"),
-        ComboField([(method, _(PAYMENT_METHOD_LABELS[method])) for method in methods]),
-    )
+    form.add("method", _("Refunded by"), ComboField([(method, _(PAYMENT_METHOD_LABELS[method])) for method in methods]))
+    given_on = payment.paid_on if payment.paid_on.year == today.year else today
+    form.add("given_on", _("Date of the gift"), DateEdit(DateTense.PAST, given_on, today=lambda: today), required=True)
 
-    sentence = _(
-        "{name} has a credit of {credit} on payment {number}. Enter the amount refunded. The dues stay paid.",
-        name=payment.name,
-        credit=format_money(payment.credit, currency_code),
-        number=payment.number,
-    )
+    def show_fields_of_use() -> None:
+        shown_keys = _FIELDS_BY_USE.get(form.value("use"), ())
+        for key in form.fields.keys() - {"use"}:
+            form.fields[key].setVisible(key in shown_keys)
+            form.set_required(key, key in shown_keys)
 
-    make = partial(RefundCredit, id=payment.id, version=payment.version)
-    return FormPanel(
-        form,
-        lambda values: make(**values),
-        title=_("Refund the credit"),
-        hint=sentence,
-        verb=_("Record the refund"),
-        drafts=drafts,
-        draft_name=f"payment-refunded:{payment.id}",
-    )
+    form.get_control("use", ComboField).currentIndexChanged.connect(show_fields_of_use)
+    show_fields_of_use()
 
-
-def build_reservation_form(payment: PaymentRow, seasons: Mapping[int, str], drafts: FormDrafts) -> FormPanel:
-    """Build the form that says what a payment's credit is for; ``seasons`` gives labels by starting year."""
-    years_by_key = {str(year): year for year in seasons}
-    choices = [(_FOR_ANY_DUE, _("Pay any unpaid dues")), (_FOR_REFUND, _("Keep for a refund"))]
-    choices += [(key, _("Keep for {year}", year=seasons[year])) for key, year in years_by_key.items()]
-
-    if not payment.is_reserved:
-        chosen = _FOR_ANY_DUE
-    elif payment.reserved_year is None:
-        chosen = _FOR_REFUND
+    if payment.credit:
+        hint = _("Credit left: {amount}.", amount=format_money(payment.credit, currency_code))
     else:
-        chosen = str(payment.reserved_year)
-
-    form = FormWidget()
-    form.add_choice("use", _("Use of the credit"), chosen, choices)
-
-    def build_command(values: Mapping[str, Any]) -> ReserveCredit:
-        use = values["use"]
-        return ReserveCredit(
-            id=payment.id, version=payment.version, year=years_by_key.get(use), is_to_refund=use == _FOR_REFUND
-        )
+        hint = _("This credit is used up. If you keep it for something else, the dues that it paid are owed again.")
 
     return FormPanel(
         form,
-        build_command,
-        title=_("Reserve the credit"),
-        hint=_("If this credit has already paid other dues, reserving it makes them owed again."),
+        partial(_build_credit_command, payment),
+        title=pgettext("payment", "Credit"),
+        subtitle=join_details(payment.name, payment.number),
+        hint=hint,
         verb=_("Save"),
         drafts=drafts,
-        draft_name=f"payment-reserved:{payment.id}",
+        draft_name=f"payment-credit:{payment.id}",
     )
 
 
-def build_gift_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:
-    """Build the form that turns a payment's credit into a gift, dated today if the payment is of an earlier year."""
-    form = FormWidget()
-    day = payment.paid_on if payment.paid_on.year == today.year else today
-    amount = MoneyEdit(payment.credit, currency=get_currency(currency_code))
-    form.add("amount", pgettext("payment", "Amount"), amount, 6, required=True)
-    form.add("given_on", _("Date of the gift"), DateEdit(DateTense.PAST, day, today=lambda: today), 6, required=True)
+def _list_credit_uses(payment: PaymentRow, seasons: Mapping[int, str]) -> list[tuple[str, str]]:
+    """List the (key, label) of what a credit can do. Only a payer who has a record has debts and seasons."""
+    returns = [(_REFUND, _("Refund the credit")), (_GIVE, _("Turn the credit into a gift"))] if payment.credit else []
+    if payment.party_id is None:
+        return returns
 
-    make = partial(GiveCredit, id=payment.id, version=payment.version)
-    return FormPanel(
-        form,
-        lambda values: make(**values),
-        title=_("Turn the credit into a gift"),
-        hint=_("This amount becomes a gift from {name}. It will pay no dues.", name=payment.name),
-        verb=_("Record the gift"),
-        drafts=drafts,
-        draft_name=f"payment-given:{payment.id}",
-    )
+    return [
+        (_PAY_DEBTS, _("Pay what is owed")),
+        *returns,
+        (_KEEP_FOR_REFUND, _("Keep for a refund")),
+        *((str(year), _("Keep for {year}", year=label)) for year, label in seasons.items()),
+    ]
+
+
+def _build_credit_command(payment: PaymentRow, values: Mapping[str, Any]) -> CreditCommand:
+    use = values["use"]
+    if use == _REFUND:
+        return RefundCredit(
+            id=payment.id,
+            version=payment.version,
+            amount=values["amount"],
+            refunded_on=values["refunded_on"],
+            method=values["method"],
+        )
+    if use == _GIVE:
+        return GiveCredit(id=payment.id, version=payment.version, amount=values["amount"], given_on=values["given_on"])
+
+    year = int(use) if use.isdigit() else None
+    return ReserveCredit(id=payment.id, version=payment.version, year=year, is_to_refund=use == _KEEP_FOR_REFUND)
 
 
 def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from datetime import date
-from decimal import Decimal
 from functools import partial
 from typing import Any, NamedTuple
 
-from PySide6.QtCore import QPoint, Signal
+from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
@@ -17,6 +16,7 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.commands import GiveCredit, RefundCredit
 from secretariat.features.dues.routes import SendReceiptsRoute
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rows.scales import ScaleDetail
@@ -28,11 +28,10 @@ from secretariat.features.dues.ui.payment_columns import (
 )
 from secretariat.features.dues.ui.payment_inspector import PaymentInspector
 from secretariat.features.dues.ui.payment_side_forms import (
+    CreditCommand,
     build_bounce_form,
     build_cancel_payment_form,
-    build_gift_form,
-    build_refund_form,
-    build_reservation_form,
+    build_credit_form,
 )
 from secretariat.features.dues.ui.row_selection import get_single_row
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
@@ -42,6 +41,7 @@ from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,
@@ -114,7 +114,7 @@ class PaymentsView(QWidget):
         self.entry_button = make_entry_button()
         empty_button = make_entry_button()
         empty.set_actions([empty_button])
-        restrict(Permission.MONEY, self.entry_button, empty_button, *self.inspector.edit_buttons)
+        restrict(Permission.MONEY, self.entry_button, empty_button)
 
         self.header = PageHeader(_("Payments"), export=self.export_requested.emit)
         self.header.add_filters(self.year)
@@ -135,21 +135,13 @@ class PaymentsView(QWidget):
         self.year.activated.connect(lambda _index: self._show_rows())
         self.list.shown_changed.connect(self._update_totals)
 
-        self.inspector.cancel_requested.connect(self.cancel_current)
-        self.inspector.edit_requested.connect(self.edit_current)
         table.edit_requested.connect(lambda _row: self.edit_current())
-
-        dues = self._app.dues
-        self.inspector.refund_requested.connect(lambda: self._act_on_current(build_refund_form, dues.refund_credit))
-        self.inspector.gift_requested.connect(lambda: self._act_on_current(build_gift_form, dues.give_credit))
-        self.inspector.reservation_requested.connect(self._reserve_credit)
-        self.inspector.bounce_requested.connect(self.bounce_current)
-        self.inspector.refund_removal_requested.connect(self._withdraw_refund)
         self.inspector.receipt_requested.connect(self.write_receipts)
-        self.inspector.deposit_slip_requested.connect(self._print_deposit_slip)
+        self.inspector.edit_requested.connect(self.edit_current)
+        self.inspector.credit_requested.connect(self._open_credit_form)
+        self.inspector.menu_requested.connect(self._show_other_actions)
         self.inspector.closed.connect(self._split.hide_panel)
         self.inspector.member_requested.connect(lambda party_id: self._context.go_to(MemberRoute(party_id)))
-        self.inspector.use_credit_requested.connect(self._use_credit)
 
     def _load(self, app: Application) -> _LoadedPayments:
         return _LoadedPayments(app.dues.payments(), app.dues.scale_detail(), self._context.today())
@@ -217,15 +209,11 @@ class PaymentsView(QWidget):
         if ids := tuple(row.id for row in rows if row.is_received):
             self._context.go_to(SendReceiptsRoute(ids))
 
-    def _print_deposit_slip(self) -> None:
-        if (payment := get_single_row(self.list.table, self._context)) is not None and payment.slip_id is not None:
-            print_deposit_slip(self._context, self, payment.slip_id, payment.deposit_slip)
-
     @needs(Permission.MONEY)
     def cancel_current(self) -> None:
         """Ask for the reason, then cancel the chosen payment."""
         payment = get_single_row(self.list.table, self._context)
-        if payment is None or payment.cancelled_on is not None or not self.inspector.can_change_payments:
+        if payment is None or payment.cancelled_on is not None:
             return
         form = build_cancel_payment_form(
             payment,
@@ -246,10 +234,14 @@ class PaymentsView(QWidget):
     @needs(Permission.MONEY)
     def bounce_current(self) -> None:
         """Ask when the chosen payment came back unpaid and what the bank charged."""
-        if self.inspector.can_change_payments:
-            self._act_on_current(build_bounce_form, self._app.dues.cancel_payment)
+        payment = get_single_row(self.list.table, self._context)
+        if payment is not None and payment.cancelled_on is None:
+            shown = self.column_context
+            form = build_bounce_form(payment, shown.currency, shown.today, self._context.drafts)
+            self._open_form(form, self._app.dues.cancel_payment)
 
-    def _reserve_credit(self) -> None:
+    @needs(Permission.MONEY)
+    def _open_credit_form(self) -> None:
         payment = get_single_row(self.list.table, self._context)
         if payment is None:
             return
@@ -261,15 +253,19 @@ class PaymentsView(QWidget):
             return {year: app.dues.season_draft(year).period.label for year in years}
 
         def open_form(seasons: dict[int, str]) -> None:
-            self._open_form(build_reservation_form(payment, seasons, self._context.drafts), app.dues.reserve_credit)
+            shown = self.column_context
+            form = build_credit_form(payment, seasons, shown.currency, shown.today, self._context.drafts)
+            self._open_form(form, self._save_credit_use)
 
         act(self._context, lambda _progress: load_seasons(), on_done=open_form, owner=self)
 
-    def _act_on_current(self, build_form: Callable[..., FormPanel], record: Callable[[Any], object]) -> None:
-        if (payment := get_single_row(self.list.table, self._context)) is not None and payment.cancelled_on is None:
-            code = self.column_context.currency
-            today = self.column_context.today
-            self._open_form(build_form(payment, code, today, self._context.drafts), record)
+    def _save_credit_use(self, command: CreditCommand) -> None:
+        if isinstance(command, RefundCredit):
+            self._app.dues.refund_credit(command)
+        elif isinstance(command, GiveCredit):
+            self._app.dues.give_credit(command)
+        else:
+            self._app.dues.reserve_credit(command)
 
     @needs(Permission.MONEY)
     def _open_form(self, form: FormPanel, record: Callable[[Any], object]) -> None:
@@ -294,16 +290,6 @@ class PaymentsView(QWidget):
         else:
             self.cancel_current()
 
-    @needs(Permission.MONEY)
-    def _use_credit(self, party_id: int) -> None:
-        app = self._app
-
-        def on_done(used: Decimal) -> None:
-            if not used:
-                self._context.notify(_("This member owes nothing. The credit is kept."))
-
-        act(self._context, lambda _progress: app.dues.use_credit(party_id), on_done=on_done, owner=self)
-
     def _on_current_changed(self, payment: PaymentRow | None) -> None:
         self._update_inspector(payment)
         if payment is not None:
@@ -321,14 +307,33 @@ class PaymentsView(QWidget):
 
         if any(row.is_received for row in rows):
             menu.addAction(_("Send the payment receipt"), self.write_receipts)
-        if is_single and payment.cancelled_on is None and self.inspector.can_change_payments:
-            menu.addAction(_("Edit the payment…"), self.edit_current)
-            if not self.inspector.bounce.isHidden():
-                menu.addAction(_("Returned unpaid…"), self.bounce_current)
-            menu.addAction(_("Cancel the payment…"), self.cancel_current)
+        if is_single:
+            if payment.cancelled_on is None:
+                menu.addAction(_("Edit the payment…"), self.edit_current)
+            self._add_other_actions(menu.add_group(_("Other actions")), payment)
         if party_id is not None:
             menu.addAction(_("Open the member"), lambda: self._context.go_to(MemberRoute(party_id)))
         menu.popup(position)
+
+    def _show_other_actions(self, position: QPoint) -> None:
+        if (payment := get_single_row(self.list.table, self._context)) is not None:
+            menu = PlainMenu(self)
+            menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+            self._add_other_actions(menu, payment)
+            menu.popup(position)
+
+    def _add_other_actions(self, menu: PlainMenu, payment: PaymentRow) -> None:
+        if payment.slip_id is not None:
+            print_slip = partial(print_deposit_slip, self._context, self, payment.slip_id, payment.deposit_slip)
+            menu.addAction(_("Print its slip"), print_slip)
+        if payment.cancelled_on is not None:
+            return
+
+        if payment.refunds:
+            menu.addAction(_("Remove the refund"), partial(self._withdraw_refund, payment.refunds[-1].id))
+        if payment.is_received and payment.method in (PaymentMethod.CHEQUE, PaymentMethod.DEBIT):
+            menu.addAction(_("Returned unpaid…"), self.bounce_current)
+        menu.addAction(_("Cancel the payment…"), self.cancel_current)
 
     def _update_totals(self) -> None:
         rows = self.list.table.selected_rows()

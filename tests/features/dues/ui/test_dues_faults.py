@@ -20,6 +20,7 @@ from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.menus import list_entries
+from tests.helpers.ui.payment_panel import run_payment_action
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 
@@ -94,12 +95,12 @@ def test_the_panel_of_a_payment_updates_when_the_payment_is_cancelled(
     view.list.table.select_id(row.id)
     user.wait(200)
     assert view.inspector.pill.text == "Encaissé"
-    assert view.inspector.cancel.isVisible()
+    assert view.inspector.more.isVisible()
 
     get_app(demo_window).dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé"))
     user.wait(200)
     assert view.inspector.pill.text == "Annulé"
-    assert not view.inspector.cancel.isVisible()
+    assert not view.inspector.more.isVisible()
 
 
 @pytest.mark.parametrize(("route", "part"), [(PaymentsRoute(), "payments"), (LateDuesRoute(), "debts")])
@@ -130,14 +131,19 @@ def test_a_part_of_a_credit_is_refunded_once_from_the_panel_of_its_payment(
     credit = app.dues.payments(ids=[payment_id])[0].credit
 
     view.list.table.select_id(payment_id)
-    user.click(view.inspector.refund)
+    user.click(view.inspector.credit)
+    user.wait(200)
+    form = view._split.form().form
+    form.focus("use")
+    user.press("Down", "Tab")  # « Rembourser l’avance », then its amount
     user.type("280")
     user.double_click(view._split.form().record)
     user.wait(200)
     assert app.dues.payments(ids=[payment_id])[0].credit == credit - 280
     assert "280,00" in view.inspector.lines.text()
 
-    user.click(view.inspector.withdraw)
+    run_payment_action(view, "Annuler le remboursement")
+    user.wait(200)
     assert app.dues.payments(ids=[payment_id])[0].credit == credit
 
 
@@ -172,7 +178,8 @@ def test_a_cheque_is_shown_as_to_deposit_then_cashed_then_bounced_and_its_debtor
     user.wait(200)
     assert view.inspector.pill.text == "Encaissé"
 
-    user.click(view.inspector.cancel)
+    run_payment_action(view, "Annuler le paiement…")
+    user.wait(200)
     user.type("Sans provision")
 
     # The right arrow chooses the bounce as the way in which the payment ends.

@@ -48,6 +48,7 @@ from tests.helpers.ui.dues_page import members as members
 from tests.helpers.ui.dues_page import screen as screen
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.menus import list_entries
+from tests.helpers.ui.payment_panel import run_payment_action
 from tests.helpers.ui.windows import preview_shown
 
 
@@ -279,7 +280,7 @@ def test_a_payment_is_cancelled_with_its_reason(screen: Screen, app: Application
     view.list.table.selectRow(0)
     assert view.inspector.title.text() == "PAI-2027-0001"
 
-    view.inspector.cancel.click()
+    run_payment_action(view, "Annuler le paiement…")
     form = view._split.side.currentWidget()
     assert isinstance(form, FormPanel)
     form.form.set_values({"reason": "Chèque sans provision"})
@@ -288,7 +289,7 @@ def test_a_payment_is_cancelled_with_its_reason(screen: Screen, app: Application
 
     assert app.dues.payments()[0].cancel_reason == "Chèque sans provision"
     assert view.inspector.pill.text == "Annulé"
-    assert view.inspector.cancel.isHidden()
+    assert view.inspector.more.isHidden()
     assert app.dues.dues_status(2).standing is DuesStatus.LATE
 
 

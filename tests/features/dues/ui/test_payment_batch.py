@@ -466,7 +466,7 @@ def test_a_read_only_file_disables_every_payment_button(window: MainWindow, home
         page.debts.inspector.pay,
         page.payments.entry_button,
         page.season.paid_button,
-        page.payments.inspector.cancel,
+        page.payments.inspector.edit,
         get_members_page(window).inspector.payment,
     )
     assert not [widget.text() for widget in buttons if widget.isEnabled()]

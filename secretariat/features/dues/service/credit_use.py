@@ -1,0 +1,59 @@
+"""Spend a member's credit at the user's request, on more than the dues that it pays by itself."""
+
+from collections.abc import Sequence
+from decimal import Decimal
+
+from secretariat.core.i18n import _
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_today
+from secretariat.features.dues.rules.settlement import apply_allocations, split_payment
+from secretariat.features.dues.service.advances import redo_allocations
+from secretariat.features.dues.service.allocations import allocate_credit
+from secretariat.features.dues.service.family_dues import ask_family_dues
+from secretariat.features.dues.service.payer_debts import load_payer_debts, lock_debts
+from secretariat.features.ledger.models import Payment, Split
+from secretariat.features.ledger.queries.allocations import PaymentCredit, load_credits, load_held_amounts
+from secretariat.features.ledger.rules.kinds import ZERO
+
+
+def spend_credits(unit: WriteUnit, party_id: int, credits: Sequence[PaymentCredit]) -> Decimal:
+    """Allocate credits to a member's open debts, then on a yes to her family's dues; return the amount used."""
+    charges = load_payer_debts(unit, party_id)
+    held = load_held_amounts(unit.session, Split.receivable_id.in_([charge.id for charge in charges]))
+    charges = apply_allocations(charges, held)
+
+    own_ids = [charge.id for charge in charges]
+    rest = split_payment(sum((credit.amount for credit in credits), ZERO), charges).rest
+    charges += tuple(ask_family_dues(unit, party_id, rest, load_today(unit)))
+
+    used = ZERO
+    for credit in credits:
+        parts = split_payment(credit.amount, charges, first_ids=own_ids).parts
+        charges = apply_allocations(charges, parts)
+        used += sum(parts.values(), ZERO)
+        allocate_credit(unit, credit.allocation, parts)
+    return used
+
+
+def release_credit(unit: WriteUnit, payment: Payment) -> None:
+    """Lift any reservation of a payment's credit and spend it, with a notice if nothing takes it."""
+    payment.reserved_on = None
+    payment.reserved_year = None
+    unit.touch(payment)
+
+    party_id = payment.party_id
+    if party_id is None:
+        return
+
+    lock_debts(unit, party_id)
+    before = _load_payment_credits(unit, party_id, payment.id)
+    redo_allocations(unit, [party_id])
+    spend_credits(unit, party_id, _load_payment_credits(unit, party_id, payment.id))
+
+    if before and before == _load_payment_credits(unit, party_id, payment.id):
+        unit.notices.append(_("The credit has paid nothing. It is kept for the next dues."))
+
+
+def _load_payment_credits(unit: WriteUnit, party_id: int, payment_id: int) -> list[PaymentCredit]:
+    credits = load_credits(unit.session, [party_id]).get(party_id, ())
+    return [credit for credit in credits if credit.allocation.payment_id == payment_id]
