@@ -153,7 +153,6 @@ class PeriodDueRow:
     name: str
     reference: str
     year: str  # the label of its season
-    due_on: date
     owed_before: Decimal
     called: Decimal
     settled: Decimal

@@ -13,8 +13,8 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.dues.rows.campaigns import SeasonDraft
+from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
 from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
-from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction

@@ -115,7 +115,7 @@ def issue_invoice(
 
     due_dates = [today, debt.due_on]
     if due:
-        due_dates += [due.due_on, *(part.due_on for part in due.instalments)]  # a supplement has its own date
+        due_dates += [part.due_on for part in (*due.instalments, *due.list_payable_parts())]
 
     invoice = unit.add(
         Invoice(

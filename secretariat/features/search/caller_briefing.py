@@ -58,11 +58,19 @@ def load_caller_briefing(
 def _iter_dues_lines(session: Session, party_id: int, today: date) -> Iterator[CallerBriefingLine]:
     dues = [due for due in load_member_dues(session, party_id, today) if not due.is_cancelled]
     if owed := [due for due in dues if due.unpaid > 0]:
-        amount = format_money(sum((due.unpaid for due in owed), ZERO), load_currency(session))
-        is_late = any(due.overdue for due in owed)
+        currency = load_currency(session)
+        unpaid = sum((due.unpaid for due in owed), ZERO)
+        late = sum((due.overdue for due in owed), ZERO)
         day = format_short_day_month(min(due.due_on for due in owed), today)
-        when = _("since {day}", day=day) if is_late else _("before {day}", day=day)
-        yield CallerBriefingLine("euro", "bad" if is_late else "warn", _("{amount} left to pay", amount=amount), when)
+        if not late:
+            when = _("before {day}", day=day)
+        elif late < unpaid:
+            when = _("{late} of it late since {day}", late=format_money(late, currency), day=day)
+        else:
+            when = _("since {day}", day=day)
+
+        amount = format_money(unpaid, currency)
+        yield CallerBriefingLine("euro", "bad" if late else "warn", _("{amount} left to pay", amount=amount), when)
     elif any(due.held for due in dues):
         yield CallerBriefingLine("euro", "ok", _("Cheques handed in"), dues[0].label)
     elif dues:

@@ -2,6 +2,7 @@
 
 import io
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
@@ -46,6 +47,7 @@ def test_a_familys_reminder_has_one_total_less_what_was_paid(
     club = LicenceClub(app, is_per_household=is_per_household)
     lou, _mia = club.add_sisters()
     club.pay(lou, 100)
+    app.store.clock.instant += timedelta(days=31)  # the second sister raised the household's due
 
     assert_one_total_by_email_and_on_paper(app, app.dues_letters.prepare_reminders(), total=price - 100)
 

@@ -20,7 +20,7 @@ from secretariat.features.dues.commands import (
     RecordPayment,
 )
 from secretariat.features.dues.rows.payments import PaymentRow
-from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
+from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.dues.service.collection import DuePaidError
 from secretariat.features.dues.service.payment_checks import NoFundsAvailableError

@@ -12,7 +12,8 @@ from hypothesis import strategies as st
 from secretariat.core.amount_in_words import spell_amount
 from secretariat.core.money import EUR, XPF
 from secretariat.features.dues.rules.control_total import ControlTotalStatus, compare_control_total
-from secretariat.features.dues.rules.expected_payments import ScheduledInstalment, compute_expected_amounts
+from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
+from secretariat.features.dues.rules.expected_payments import compute_expected_amounts
 from tests.helpers.document_text import english_screens
 from tests.helpers.rules.dues_allocation import charge
 

@@ -115,6 +115,7 @@ def test_settled_dues_give_no_income_and_no_certificate(club: Club) -> None:
 def test_a_settled_member_owes_only_an_activity_added_later_and_nothing_once_it_is_removed(club: Club) -> None:
     club.edit("Alice", added_ids=club.yoga)
     assert club.read_money("Alice") == (0, 30, 0)
+    club.app.store.clock = FixedClock(datetime(2027, 2, 2, 10, tzinfo=UTC))
     letters = club.app.dues_letters.prepare_reminders([club.find("Alice").id])
     assert "Déjà réglé" in render_letter_text(letters.build_letter(letters.addressees[0], by_email=True))
 

@@ -24,7 +24,6 @@ def list_growing_tables() -> set[str]:
     for table in Base.metadata.sorted_tables:
         if any(key.column.table.name in table_names and not key.parent.nullable for key in table.foreign_keys):
             table_names.add(table.name)
-    table_names.remove("instalment")  # only its first row is read, to learn whether there is any
     return table_names
 
 

@@ -36,8 +36,9 @@ from secretariat.features.bank.rules.matching_types import (
     build_outsider_id,
 )
 from secretariat.features.dues.models import Campaign, Due
-from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.deposits import load_held_cheques
+from secretariat.features.dues.queries.due_schedules import load_instalment_plans
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.rules.payment_season import EARLIEST_RENEWAL
 from secretariat.features.dues.rules.settlement import DuesOrigin

@@ -237,7 +237,9 @@ def _build_dues_table(accounts: PeriodAccounts) -> AccountingTable:
 
 def _build_owed_table(accounts: PeriodAccounts) -> AccountingTable:
     last_on = accounts.span.last_on
-    count = len(accounts.owed)
+    parts = [(row, *part) for row in accounts.owed for part in row.parts or [(row.due_on, row.balance)]]
+    parts.sort(key=lambda part: part[1])
+    count = len(parts)
     on = min(last_on, accounts.today)
     has_bills = any(row.balance < 0 for row in accounts.owed)
 
@@ -260,12 +262,12 @@ def _build_owed_table(accounts: PeriodAccounts) -> AccountingTable:
                 row.name,
                 row.reference,
                 row.category,
-                row.due_on,
-                max(0, (on - row.due_on).days) or None,
-                max(row.balance, ZERO) or None,
-                max(-row.balance, ZERO) or None,
+                due_on,
+                max(0, (on - due_on).days) or None,
+                max(amount, ZERO) or None,
+                max(-amount, ZERO) or None,
             )
-            for row in accounts.owed
+            for row, due_on, amount in parts
         ],
         is_pdf=True,
     )

@@ -42,7 +42,7 @@ def list_period_dues(session: Session, members: MemberNames, span: AccountingPer
     amounts_before = {id_: (balance + paid, max(balance, ZERO)) for id_, balance, paid in session.execute(earlier)}
 
     query = (
-        after.select(Due.id, Due.reference, Due.due_on, Campaign.label, Campaign.year)
+        after.select(Due.id, Due.reference, Campaign.label, Campaign.year)
         .add_columns(booked_party_id(Due), after.balance, after.paid)
         .join(Campaign, Campaign.id == Due.campaign_id)
         .where(Due.called_on <= span.last_on)
@@ -50,7 +50,7 @@ def list_period_dues(session: Session, members: MemberNames, span: AccountingPer
     )
 
     rows = []
-    for id_, reference, due_on, label, year, party_id, balance, paid in session.execute(query):
+    for id_, reference, label, year, party_id, balance, paid in session.execute(query):
         called_before, owed_before = amounts_before.get(id_, (ZERO, ZERO))
         called = balance + paid - called_before
         owed = max(balance, ZERO)
@@ -61,7 +61,6 @@ def list_period_dues(session: Session, members: MemberNames, span: AccountingPer
                     name=members[party_id].name,
                     reference=reference,
                     year=format_year_label(year, label),
-                    due_on=due_on,
                     owed_before=owed_before,
                     called=called,
                     settled=owed_before + called - owed,

@@ -24,7 +24,7 @@ from secretariat.features.dues.cli.enrolments import add_enrolment_commands
 from secretariat.features.dues.cli.never_reduced import add_never_reduced_options, format_price_name, read_never_reduced
 from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, StartSeason
 from secretariat.features.dues.rows.dues import DueRow, format_due_status
-from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
+from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 from secretariat.hookspecs.cli import Subparsers

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from datetime import date
 from decimal import Decimal
 from typing import Any
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_money
+from secretariat.core.locale_formatting import format_date, format_list, format_money
 from secretariat.core.tones import OptionalTone
 from secretariat.features.dues.documents.letter_blocks import (
     build_dues_table,
@@ -18,6 +19,7 @@ from secretariat.features.dues.documents.letter_blocks import (
 )
 from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
@@ -100,6 +102,18 @@ class DebtLetters(LetterCorrespondence):
         is_family = len({due.party_id for due in debtor.dues}) > 1
         return format_family_dues_phrase(dues) if is_family else format_dues_phrase(dues, debtor.reader)
 
+    def _format_dated_amounts(self, parts: Iterable[ScheduledInstalment]) -> str:
+        """Format what follows « depuis le » or « au plus tard le »: one date, or several with their amounts."""
+        amounts: dict[date, Decimal] = {}
+        for part in parts:
+            amounts[part.due_on] = amounts.get(part.due_on, ZERO) + part.amount
+
+        if len(amounts) == 1:
+            return format_date(min(amounts))
+
+        first, *later = (f"{format_date(day)} ({self._format_money(amounts[day])})" for day in sorted(amounts))
+        return format_list([first, *(_("on {date_and_amount}", date_and_amount=text) for text in later)])
+
     def _format_money(self, amount: Decimal) -> str:
         return format_money(amount, self.stationery.association.currency)
 
@@ -126,15 +140,10 @@ class DuesCallLetters(DebtLetters):
         count = due.headcount if due.bracket else 0
         enrollees = self.enrollees.get(due.id, ())
 
-        due_on = due.due_on
-        if due.is_automatic or (due.awaits_call and due.overdue):
-            # Such a due became payable without a call, but a call gives time to pay.
-            due_on = max(due_on, self.stationery.on + MIN_PAYMENT_TERM)
-
         return {
             **super().build_extra_values(addressee),
             **self._build_dues_values(debtor, [due]),
-            "due_on": format_date(due_on),
+            "due_on": self._format_dated_amounts(self._list_asked_parts(due)),
             "year": due.label,
             "called": self._format_money(due.called),
             "period": format_due_period(due),
@@ -144,6 +153,14 @@ class DuesCallLetters(DebtLetters):
             "discount": format_applied_discount(enrollees, due.reduction, self.stationery.association.currency),
             "earlier_dues": format_earlier_dues([other for other in debtor.dues if other is not due]),
         }
+
+    def _list_asked_parts(self, due: DueRow) -> list[ScheduledInstalment]:
+        parts = due.list_payable_parts()
+        if due.is_automatic or (due.awaits_call and due.overdue):
+            # Such a due became payable without a call, but a call gives time to pay.
+            first_on = self.stationery.on + MIN_PAYMENT_TERM
+            parts = [replace(part, due_on=max(part.due_on, first_on)) for part in parts]
+        return parts
 
     def _get_due(self, addressee: Addressee) -> DueRow:
         return next(due for due in self._get_debtor(addressee).dues if due.year == self.year)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
-from decimal import Decimal
 from typing import Any
 
 from secretariat.core.i18n import _, ngettext
@@ -27,7 +26,6 @@ from secretariat.features.dues.text.letter_template_types import (
     DUES_REMINDER,
     DUES_TABLE,
 )
-from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_types import Placeholder
 from secretariat.pdf.letter_content import LetterPart
@@ -75,10 +73,11 @@ class ReminderLetters(DebtLetters):
         common_dates = [day for day in debts[0].reminder_dates if all(day in debt.reminder_dates for debt in debts)]
         most_reminded = debtor.cycle.list_most_reminded(debts)
         threatened = [due for due in debtor.dues if any(debt.id == due.id for debt in most_reminded)]
+        parts = [part for due in self._list_dated_dues(addressee) for part in due.list_payable_parts()]
 
         return {
             **super().build_extra_values(addressee),
-            "due_on": self._format_due_dates(addressee),
+            "due_on": self._format_dated_amounts(parts),
             "bounced": self._format_bounced_payment(addressee),
             "earlier_reminders": format_reminders_phrase(common_dates),
             "partial_reminders": self._format_partial_reminders(debtor, common_dates),
@@ -97,17 +96,6 @@ class ReminderLetters(DebtLetters):
             else:
                 dues.append(due)
         return dues
-
-    def _format_due_dates(self, addressee: Addressee) -> str:
-        """Format what follows « depuis le »: the due date or, if there are several, each with its amount."""
-        amounts: dict[date, Decimal] = {}
-        for due in self._list_dated_dues(addressee):
-            amounts[due.due_on] = amounts.get(due.due_on, ZERO) + due.balance
-        if len(amounts) == 1:
-            return format_date(min(amounts))
-
-        first, *later = (f"{format_date(day)} ({self._format_money(amounts[day])})" for day in sorted(amounts))
-        return format_list([first, *(_("since {date_and_amount}", date_and_amount=text) for text in later)])
 
     def _format_bounced_payment(self, addressee: Addressee) -> str:
         """Name the debtor's bounced payment, if any; without it the reminder would look like a mistake."""

@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Select, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.dues.models import Campaign, Due, Instalment
-from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
+from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
 from secretariat.features.ledger.models import (
     Split,
 )
@@ -29,7 +29,7 @@ def select_payments_of_dues(*conditions: ColumnElement[bool]) -> Select[Any]:
     return query.where(*conditions).correlate(None)
 
 
-def load_instalment_plans(
+def load_agreed_instalments(
     session: Session, on: date, *conditions: ColumnElement[bool]
 ) -> dict[int, tuple[ScheduledInstalment, ...]]:
     """Load the instalments in force on a date, by due id; dues without any are omitted."""

@@ -13,17 +13,13 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
 from secretariat.db.statement_cache import alias, cache_statement
-from secretariat.features.dues.models import Campaign, Due, Enrolment, Instalment, OrderItem
-from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
+from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
+from secretariat.features.dues.queries.due_schedules import load_due_schedules
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
-from secretariat.features.dues.queries.supplements import load_supplement_due_dates
 from secretariat.features.dues.rows.dues import CoveredMember, DueChange, DueRow, sum_settled
-from secretariat.features.dues.rules.expected_payments import (
-    ScheduledInstalment,
-    compute_overdue_amount,
-    find_next_due_date,
-    get_last_day_to_pay,
-)
+from secretariat.features.dues.rules.due_schedules import NO_SCHEDULE, DueSchedule, sum_overdue
+from secretariat.features.dues.rules.expected_payments import get_last_day_to_pay
 from secretariat.features.dues.rules.reminder_schedule import CALL
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.rules.settlement import (
@@ -79,7 +75,6 @@ class _DueRecord(NamedTuple):
     due_on: date
     promised_on: date | None
     debited_on: date | None
-    awaited_online_until: date | None
     is_disputed: bool
     cancelled_on: date | None
     reason: str
@@ -93,7 +88,6 @@ class _DueRecord(NamedTuple):
     invoice: str | None
     origin: DuesOrigin
     is_shared: bool
-    has_instalments: bool
     is_changed: bool
 
 
@@ -153,16 +147,9 @@ def load_due_rows(
 
     # Each of these queries is run only if some due needs it.
     changes = _load_adjustments(session, on, conditions) if any(due.is_changed for due in dues) else {}
-    plans = load_instalment_plans(session, on, *conditions) if any(due.has_instalments for due in dues) else {}
     covered = load_covered_members(session, *conditions) if any(due.is_shared for due in dues) else {}
     mailed = load_invoice_mail_dates(session) if any(due.invoice for due in dues) else {}
-
-    partly_paid = {
-        due.id: due.paid + due.cheques_total
-        for due in dues
-        if due.is_changed and 0 < due.paid + due.cheques_total < due.amount
-    }
-    supplement_dates = load_supplement_due_dates(session, on, partly_paid, plans)
+    schedules = load_due_schedules(session, on, [due.id for due in dues])
 
     normalize_category = cache(normalize)
     return tuple(
@@ -170,8 +157,7 @@ def load_due_rows(
             due,
             on,
             lines=changes.get(due.id, ()),
-            instalments=plans.get(due.id, ()),
-            supplement_due_on=supplement_dates.get(due.id),
+            schedule=schedules.get(due.id, NO_SCHEDULE),
             covered=covered.get(due.id, ()),
             invoice_mail_dates=mailed,
             folded_category=normalize_category(due.category),
@@ -205,7 +191,6 @@ def _select_due_records(ledger: DuesBalanceSql) -> Select[Any]:
         "due_on": Due.due_on,
         "promised_on": Due.promised_on,
         "debited_on": Due.debited_on,
-        "awaited_online_until": _select_awaited_online_until(),
         "is_disputed": Due.is_disputed,
         "cancelled_on": Due.cancelled_on,
         "reason": Due.reason,
@@ -219,7 +204,6 @@ def _select_due_records(ledger: DuesBalanceSql) -> Select[Any]:
         "invoice": _select_invoice_number(),
         "origin": Due.origin,
         "is_shared": is_shared_due(),
-        "has_instalments": exists().where(Instalment.due_id == Due.id),
         "is_changed": ledger.is_changed,
     }
     return (
@@ -235,8 +219,7 @@ def _build_due_row(
     on: date,
     *,
     lines: tuple[DueChange, ...],
-    instalments: tuple[ScheduledInstalment, ...],
-    supplement_due_on: date | None,
+    schedule: DueSchedule,
     covered: tuple[CoveredMember, ...],
     invoice_mail_dates: Mapping[int, date | None],
     folded_category: str,
@@ -244,20 +227,24 @@ def _build_due_row(
     is_cancelled = due.cancelled_on is not None and due.cancelled_on <= on
     balance = ZERO if is_cancelled else due.amount - due.paid
     held = min(due.cheques_total, balance) if balance > 0 else ZERO
-    next_due_on = find_next_due_date(instalments, balance - held, due.due_on)
-    last_day = get_last_day_to_pay(due.due_on, due.origin)
 
-    if supplement_due_on is not None:
-        instalments = ()  # they were for the former amount, which is paid
-        last_day = max(last_day, supplement_due_on)
-        next_due_on = max(due.due_on, supplement_due_on)
+    last_day = get_last_day_to_pay(due.due_on, due.origin)
+    parts = schedule.split(balance - held, last_day)
+    pay_by = parts[0].due_on if parts else last_day
+
+    if not parts:
+        next_due_on = schedule.instalments[-1].due_on if schedule.instalments else due.due_on
+    elif pay_by == last_day and not schedule.instalments:
+        next_due_on = due.due_on  # an automatic due shows the day from which it is late
+    else:
+        next_due_on = pay_by
 
     if is_cancelled:
         standing = DuesStatus.EXEMPT
     elif not due.amount and sum_settled(lines):
         standing = DuesStatus.UP_TO_DATE  # it was settled before the import, so it is not a free due
     else:
-        standing = compute_single_due_status(due.amount, due.paid, next_due_on if instalments else last_day, on, held)
+        standing = compute_single_due_status(due.amount, due.paid, pay_by, on, held)
 
     invoice_sent_on = invoice_mail_dates.get(due.id)
     last_sent_on = invoice_sent_on or due.sent_on
@@ -280,12 +267,13 @@ def _build_due_row(
         paid=due.paid,
         balance=balance,
         held=held,
-        overdue=compute_overdue_amount(instalments, balance - held, last_day, on),
+        overdue=sum_overdue(parts, on),
         starts_on=due.starts_on,
         ends_on=due.ends_on,
         called_on=due.called_on,
         due_on=next_due_on,
-        instalments=instalments,
+        instalments=schedule.instalments,
+        unpaid_parts=parts,
         standing=standing,
         last_paid_on=due.last_paid_on,
         last_sent_on=last_sent_on,
@@ -293,7 +281,7 @@ def _build_due_row(
         reminded_on=due.reminded_on,
         promised_on=due.promised_on,
         debited_on=due.debited_on,
-        awaited_online_until=due.awaited_online_until,
+        online=schedule.online,
         is_disputed=due.is_disputed,
         kept_until=due.kept_until,
         has_left=not due.is_member,
@@ -398,13 +386,3 @@ def _select_is_member() -> ColumnElement[bool]:
 @cache_statement
 def _select_invoice_number() -> ColumnElement[str | None]:
     return select_invoiced(Invoice.number).where(InvoiceItem.receivable_id == Due.id).scalar_subquery()
-
-
-@cache_statement
-def _select_awaited_online_until() -> ColumnElement[date | None]:
-    """Build the SQL expression for the date until which HelloAsso is expected to collect an instalment of a due."""
-    enrolment = alias(Enrolment, "ordered")
-    query = select(func.max(OrderItem.awaited_until)).join(enrolment, enrolment.party_id == OrderItem.party_id)
-    return query.where(
-        enrolment.due_id == Due.id, enrolment.year == OrderItem.year, ~OrderItem.is_refunded
-    ).scalar_subquery()

@@ -6,7 +6,6 @@ from datetime import date
 from sqlalchemy.orm import Session
 
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
-from secretariat.features.dues.queries.refused_instalments import apply_refused_instalments
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.ledger.queries.invoices import load_invoice_due_dates
 
@@ -14,9 +13,9 @@ from secretariat.features.ledger.queries.invoices import load_invoice_due_dates
 def load_dues_to_collect(session: Session, on: date) -> list[DueRow]:
     """Load the dues that are unpaid as of a date, each with the due date from which its reminders count.
 
-    That is the date of its next instalment, else the date on its invoice if the invoice was issued late or replaced.
+    That is the date of its oldest unpaid part or, without instalments, that of an invoice issued late or replaced.
     """
-    dues = apply_refused_instalments(session, on, load_unpaid_dues(session, on))
+    dues = list(load_unpaid_dues(session, on))
     if not any(due.invoice for due in dues):
         return dues
 

@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import alias
 from secretariat.features.dues.models import Campaign, Due, Enrolment
-from secretariat.features.dues.queries.balance_sql import load_instalment_plans
+from secretariat.features.dues.queries.due_schedules import load_instalment_plans
 from secretariat.features.dues.queries.expected_dues import (
     load_expected_charges,
     load_payment_season,

@@ -14,7 +14,7 @@ from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign, Due
-from secretariat.features.dues.queries.balance_sql import load_instalment_plans
+from secretariat.features.dues.queries.due_schedules import load_instalment_plans
 from secretariat.features.dues.queries.expected_dues import (
     load_expected_dues,
     price_for_members,

@@ -123,7 +123,6 @@ class Debtor:
             is_disputed=any(due.is_disputed for due in self.dues),
             promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
             debited_on=self.debited_on,
-            is_awaited_online=any(on <= (due.awaited_online_until or date.min) for due in self.dues),
             kept_until=self.covered_until,
             left_on=self.left_on,
         )

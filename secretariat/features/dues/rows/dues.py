@@ -9,7 +9,7 @@ from typing import Self
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_list
-from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
+from secretariat.features.dues.rules.due_schedules import OnlineInstalments, ScheduledInstalment
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 from secretariat.features.mail.rules.recipient_ids import build_stand_in_id
@@ -80,7 +80,7 @@ class DueRow:
     starts_on: date
     ends_on: date
     called_on: date
-    due_on: date  # of the next instalment, where some were agreed
+    due_on: date  # of the oldest unpaid part
     instalments: tuple[ScheduledInstalment, ...]
     standing: DuesStatus
     last_paid_on: date | None
@@ -102,8 +102,8 @@ class DueRow:
     is_automatic: bool = False  # owed without a call
     awaits_call: bool = False  # enrolled outside the call, and sent none since
     covered: tuple[CoveredMember, ...] = ()  # the other members of a household that shares this due
-    awaited_online_until: date | None = None  # HelloAsso should collect another instalment by then
-    refused_on: date | None = None  # of an online instalment; set by ``apply_refused_instalments``
+    unpaid_parts: tuple[ScheduledInstalment, ...] = ()  # of a due, each with its last day to pay, oldest first
+    online: OnlineInstalments | None = None
     is_due: bool = True
     held: Decimal = ZERO  # the part of the balance that cheques kept for later cover
 
@@ -111,6 +111,11 @@ class DueRow:
     def unpaid(self) -> Decimal:
         """Return what the debtor still has to hand in."""
         return self.balance - self.held
+
+    @property
+    def refused_on(self) -> date | None:
+        """Return the date of the latest online instalment that was refused and is still owed."""
+        return self.online.refused_on if self.online else None
 
     @property
     def is_reminded_at_once(self) -> bool:
@@ -153,6 +158,16 @@ class DueRow:
     def corrections(self) -> tuple[DueChange, ...]:
         """Return the adjustments caused by headcount corrections."""
         return tuple(line for line in self.lines if line.former_headcount is not None)
+
+    def list_payable_parts(self) -> list[ScheduledInstalment]:
+        """Split what is left to pay by the dates to quote, oldest first. None is before ``due_on``."""
+        parts = []
+        rest = self.unpaid  # after ``limit_to_overdue``, only the oldest parts are left
+        for part in self.unpaid_parts:
+            if rest > 0:
+                parts.append(ScheduledInstalment(due_on=max(part.due_on, self.due_on), amount=part.amount))
+            rest -= part.amount
+        return parts or [ScheduledInstalment(due_on=self.due_on, amount=self.unpaid)]
 
     def count_cheques_as_paid(self) -> DueRow:
         """Return the due as its debtor sees it, for use in a letter that asks for money."""

@@ -3,22 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import ROUND_DOWN, Decimal
 
 from secretariat.core.date_arithmetic import add_months
 from secretariat.core.money import Currency
+from secretariat.features.dues.rules.due_schedules import DueSchedule, ScheduledInstalment, sum_overdue
 from secretariat.features.dues.rules.settlement import Charge, DuesOrigin
-from secretariat.features.ledger.rules.kinds import ZERO
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ScheduledInstalment:
-    """Hold an amount to be paid by a date."""
-
-    due_on: date
-    amount: Decimal
 
 
 def build_monthly_instalments(
@@ -35,23 +26,6 @@ def build_monthly_instalments(
     )
 
 
-def find_next_due_date(parts: Sequence[ScheduledInstalment], balance: Decimal, due_on: date) -> date:
-    """Return the date of the first unpaid instalment given the balance; ``due_on`` without instalments."""
-    later = sum((part.amount for part in parts), ZERO)
-    for part in parts:
-        later -= part.amount
-        if balance > later:
-            return part.due_on
-    return parts[-1].due_on if parts else due_on
-
-
-def compute_overdue_amount(parts: Sequence[ScheduledInstalment], balance: Decimal, due_on: date, on: date) -> Decimal:
-    """Return the part of the balance that should have been paid before the date ``on``."""
-    if find_next_due_date(parts, balance, due_on) >= on:
-        return ZERO
-    return balance - sum((part.amount for part in parts if part.due_on >= on), ZERO)
-
-
 def compute_expected_amounts(
     dues: Sequence[Charge], plans: Mapping[int, Sequence[ScheduledInstalment]], on: date
 ) -> dict[int, Decimal]:
@@ -59,17 +33,19 @@ def compute_expected_amounts(
 
     Places and sales are expected only from somebody who owes no dues.
     """
-    open_debts = [(due, plans.get(due.id, ())) for due in dues if due.balance > 0]
-    open_dues = [(due, parts) for due, parts in open_debts if due.is_due]
-    owed = open_dues or open_debts
+    open_debts = [due for due in dues if due.balance > 0]
+    owed = [due for due in open_debts if due.is_due] or open_debts
+    parts = {
+        due.id: DueSchedule(instalments=tuple(plans.get(due.id, ()))).split(due.balance, due.due_on) for due in owed
+    }
 
-    first_due_on = min((find_next_due_date(parts, due.balance, due.due_on) for due, parts in owed), default=on)
+    first_due_on = min((parts[due.id][0].due_on for due in owed), default=on)
     # An amount is overdue only from the day after its date.
     cutoff = max(first_due_on, on) + timedelta(days=1)
 
     expected = {}
-    for due, parts in owed:
-        if amount := compute_overdue_amount(parts, due.balance, due.due_on, cutoff):
+    for due in owed:
+        if amount := sum_overdue(parts[due.id], cutoff):
             expected[due.id] = amount
     return expected
 

@@ -91,7 +91,6 @@ class ReminderHoldReason(TextChoices):
     DISPUTED = "disputed", N_("disputes the amount"), N_("Disputed")
     PROMISED = "promised", N_("promised to pay by {date}"), N_("Promised for {day}")
     DEBIT = "debit", N_("a direct debit is planned for {date}"), N_("Debit on {day}")
-    ONLINE = "online", N_("pays in instalments through HelloAsso"), N_("Online instalments")
     CHEQUE = "cheque", N_("gave a cheque to deposit on {date}"), N_("Cheque for {day}")
     AT_BANK = (
         "at_bank",
@@ -176,7 +175,6 @@ def find_reminder_hold(
     has_credit: bool = False,
     relative_with_credit: str = "",
     is_disputed: bool = False,
-    is_awaited_online: bool = False,
     promised_on: date | None = None,
     debited_on: date | None = None,
     kept_until: date | None = None,
@@ -204,8 +202,6 @@ def find_reminder_hold(
         return ReminderHold(ReminderHoldReason.PROMISED, promised_on)
     if debited_on is not None and on < debited_on + REMINDER_GRACE_PERIOD:
         return ReminderHold(ReminderHoldReason.DEBIT, debited_on)
-    if is_awaited_online:
-        return ReminderHold(ReminderHoldReason.ONLINE)
     if kept_until is not None:
         return ReminderHold(ReminderHoldReason.CHEQUE, kept_until)
     if has_credit:

@@ -24,7 +24,7 @@ from secretariat.features.dues.commands import (
     RecordDebtorNote,
     SetDueFollowUp,
 )
-from secretariat.features.dues.models import Due, Enrolment, Instalment
+from secretariat.features.dues.models import Due, DueRise, Enrolment, Instalment
 from secretariat.features.dues.queries.debts_by_member import (
     load_debtor_summary,
     load_debts_detail,
@@ -205,6 +205,11 @@ class DueActions(BaseService):
                 instalment.ended_on = today
             for part in command.parts:
                 unit.add(Instalment(due_id=due.id, due_on=part.due_on, amount=part.amount, agreed_on=today))
+
+            # The instalments add up to the whole balance, so they include the rises.
+            if command.parts:
+                for rise in unit.session.scalars(select(DueRise).filter_by(due_id=due.id, planned_on=None)):
+                    rise.planned_on = today
             unit.touch(due)
 
     def cancel_dues(self, commands: Sequence[CancelDue]) -> None:

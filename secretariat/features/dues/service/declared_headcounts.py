@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import date, timedelta
-from decimal import Decimal
+from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -18,8 +17,7 @@ from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
-from secretariat.features.dues.models import Due, Instalment
-from secretariat.features.dues.queries.balance_sql import load_instalment_plans
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.declared_headcounts import (
     load_bracket_changes,
     load_headcount_detail,
@@ -28,7 +26,6 @@ from secretariat.features.dues.queries.declared_headcounts import (
 from secretariat.features.dues.rows.campaigns import CampaignRow
 from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail, HeadcountTally
 from secretariat.features.dues.rules.headcount_corrections import INDIVIDUALLY_CORRECTABLE, get_headcount_date
-from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
 from secretariat.features.dues.rules.shares import DueShare, ShareKind
 from secretariat.features.dues.service.allocations import keep_as_credit
 from secretariat.features.dues.service.campaigns import YearClosedError
@@ -39,7 +36,7 @@ from secretariat.features.ledger.corrections import (
     load_amount_date,
 )
 from secretariat.features.ledger.models import ReceivableAdjustment
-from secretariat.features.ledger.rules.kinds import LATEST, ZERO, AdjustmentKind
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 from secretariat.features.members.models import Headcount, Party
 from secretariat.features.members.mutations.edit_member import set_headcount
 
@@ -115,7 +112,7 @@ class HeadcountActions(BaseService):
     def correct_calls(self, command: AdjustDuesToHeadcounts) -> None:
         """Move dues to the bracket of the declared headcount from today on, all or none.
 
-        Dues keep their references. A supplement gets its own 30-day term; an overpayment becomes the payer's credit.
+        Dues keep their references. An overpayment becomes the payer's credit.
         Raises ``YearClosedError``, or ``CallsChangedError`` if a change differs from the preview.
         """
         with self._store.write(N_("Dues corrected")) as unit:
@@ -186,25 +183,5 @@ def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail,
     due.full_amount = row.full_amount
 
     balance = basis.called - basis.paid
-    if row.change > 0:
-        _schedule_supplement(unit, due, balance, row.change, today, is_paying=bool(basis.paid))
-    elif balance + row.change < 0:
+    if row.change < 0 and balance + row.change < 0:
         keep_as_credit(unit, due, -(balance + row.change), on)
-
-
-def _schedule_supplement(
-    unit: WriteUnit, due: Due, balance: Decimal, supplement: Decimal, on: date, *, is_paying: bool
-) -> None:
-    """Give a supplement its own due date, so that a member who paid or pays by instalments is not late."""
-    agreed = load_instalment_plans(unit.session, LATEST, Due.id == due.id).get(due.id, ())
-    term = on + MIN_PAYMENT_TERM
-    if agreed:
-        parts = [(max(term, agreed[-1].due_on + timedelta(days=1)), supplement)]
-    elif is_paying and due.due_on < term:
-        parts = [(due.due_on, balance), (term, supplement)]
-    else:
-        parts = []
-
-    for due_on, amount in parts:
-        if amount:
-            unit.add(Instalment(due_id=due.id, due_on=due_on, amount=amount, agreed_on=on))

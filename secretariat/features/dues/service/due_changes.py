@@ -16,7 +16,15 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
-from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Instalment, StoredShare
+from secretariat.features.dues.models import (
+    Campaign,
+    Due,
+    DueRise,
+    Enrolment,
+    EnrolmentActivity,
+    Instalment,
+    StoredShare,
+)
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue, SeasonTerms
 from secretariat.features.dues.rules.headcount_corrections import compute_tax_change
@@ -358,7 +366,7 @@ def withdraw_due(unit: WriteUnit, due: Due, reason: str, on: date | None = None)
     for enrolment in load_records_by(unit.session, Enrolment.due_id, due.id):
         delete_enrolment(unit, enrolment)
     if can_delete_due(unit.session, due):
-        for key in (ReceivableAdjustment.receivable_id, Instalment.due_id, StoredShare.due_id):
+        for key in (ReceivableAdjustment.receivable_id, Instalment.due_id, DueRise.due_id, StoredShare.due_id):
             for row in load_records_by(unit.session, key, due.id):
                 unit.delete(row)
         unit.delete(due)

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.db.statement_cache import find_record_by
@@ -12,6 +11,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.queries.online_orders import (
     OnlineOrder,
 )
+from secretariat.features.dues.rules.due_schedules import compute_awaited_until
 from secretariat.features.dues.service.order_book import CORRECTION_PREFIX, OrderBook
 from secretariat.features.dues.service.order_money import (
     get_refunded_line_id,
@@ -31,9 +31,6 @@ from secretariat.features.ledger.rules.kinds import (
     ZERO,
 )
 from secretariat.formats.statements.order_texts import parse_campaign_type, parse_ticket_number
-
-_MAX_MONTHS_BETWEEN_INSTALMENTS = 4
-"""A term, and a month to import it. No list gives the dates to come, and a card may have expired."""
 
 _TICKET_CAMPAIGN = "billetterie"  # HelloAsso's type of campaign, normalised
 
@@ -87,7 +84,7 @@ class OrderInstalments:
         return bool(order.matches and parse_ticket_number(order.lines[0].text))
 
     def await_instalments(self, order: OnlineOrder) -> None:
-        """Note until when the rest of an order is left to HelloAsso to collect, so that nobody is reminded of it."""
+        """Note until when the rest of an order is left to HelloAsso to collect, so that nobody is late for it."""
         if not (order.is_online and order.lines):
             return
 
@@ -97,7 +94,9 @@ class OrderInstalments:
         )
         until = None
         if received < sum_row_amounts(memberships) and not order.refunds:
-            until = add_months(order.lines[-1].booked_on, _MAX_MONTHS_BETWEEN_INSTALMENTS)
+            until = compute_awaited_until(order.lines[-1].booked_on)
+        elif len(order.lines) > 1 and not order.refunds:
+            until = order.lines[-1].booked_on  # she was not late on the days before either
         for item in memberships:
             item.awaited_until = until
 

@@ -26,7 +26,6 @@ _HOLD_STYLES: dict[ReminderHoldReason, tuple[Tone, str]] = {
     ReminderHoldReason.UNSENT: ("warn", "part"),
     ReminderHoldReason.AT_BANK: ("info", "wait"),
     ReminderHoldReason.DEBIT: ("info", "wait"),
-    ReminderHoldReason.ONLINE: ("info", "wait"),
     ReminderHoldReason.NO_ADDRESS: ("bad", "act"),
 }
 """The (tone, symbol) of highlighted hold reasons; the others are grey."""

@@ -26,7 +26,7 @@ from secretariat.core.tones import Tone
 from secretariat.features.dues.rows.debts import DebtRow
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentRow
-from secretariat.features.dues.rules.expected_payments import compute_overdue_amount
+from secretariat.features.dues.rules.due_schedules import sum_overdue
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.text.payment_phrases import describe_payment_parts, format_means
@@ -268,8 +268,7 @@ def _format_deadline(debt: DebtRow, code: str) -> str:
         message = _("late since {day}") if amount == debt.owed else _("{late} of it late since {day}")
     else:
         next_day = debt.since + timedelta(days=1)
-        amounts = (compute_overdue_amount(due.instalments, due.balance, due.due_on, next_day) for due in debt.dues)
-        amount = sum(amounts, ZERO)
+        amount = sum((sum_overdue(due.list_payable_parts(), next_day) for due in debt.dues), ZERO) or debt.owed
         message = _("to be paid by {day}") if amount == debt.owed else _("{late} of it to be paid by {day}")
     return message.format(day=format_date(debt.since), late=format_money(amount, code))
 
@@ -291,7 +290,9 @@ def _format_due_detail(due: DueRow, code: str) -> str:
             parts.append(due.reference)
 
     day = format_short_date(due.due_on)
-    if count := len(due.instalments):
+    if due.online and due.online.to_come:
+        parts.append(_("pays in instalments through HelloAsso"))
+    elif count := len(due.instalments):
         parts.append(ngettext("{count} instalment, by {day}", "{count} instalments, the next by {day}", count, day=day))
     else:
         parts.append(_("due on {due_on}", due_on=day))

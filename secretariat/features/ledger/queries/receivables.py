@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import ColumnElement
 from sqlalchemy.orm import Session
 
 from secretariat.core.locale_formatting import format_year_containing
 from secretariat.features.association.queries import load_year_starting_in
+from secretariat.features.ledger.hookspecs import DUE_DATES
 from secretariat.features.ledger.models import Receivable
 from secretariat.features.ledger.queries.accounts import load_category_rows
 from secretariat.features.ledger.queries.invoices import build_due_date
@@ -22,7 +26,7 @@ _ANY_YEAR = 2000  # the seasons start in the same month every year
 
 
 def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[ReceivableRow, ...]:
-    """Load the receivables that match a filter, earliest due date first."""
+    """Load the receivables that match a filter, in the order of their first due dates."""
     on = chosen.on or LATEST
     balances = BalanceSql(Receivable, on, *_build_conditions(chosen))
     due_date = build_due_date(on).label("pay_by")
@@ -41,7 +45,7 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
 
     first_month = load_year_starting_in(session, _ANY_YEAR).starts_on.month
     categories = {category.id: category.name for category in load_category_rows(session)}
-    return tuple(
+    rows = tuple(
         ReceivableRow(
             id=receivable.id,
             version=receivable.version,
@@ -65,6 +69,20 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
             year=_format_season(receivable, first_month),
         )
         for receivable, name, party_kind, amount, paid, held, due_on in session.execute(query)
+    )
+    return _add_due_dates(session, on, rows)
+
+
+def _add_due_dates(session: Session, on: date, rows: Sequence[ReceivableRow]) -> tuple[ReceivableRow, ...]:
+    """Give the unpaid dues the dates of their instalments and rises."""
+    dues = [row for row in rows if row.kind is ReceivableKind.DUE and row.balance > 0]
+    parts: dict[int, dict[date, Decimal]] = {}
+    for split_balances in DUE_DATES.all():
+        parts |= split_balances(session, on, dues)
+
+    return tuple(
+        replace(row, due_on=min(parts[row.id]), parts=tuple(parts[row.id].items())) if row.id in parts else row
+        for row in rows
     )
 
 

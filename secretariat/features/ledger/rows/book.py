@@ -216,6 +216,7 @@ class ReceivableRow:
     receipt_name: str = ""
     held: Decimal = ZERO  # what cheques kept for later will pay
     is_person: bool = False  # the other party is a person of the directory
+    parts: tuple[tuple[date, Decimal], ...] = ()  # the balance by due date, for a due with instalments or rises
 
     @property
     def is_covered_by_cheques(self) -> bool:

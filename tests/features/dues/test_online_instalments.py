@@ -1,4 +1,4 @@
-"""Test the reminder for an online instalment that was refused."""
+"""Test who is late among those who pay an online order in instalments."""
 
 from datetime import date
 from decimal import Decimal
@@ -8,6 +8,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.debt_todos import iter_debt_todos
 from secretariat.features.dues.queries.debts_by_member import load_debts_detail
 from secretariat.features.dues.rows.debts import DebtRow
 from secretariat.features.dues.rules.rates import Rate
@@ -23,7 +24,7 @@ from tests.helpers.services.online_orders import (
 
 pytestmark = pytest.mark.both_databases
 
-FIRST, SECOND, THIRD = (date(2027, month, 5) for month in (3, 4, 5))
+FIRST, SECOND, THIRD = (date(2027, month, 15) for month in (3, 4, 5))
 
 
 def import_order(app: Application, *paid_days: date) -> None:
@@ -35,6 +36,37 @@ def import_order(app: Application, *paid_days: date) -> None:
 
     import_members_list(app, build_members_list(order))
     app.service(BankService).import_file(build_payments_list(order, refused), file_name="paiements.csv")
+
+
+def import_instalments(app: Application, *paid_days: date) -> int:
+    """Import both lists for an order of three times 50 and a gift, and return its member's id."""
+    member = OrderedMember("Nina Perrot", "Compétition", 150)
+    order = SampleOrder(4, FIRST, member.name, [member], gift=10, instalments=[(day, 50) for day in paid_days])
+
+    import_members_list(app, build_members_list(order))
+    app.service(BankService).import_file(build_payments_list(order), file_name="paiements.csv")
+    return app.dues.season_list().rows[0].id
+
+
+def test_a_member_whose_instalments_arrive_is_never_late(app: Application) -> None:
+    create_club(app, (Rate(name="Compétition", amount=Decimal(150)),))
+
+    nina = import_instalments(app, FIRST, SECOND)
+    assert (load_debt(app).owed, load_debt(app).late) == (50, 0)
+    assert not list(iter_debt_todos(app.dues.debts_detail()))
+    assert app.dues.dues_status(nina).is_up_to_date
+
+    import_instalments(app, FIRST, SECOND, THIRD)
+    assert all(app.dues.dues_status(nina, day).is_up_to_date for day in (FIRST, SECOND, THIRD))
+
+
+def test_a_member_is_late_four_months_after_her_last_instalment(app: Application) -> None:
+    create_club(app, (Rate(name="Compétition", amount=Decimal(150)),))
+
+    nina = import_instalments(app, FIRST)
+
+    assert app.dues.dues_status(nina, date(2027, 7, 15)).is_up_to_date
+    assert app.dues.member_dues(nina, date(2027, 7, 16))[0].overdue == 100
 
 
 def load_debt(app: Application) -> DebtRow:
@@ -52,8 +84,8 @@ def test_the_reminder_asks_for_the_refused_instalment_only(
     assert (debt.owed, debt.late, debt.held) == (owed, 50, None)
     assert debt.refused_on == SECOND
     for text in read_letter_texts(app.dues_letters.prepare_reminders(), debt.id):
-        assert "Il reste 50,00 € à payer depuis le 5 avril 2027" in text
-        assert "le paiement HelloAsso du 5 avril 2027 a été rejeté" in text
+        assert "Il reste 50,00 € à payer depuis le 15 avril 2027" in text
+        assert "le paiement HelloAsso du 15 avril 2027 a été rejeté" in text
 
 
 def test_a_refused_instalment_paid_another_way_is_not_asked_again(app: Application) -> None:
