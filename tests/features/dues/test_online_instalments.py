@@ -1,6 +1,6 @@
 """Test who is late among those who pay an online order in instalments."""
 
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
@@ -86,6 +86,16 @@ def test_the_reminder_asks_for_the_refused_instalment_only(
     for text in read_letter_texts(app.dues_letters.prepare_reminders(), debt.id):
         assert "Il reste 50,00 € à payer depuis le 15 avril 2027" in text
         assert "le paiement HelloAsso du 15 avril 2027 a été rejeté" in text
+
+
+def test_a_refused_instalment_makes_its_member_late_from_that_day(app: Application) -> None:
+    import_order(app, FIRST)
+
+    nina = load_debt(app).id
+    assert app.dues.dues_status(nina, SECOND - timedelta(days=1)).is_up_to_date
+    assert not app.dues.dues_status(nina, SECOND).is_up_to_date
+    assert not app.dues.dues_status(nina).is_up_to_date
+    assert list(iter_debt_todos(app.dues.debts_detail()))
 
 
 def test_a_refused_instalment_paid_another_way_is_not_asked_again(app: Application) -> None:

@@ -27,6 +27,8 @@ from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.settlement import DuesStatus
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.commands.tickets import SetTicketTypes
 from secretariat.features.ledger.rules.kinds import AdjustmentKind, PaymentMethod, PaymentReversal
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.members.rules.discounts import Discount
@@ -34,6 +36,9 @@ from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services.dues_letters_sample import read_letter_texts
+from tests.helpers.services.events import draft
+from tests.helpers.services.meetings_sample import build_assembly
+from tests.helpers.statutes import record_usual_statutes
 
 RATES = (
     Rate(name="Normal", amount=Decimal(60)),
@@ -157,6 +162,32 @@ def test_a_member_who_had_not_paid_stays_late_for_the_first_amount_only(
     assert club.find_due().called > 60
     assert [club.read_overdue(day) for day in (JOINED_ON, date(2026, 11, 1), PAY_BY)] == [60, 60, 60]
     assert club.read_overdue(PAY_BY + DAY) == club.find_due().called
+
+
+@pytest.mark.parametrize(("held_on", "votes"), [(PAY_BY, 1), (PAY_BY + DAY, 0)])
+def test_a_rise_costs_no_vote_before_its_date(club: Club, held_on: date, votes: int) -> None:
+    record_usual_statutes(club.app)
+    club.pay(60)
+    club.add_class()
+
+    meeting_id = club.app.meetings.save_meeting(build_assembly(held_on=held_on, proxies_due_on=None))
+    club.go_to(held_on)
+
+    assert sum(entry.votes for entry in club.app.meetings.roll(meeting_id).entries) == votes
+
+
+@pytest.mark.parametrize(("registered_on", "price"), [(PAY_BY, 10), (PAY_BY + DAY, 25)])
+def test_a_rise_leaves_the_price_for_members_until_its_date(club: Club, registered_on: date, price: int) -> None:
+    event = draft("Stage", date(2027, 3, 1), member_price=Decimal(10), guest_price=Decimal(25))
+    event_id = club.app.events.create_event(event)
+    club.app.tickets.set_ticket_types(SetTicketTypes(event_id=event_id, ticket_types=(), late_pay_as_guests=True))
+    club.pay(60)
+    club.add_class()
+    club.go_to(registered_on)
+
+    club.app.events.register(RegisterParticipant(event_id=event_id, person_id=club.anne))
+
+    assert club.app.events.registrations(event_id)[0].price == price
 
 
 def test_a_discount_that_is_removed_is_a_rise(club: Club) -> None:

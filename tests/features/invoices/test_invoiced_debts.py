@@ -326,6 +326,19 @@ def test_a_higher_invoice_leaves_late_a_member_who_had_not_paid_the_first(
     assert read_lateness(app, party_id, app.today) == {True}
 
 
+@pytest.mark.parametrize(("days", "is_reminded"), [(0, False), (30, False), (45, True)])
+def test_a_higher_invoice_is_not_reminded_before_its_due_date_even_if_the_first_was_unpaid(
+    app: Application, members: dict[str, int], clock: FixedClock, days: int, is_reminded: bool
+) -> None:
+    party_id = members["Écume"]
+    credit_paid_invoice(app, party_id, "500")
+    raise_due(app, party_id)
+    issue(app, party_id)
+    clock.instant += timedelta(days=days)
+
+    assert (party_id in find_parties_to_remind(app)) is is_reminded
+
+
 def test_issuing_an_overdue_higher_invoice_again_leaves_the_member_late(
     app: Application, members: dict[str, int], clock: FixedClock
 ) -> None:

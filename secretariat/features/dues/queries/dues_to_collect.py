@@ -8,6 +8,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.ledger.queries.invoices import load_invoice_due_dates
+from secretariat.features.ledger.rules.kinds import ZERO
 
 
 def load_dues_to_collect(session: Session, on: date) -> list[DueRow]:
@@ -23,8 +24,9 @@ def load_dues_to_collect(session: Session, on: date) -> list[DueRow]:
     dated_dues = []
     for due in dues:
         invoice_due_on = invoice_dates.get(due.id, due.due_on)
-        if due.due_on < invoice_due_on <= on and not due.instalments:
-            dated_dues.append(replace(due, due_on=invoice_due_on))
+        if due.due_on < invoice_due_on and not due.instalments and not due.online:
+            overdue = due.overdue if invoice_due_on <= on else ZERO  # the invoice prints the date of a rise to come
+            dated_dues.append(replace(due, due_on=invoice_due_on, overdue=overdue))
         else:
             dated_dues.append(due)
     return dated_dues
