@@ -106,6 +106,11 @@ def is_person_name_cell(cell: str) -> bool:
     return is_listed or is_civility(words[0]) or is_first_name_cell(words[0]) or is_first_name_cell(words[-1])
 
 
+def is_paid_word(cell: str) -> bool:
+    """Return whether a cell says « Payé » or « Non payé », perhaps with a date or a means."""
+    return bool(re.match(r"(?:non |im)?(?:payee?s?|reglee?s?|paid)\b", normalize(cell)))
+
+
 def compute_share(test: CellTest, cells: Sequence[str]) -> float:
     """Return the share of the cells that pass a test, from 0 to 1; 0 if there are none."""
     return sum(1 for cell in cells if test(cell)) / len(cells) if cells else 0

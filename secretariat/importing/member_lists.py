@@ -59,6 +59,7 @@ class MemberListRules:
             guess_without_headers(self._columns)
 
         self._read_ambiguous_headers()
+        self._drop_payment_statuses()
         self._read_parent_header()
         self._read_role_headers()
 
@@ -114,6 +115,12 @@ class MemberListRules:
                 column.key = ""
             elif column.is_doubtful and (column.key in _CHOICE_KEYS or are_mostly(cells.is_yes_no, column.cells)):
                 column.is_technical = column.key == "name" and len(self._find("name")) > 1  # « company: yes »
+                column.key = ""
+
+    def _drop_payment_statuses(self) -> None:
+        """Leave to the dues a column of states whose cells say « Payé »."""
+        for column in self._find("state"):
+            if any(map(cells.is_paid_word, column.cells)):
                 column.key = ""
 
     def _is_house_number(self, column: ImportColumn) -> bool:

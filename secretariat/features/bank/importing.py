@@ -36,6 +36,7 @@ from secretariat.formats.statements.statement_types import (
     StatementLine,
     StatementSection,
 )
+from secretariat.importing.left_out import LeftOutAmount
 
 _BATCH_SIZE = 2_000
 
@@ -287,6 +288,7 @@ class StatementImporter:
         return self._unit.session.scalar(query.limit(1)) is not None
 
     def _build_result(self, index: int, section: StatementSection) -> StatementImportResult:
+        skipped = section.skipped if self._file.is_online else ()
         return StatementImportResult(
             account=self._accounts[index].display_name,
             currency=self._accounts[index].currency,
@@ -301,4 +303,5 @@ class StatementImporter:
             foreign_count=section.foreign,
             unread_count=section.unread_count,
             unread=tuple((line, cell) for line, cell in section.unread),
+            left_out=tuple(LeftOutAmount(line, payer, from_optional_cents(cents)) for line, payer, cents in skipped),
         )

@@ -10,6 +10,7 @@ from secretariat.features.bank.rules.matching_types import BankMovement, Counter
 from secretariat.features.bank.rules.proposals import BankLineShare, BankMatchProposal, MatchKind
 from secretariat.features.bank.rules.statement_checks import StatementFinding
 from secretariat.features.ledger.rules.kinds import CategoryKey
+from secretariat.importing.left_out import LeftOutAmount
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,6 +92,7 @@ class StatementImportResult:
     foreign_count: int
     unread_count: int
     unread: tuple[tuple[int, str], ...]
+    left_out: tuple[LeftOutAmount, ...] = ()  # only of a website's list of payments
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

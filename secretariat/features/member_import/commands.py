@@ -15,6 +15,7 @@ from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.rows import ImportAnswers, MemberImportAction
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.table_reader import ParsedTable
+from secretariat.importing.left_out import LeftOutAmount
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,7 +38,9 @@ class MemberImportSource:
     has_payment_sheet: bool = False
     """Whether the last column holds the payments of another sheet."""
     sheet_warning: str = ""
-    """Translated sentences on the lines of other sheets that are left out or added up."""
+    """Translated sentences on the lines of other sheets that are added up."""
+    sheet_left_out: tuple[LeftOutAmount, ...] = ()
+    """The lines of the sheet of payments that pay nobody's dues."""
     class_sheets: tuple[str, ...] = ()
     """Names of the sheets that can be read as one list, this one included."""
     sheet_column: int | None = None

@@ -22,7 +22,14 @@ from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.total_rows import find_column_prices, is_summary_row, read_column_totals
 from secretariat.features.members.fields.importable_fields import FIELDS, KEPT_AS_EXTRA
 from secretariat.formats.table_reader import ParsedTable
-from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_mostly, compute_share, is_label, is_person_name_cell
+from secretariat.importing.cells import (
+    SAMPLE_ROW_COUNT,
+    are_mostly,
+    compute_share,
+    is_label,
+    is_paid_word,
+    is_person_name_cell,
+)
 
 NAME_KEYS = ("last_name", "first_name", *WHOLE_NAME_KEYS)
 # The fields whose columns may turn out to hold dues: none, extra information, and those that say so.
@@ -184,7 +191,7 @@ class DuesColumnDetector:
     def _guess_role(self, position: int) -> ColumnRole | None:
         cells = self._list_cells(position)
         title = normalize(self._headers[position])
-        if _NO_CLASS_TITLE.search(title) or are_mostly(_DUES_NAME.match, cells):
+        if _NO_CLASS_TITLE.search(title) or are_mostly(_DUES_NAME.match, cells) or any(map(is_paid_word, cells)):
             return None
         if are_mostly(is_tick, cells):
             is_paid_mark = _DUES_NAME.match(title) or is_instalment_title(title) or not any(map(str.isalpha, title))

@@ -29,6 +29,7 @@ if TYPE_CHECKING:
     )
     from secretariat.features.members.rules.discounts import Discount
     from secretariat.formats.table_reader import ParsedTable
+    from secretariat.importing.left_out import LeftOutAmount
     from secretariat.importing.values import ValueQuestion
 
 
@@ -50,6 +51,7 @@ class ListedMember(NamedTuple):
     Persons are given by reference; see ``member_refs``.
 
     Attributes:
+        line: Its number in the file.
         values: The member's imported fields. A known member's rate and state are there only if they change.
         rate_sharers: The persons who owe one household rate with this member, this member included.
         couple: The two people of a line that was split; else empty.
@@ -67,6 +69,7 @@ class ListedMember(NamedTuple):
     """
 
     position: int
+    line: int
     cells: Sequence[str]
     ref: int
     values: Mapping[str, Any]
@@ -202,6 +205,9 @@ class ListedPayments(Protocol):
 
     def list_value_questions(self) -> Sequence[ValueQuestion]:
         """Return one question per value of the compared lines that says neither paid nor unpaid."""
+
+    def list_left_out(self, skipped: Iterable[ListedMember]) -> Sequence[LeftOutAmount]:
+        """Return the money that is neither recorded nor known, also of the ``skipped`` lines that were not compared."""
 
     def summarize(self) -> ListedPaymentsSummary: ...
 

@@ -46,12 +46,14 @@ class MemberImportDraft:
         "is_ordered",
         "is_second",
         "is_state_inferred",
+        "is_title_or_total",
         "kind",
         "line",
         "match_key",
         "may_be_member",
         "name",
         "note_lines",
+        "payer_keys",
         "reasons",
         "row",
         "section",
@@ -75,6 +77,9 @@ class MemberImportDraft:
 
         self.is_state_inferred = False
         """Whether the state was inferred, e.g. from a past leaving date; it then applies to new members only."""
+        self.is_title_or_total = False
+        self.payer_keys: frozenset[str] = frozenset()
+        """The contact details of the line that are those of somebody else, who paid."""
         self.may_be_member = False
         """Whether the user can accept this rejected line as a member."""
         self.is_ordered = False

@@ -83,7 +83,9 @@ from secretariat.features.member_import.new_custom_fields import guess_custom_fi
 from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY, StoredNewsletterConsents
 from secretariat.features.member_import.opt_out_list import match_opt_out_lines
 from secretariat.features.member_import.order_columns import OrderColumns
+from secretariat.features.member_import.other_amounts import iter_other_amounts
 from secretariat.features.member_import.parent_groups import resolve_parent_groups
+from secretariat.features.member_import.payer_details import PayerColumns
 from secretariat.features.member_import.repeated_lines import merge_repeated_draft
 from secretariat.features.member_import.row_parser import MemberRowParser
 from secretariat.features.member_import.rows import (
@@ -125,6 +127,7 @@ from secretariat.features.members.rules.field_definitions import (
 from secretariat.features.members.rules.members import ENDED, PartyKind, State
 from secretariat.formats.statements.bank_keywords import is_refunded
 from secretariat.formats.table_types import get_column_title
+from secretariat.importing.left_out import LeftOutAmount
 
 _IDENTIFYING_KEYS = list_fields_tagged(REGISTRY_ID, CONTACT_DETAIL, LOCATION)
 
@@ -368,8 +371,10 @@ class MemberImporter:
         """Yield the drafts, parsing columns named like a custom field as that field's type."""
         titles = {normalize(field.title) for field in fields} if KEPT_AS_EXTRA in self._mapping.keys else ()
         is_custom = cache(lambda title: normalize(title) in titles)
+        payer_columns = PayerColumns(self._source.table.headers, self._mapping.keys)
 
         for draft in reader.iter_drafts(self._progress):
+            draft.payer_keys = payer_columns.find_payer_keys(draft, self._source.table.rows[draft.row].cells)
             if titles and any(map(is_custom, draft.values.get(KEPT_AS_EXTRA, ()))):
                 draft.values[KEPT_AS_EXTRA], warnings = parse_extra_values(
                     draft.values[KEPT_AS_EXTRA], fields, self._today
@@ -627,6 +632,7 @@ class MemberImporter:
             former_rate, values = known.get(first, ("", self._drafts[first].values))
             yield ListedMember(
                 position=index,
+                line=draft.line,
                 cells=self._lines.get_cells(index),
                 ref=ref,
                 values=values,
@@ -645,6 +651,31 @@ class MemberImporter:
                 activity_columns=self.prices.line_activities.get(index, ()),
                 unchanged=self._get_unchanged_choices(first, former_rate),
             )
+
+    def _iter_skipped_lines(self) -> Iterator[ListedMember]:
+        """Yield the lines whose payments are not compared, such as refused ones. A couple's one amount counts once."""
+        compared = self._refs.keys() | {index for index, first in self._repeats.items() if first in self._refs}
+        counted_lines = {self._drafts[index].line for index in compared}
+        for index, draft in enumerate(self._drafts):
+            if index in compared or draft.is_title_or_total or is_unpaid_section(draft.section):
+                continue
+
+            has_own_amount = draft.couple and self._dues and not draft.couple.own_columns.isdisjoint(self._dues.columns)
+            if draft.line not in counted_lines or has_own_amount:
+                counted_lines.add(draft.line)
+                ref = build_unsaved_ref(index)
+                cells = self._lines.get_cells(index)
+                yield ListedMember(index, draft.line, cells, ref, draft.values, frozenset((ref,)), name=draft.name)
+
+    def _list_left_out(self) -> tuple[LeftOutAmount, ...]:
+        """Return the money that the list says was paid, and that is neither recorded by it nor known."""
+        if not self._dues or self._mapping.records_dues is False:
+            return ()
+
+        amounts = [*self._dues.list_left_out(self._iter_skipped_lines()), *self._source.sheet_left_out]
+        if not self._dues.orders:
+            amounts += iter_other_amounts(self._lines, self._dues.columns)
+        return tuple(amounts)
 
     def _get_unchanged_choices(self, index: int, former_rate: str) -> UnchangedChoices:
         if self._orders.is_order_list:
@@ -887,6 +918,8 @@ class MemberImporter:
             to_change=len(self._changed_values),
             member_count=len(set(self._refs.values()) - former_refs),
             former_count=len(former_refs),
+            left_out=self._list_left_out(),
+            currency=self._source.currency,
         )
 
     def _date_departures(self, session: Session) -> None:
@@ -1012,6 +1045,7 @@ class MemberImporter:
         """Return the report with the debts and totals of the written list, and a note if its own total differs."""
         totals = self._dues.load_totals(session, self._party_ids) if self._dues else None
         report = replace(report, debts=self.debts, totals=totals, total_warning=self._source.sheet_warning)
+        report = replace(report, left_out=self._list_left_out())
 
         other_rows = (self._lines.get_cells(index) for index, draft in enumerate(self._drafts) if draft.reasons)
         roles = dict(self._mapping.roles)

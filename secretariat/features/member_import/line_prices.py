@@ -182,7 +182,8 @@ class LinePriceReader:
             ref = self._refs.get(self._lines.get_first_index(index))
             if ref is not None:
                 couple = frozenset(self._lines.get_couple(index) or ())
-                lines.append(ListedMember(index, self._lines.get_cells(index), ref, draft.values, frozenset(), couple))
+                cells = self._lines.get_cells(index)
+                lines.append(ListedMember(index, draft.line, cells, ref, draft.values, frozenset(), couple))
         activities = self.activities if self._has_persons else None
         choices = orders.read_choices(lines, self.rates, activities)
 

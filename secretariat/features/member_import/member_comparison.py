@@ -21,6 +21,7 @@ from secretariat.features.member_import.member_update import (
     is_equivalent_value,
     list_field_versions,
 )
+from secretariat.features.member_import.payer_details import drop_payer_details
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.members.fields.consent_cells import format_consent
 from secretariat.features.members.fields.existing_member_values import MEMBERSHIP_FIELDS, ExistingMember
@@ -120,8 +121,8 @@ def compare_with_member(
     change = MemberImportUpdate(
         member, only_fills, manual_edits or {}, imported_hashes, prefers_file, former=former, is_outdated=is_outdated
     )
-    values = draft.values
     stored = member.values
+    values = drop_payer_details(draft.values, draft.payer_keys, stored) if draft.payer_keys else draft.values
     if not reaches_contacts and values.get("contacts"):
         values = move_details_to_contact(values, change)
 

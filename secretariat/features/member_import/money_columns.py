@@ -19,7 +19,12 @@ from secretariat.features.member_import.amount_cells import (
     sum_cell,
 )
 from secretariat.features.member_import.club_columns import ColumnRole
-from secretariat.features.member_import.money_titles import TitleHint, find_title_hint, has_other_subject
+from secretariat.features.member_import.money_titles import (
+    TitleHint,
+    find_title_hint,
+    has_other_subject,
+    is_payment_status_column,
+)
 from secretariat.formats.header_detection import split_header_words
 from secretariat.importing.cells import are_mostly, compute_share, is_date
 
@@ -125,6 +130,8 @@ class MoneyColumnDetector:
     def _add_column(
         self, position: int, header: str, cells: list[str], find_named_role: Callable[[str], ColumnRole | None]
     ) -> None:
+        if is_payment_status_column(header, cells):
+            header = "Payé"
         title = " ".join(split_header_words(header))
         role = find_named_role(header)
         hint = TitleHint.FEE if role else find_title_hint(header)

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import enum
 import re
+from collections.abc import Iterable
 
 from secretariat.formats.header_detection import split_header_words
+from secretariat.importing.cells import is_paid_word
 
 
 class TitleHint(enum.Enum):
@@ -34,11 +36,19 @@ class TitleHint(enum.Enum):
     NONE = ""
 
 
+_STATUS_TITLE = re.compile(
+    r"(?:statut|status|etat|state|situation)(?: (?:d[eu]?|la?|adherente?|membre|dossier|inscription|demande))*"
+)
 _DUES_WORDS = re.compile(
     r"\b(?:\w{1,2}|\d\w*|montants?|somme|total|deja|coti\w*|adhesions?|famille|foyer|jour|euros?|eur|xpf|saison|par"
     r"|encaisser|deposer|partir|debut|fin"
     r"|solde|inscriptions?|bancaires?|carte|ligne|dont|des|premiere?|seconde?|derniere?|\w+ieme)\b"
 )
+
+
+def is_payment_status_column(header: str, cells: Iterable[str]) -> bool:
+    """Return whether a column « Statut » or « État » says « Payé », and is to be read as if that were its title."""
+    return bool(_STATUS_TITLE.fullmatch(" ".join(split_header_words(header)))) and any(map(is_paid_word, cells))
 
 
 def has_other_subject(title: str) -> bool:

@@ -235,6 +235,7 @@ def _set_aside(draft: MemberImportDraft, reason: str) -> None:
     draft.reasons = (reason,)
     draft.warnings = ()
     draft.handling = _("Title or total")
+    draft.is_title_or_total = True
 
 
 def _count_filled(cells: Sequence[str]) -> int:

@@ -12,12 +12,13 @@ from secretariat.core.i18n import _
 from secretariat.core.name_comparison import is_same_name
 from secretariat.core.text_normalization import normalize, split_words
 from secretariat.core.total_row_detection import mentions_total
-from secretariat.features.member_import.amount_cells import is_blank, mark_means, parse_written_amounts
+from secretariat.features.member_import.amount_cells import is_blank, mark_means, parse_written_amounts, sum_cell
 from secretariat.features.member_import.club_columns import PART_PAYMENT_ROLES
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.commands import MemberImportSource
 from secretariat.features.member_import.dues_columns import NAME_KEYS
 from secretariat.formats.table_reader import ParsedTable, Row, format_unread_sheets
+from secretariat.importing.left_out import LeftOutAmount
 
 _SHEET_NAME = re.compile(r"(?:(?:suivi|detail|journal) (?:des )?)?(?:encaisse|paie|regle|verse)ments?(?: recus)?[ \d]*")
 _TITLES = {
@@ -32,7 +33,6 @@ _DUES_SUBJECT = re.compile(r"coti|adhesion|inscription|licence|acompte|solde|ech
 _NOT_RECEIVED = re.compile(r"\b(?:rejet|rembours|annul|refus|impaye|sans provision|attente|prevu|promis|caution|non\b)")
 _NOT_A_MEANS = re.compile(r"\b(?:offert|gratuit|exoner|remise|reduc|doit|reste|relanc|a (?:venir|payer|regler))|\?")
 _ISO_DATE = re.compile(r"(?P<year>\d{4})-(?P<month>\d\d)-(?P<day>\d\d).*")
-_MAX_NAMED_LINES = 5
 
 
 def find_payment_sheet(table: ParsedTable, mapping: MemberColumnMapping) -> str | None:
@@ -63,6 +63,7 @@ def join_payment_sheet(source: MemberImportSource, keys: Sequence[str], sheet: P
 
     payments = defaultdict(list)
     left_out = []
+    reason = _("If these lines of “{sheet}” pay dues, correct them and import the workbook again.", sheet=sheet.sheet)
     for row in sheet.rows:
         cells = {field: row.cells[positions[0]] if positions else "" for field, positions in columns.items()}
         name = " ".join(row.cells[position] for position in columns["name_parts"]).strip()
@@ -75,7 +76,7 @@ def join_payment_sheet(source: MemberImportSource, keys: Sequence[str], sheet: P
         if name and payment and len(indexes) == 1:
             payments[indexes[0]].append(payment)
         else:
-            left_out.append((row.line, name))
+            left_out.append(LeftOutAmount(row.line, name, sum_cell(cells["amount"]), reason))
 
     joined = replace(
         table,
@@ -83,8 +84,7 @@ def join_payment_sheet(source: MemberImportSource, keys: Sequence[str], sheet: P
         rows=[Row(row.line, (*row.cells, " + ".join(payments[index]))) for index, row in enumerate(table.rows)],
         warnings=_list_notes(table, sheet),
     )
-    warning = f"{source.sheet_warning} {_format_warning(sheet.sheet, left_out)}".strip()
-    return replace(source, table=joined, has_payment_sheet=True, sheet_warning=warning)
+    return replace(source, table=joined, has_payment_sheet=True, sheet_left_out=tuple(left_out))
 
 
 def _format_payment(cells: Mapping[str, str], remarks: str) -> str:
@@ -106,14 +106,3 @@ def _list_notes(table: ParsedTable, sheet: ParsedTable) -> tuple[str, ...]:
     if unread := [name for name in table.unread_sheets if name != sheet.sheet]:
         notes.append(format_unread_sheets(unread))
     return tuple(notes)
-
-
-def _format_warning(sheet: str, left_out: Sequence[tuple[int, str]]) -> str:
-    if not left_out:
-        return ""
-    has_room = len(left_out) <= _MAX_NAMED_LINES
-    return _(
-        "Lines of “{sheet}” not imported: {lines}. If they pay dues, correct them and import the workbook again.",
-        sheet=sheet,
-        lines=", ".join(f"{line} ({name})" if name and has_room else str(line) for line, name in left_out),
-    )

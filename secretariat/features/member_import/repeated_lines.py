@@ -144,6 +144,7 @@ def merge_repeated_draft(first: MemberImportDraft, draft: MemberImportDraft) -> 
     for key, value in draft.values.items():
         if value and not first_values.get(key) and key not in ("name", *FullName._fields):
             first_values[key] = value
+            first.payer_keys |= draft.payer_keys & {key}
 
 
 def _has_later_state(draft: MemberImportDraft, first: MemberImportDraft) -> bool:

@@ -15,6 +15,7 @@ from secretariat.core.i18n import N_, _, document_language, for_document
 from secretariat.features.member_import.column_questions import ActivityCandidate, ColumnRoleQuestion
 from secretariat.features.member_import.imported_line_draft import build_line_key
 from secretariat.formats.table_writer import write_table
+from secretariat.importing.left_out import LeftOutAmount, format_left_out
 from secretariat.importing.values import ValueAnswers, ValueQuestion
 
 
@@ -111,7 +112,6 @@ class ListedSeasonSummary:
         choices: The labels of the seasons that the list may be for, by starting year; empty if there is no doubt.
         lowered_count: How many amounts are below the price, and so become discounts.
         protected_changes: One sentence for each called, invoiced or paid due that differs from the list.
-        left_out_count: How many lines have a payment that is not imported.
     """
 
     label: str = ""
@@ -119,7 +119,6 @@ class ListedSeasonSummary:
     amount_column: int | None = None
     lowered_count: int = 0
     protected_changes: tuple[str, ...] = ()
-    left_out_count: int = 0
     deposit_questions: tuple[DepositQuestion, ...] = ()
 
 
@@ -309,7 +308,10 @@ class ImportReport:
     totals: ListedTotals | None = None
     """None without dues, and while the import cannot run."""
     total_warning: str = ""
-    """Translated sentence, if the total row of the list differs from the amount asked or payments are left out."""
+    """Translated sentence, if the total row of the list differs from the amount asked, or sheets were added up."""
+    left_out: tuple[LeftOutAmount, ...] = ()
+    currency: str = "EUR"
+    """That of ``left_out``."""
     debts: tuple[ListedDebt, ...] = ()
     """The dues among which the user says who still owes, whatever she has answered."""
 
@@ -340,20 +342,20 @@ class ImportReport:
 
     @property
     def warnings(self) -> int:
-        """Return the total number of warnings on all lines."""
-        return sum(len(line.warnings) for line in self.lines)
+        """Return the total number of warnings on all lines, and of the sentences on the money left out."""
+        return sum(len(line.warnings) for line in self.lines) + len(format_left_out(self.left_out, self.currency))
 
     def count_left_out(self) -> int:
-        """Count the lines that are rejected or skipped as possible duplicates, and the payments not imported."""
-        count = self.season.left_out_count
+        """Count the lines that are rejected, skipped as possible duplicates, or whose own payment is left out."""
+        numbers = {amount.line for amount in self.left_out if not amount.shared_reason}
         if not (self.refused or self.doubtful):
-            return count
+            return len(numbers)
 
         for line in self.lines:
             is_rejected = line.status is LineStatus.REFUSED and not line.handling
             if is_rejected or (line.needs_choice and not line.is_written):
-                count += 1
-        return count
+                numbers.add(line.line)
+        return len(numbers)
 
     @document_language()
     def save(self, target: Path) -> Path:
@@ -370,12 +372,12 @@ class ImportReport:
         return target
 
     def problems(self) -> list[str]:
-        """Return the file's notes, then one sentence per rejection, possible duplicate or warning, with its line."""
+        """Return the file's notes, each line's reasons and warnings, and the money left out."""
         messages = list(filter(None, (self.total_warning, *self.notes)))
         for line in self.lines:
             reasons = line.reasons if line.status in (LineStatus.REFUSED, LineStatus.DOUBTFUL) else ()
             messages += [_("Line {line}: {reason}", line=line.line, reason=text) for text in (*reasons, *line.warnings)]
-        return messages
+        return messages + format_left_out(self.left_out, self.currency, is_complete=True)
 
 
 class LazyLines(Sequence[ImportLine]):

@@ -79,6 +79,8 @@ class SkippedStatementLine(NamedTuple):
     is_foreign: bool = False
     refunded: ParsedTransaction | None = None
     refused: ParsedTransaction | None = None
+    payer: str = ""
+    amount: int | None = None
 
 
 StatementEvent = StatementStart | ParsedTransaction | StatementEnd | SkippedStatementLine
@@ -144,6 +146,8 @@ class StatementSection:
     unread_count: int = 0
     unread: list[tuple[int, str]] = field(default_factory=list)
     """The first unreadable lines, as (line number, cell)."""
+    skipped: list[tuple[int, str, int | None]] = field(default_factory=list)
+    """The lines of a table that are pending, foreign or unreadable, as (line number, payer, amount)."""
     refunded: list[RefundedOrderPayment] = field(default_factory=list)
     refused: list[tuple[str, int, str, str]] = field(default_factory=list)
     """Refused payments of orders, as (ISO 8601 date, amount, reference, payment reference)."""

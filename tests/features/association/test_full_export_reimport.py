@@ -260,5 +260,5 @@ def test_former_member_gets_no_credit_for_what_he_paid_when_imported_back(
 
     report = import_export(app, new_club, tmp_path)
 
-    assert report.season.left_out_count == 1
+    assert report.count_left_out() == 1
     assert new_club.dues.season_totals().credit == 0

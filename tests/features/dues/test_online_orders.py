@@ -193,7 +193,7 @@ def test_summer_orders_stay_in_their_season(club: Club) -> None:
     june = FAMILY_ORDER._replace(reference=601, day=date(2027, 6, 20), gift=0)
 
     club.go_to(2027, 6, 25)
-    assert club.import_members(june).season.left_out_count == 2
+    assert club.import_members(june).count_left_out() == 2
     club.import_members(june, year=2027)
 
     club.go_to(2027, 9, 5)

@@ -60,14 +60,8 @@ class StatementSectionCollector:
                 yield index, event
             elif isinstance(event, StatementEnd):
                 _apply_end(section, event)
-            elif event.is_foreign:
-                section.foreign += 1
-            elif not event.cell:
-                _add_pending(section, event)
             else:
-                section.unread_count += 1
-                if len(section.unread) < _MAX_REPORTED_LINES:
-                    section.unread.append((event.line_number, event.cell))
+                _add_skipped(section, event)
 
     def _note_date(self, index: int, day: date) -> None:
         previous = self._last_days.get(index, day)
@@ -103,6 +97,21 @@ class StatementSectionCollector:
         section.total += line.amount
         section.first_on = min(section.first_on or line.booked_on, line.booked_on)
         section.last_on = max(section.last_on or line.booked_on, line.booked_on)
+
+
+def _add_skipped(section: StatementSection, skipped: SkippedStatementLine) -> None:
+    if not (skipped.refunded or skipped.refused):  # these brought no money
+        is_valid = skipped.amount is not None and abs(skipped.amount) < _MAX_AMOUNT
+        section.skipped.append((skipped.line_number, skipped.payer, skipped.amount if is_valid else None))
+
+    if skipped.is_foreign:
+        section.foreign += 1
+    elif not skipped.cell:
+        _add_pending(section, skipped)
+    else:
+        section.unread_count += 1
+        if len(section.unread) < _MAX_REPORTED_LINES:
+            section.unread.append((skipped.line_number, skipped.cell))
 
 
 def _add_pending(section: StatementSection, skipped: SkippedStatementLine) -> None:

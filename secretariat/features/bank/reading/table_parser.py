@@ -122,38 +122,42 @@ def _parse_row(row: Row, columns: StatementColumns) -> StatementEvent | None:
         if not is_complete or bank_keywords.MAY_BE_BALANCE.search(join_distinct_texts(cells)):
             return None
 
+    amount = None if None in amounts else _sum_amounts(cells, columns, amounts)
+    skipped = SkippedStatementLine(row.line, payer=payer, amount=amount)
     online_status = get_cell(cells, columns.row_filter.status) if columns.is_online else ""
     if online_status and bank_keywords.is_refused(online_status) and day is not None and None not in amounts:
-        refused = _build_transaction(cells, columns, day, amounts, text=text, payer=payer)
-        return SkippedStatementLine(row.line, refused=refused)
+        return skipped._replace(refused=_build_transaction(cells, columns, day, amounts, text=text, payer=payer))
 
     is_refunded = bank_keywords.is_refunded(online_status)
     if not (is_refunded or columns.row_filter.is_booked(row)):
-        return SkippedStatementLine(row.line)
+        return skipped
     if not is_dated and any(map(is_date_cell, cells)):
-        return SkippedStatementLine(row.line)
+        return skipped
     if columns.row_filter.is_foreign(row):
-        return SkippedStatementLine(row.line, is_foreign=True)
+        return skipped._replace(is_foreign=True, amount=None)
 
     if day is None:
-        return SkippedStatementLine(row.line, date_cell or text)
+        return skipped._replace(cell=date_cell or text)
     if None in amounts:
         unreadable = parts[amounts.index(None)]
-        return SkippedStatementLine(row.line, get_cell(cells, unreadable.position))
+        return skipped._replace(cell=get_cell(cells, unreadable.position))
 
     line = _build_transaction(cells, columns, day, amounts, text=text, payer=payer)
-    return SkippedStatementLine(row.line, refunded=line) if is_refunded else line
+    return skipped._replace(refunded=line) if is_refunded else line
+
+
+def _sum_amounts(cells: Sequence[str], columns: StatementColumns, amounts: Sequence[int | None]) -> int:
+    sale = columns.sale
+    amount = sale.compute_paid(amounts[0] or 0, cells) if sale else sum(value or 0 for value in amounts)
+    if columns.sign is None:
+        return amount
+    return bank_keywords.parse_debit_credit_sign(get_cell(cells, columns.sign)) * abs(amount)
 
 
 def _build_transaction(
     cells: Sequence[str], columns: StatementColumns, day: date, amounts: Sequence[int | None], *, text: str, payer: str
 ) -> ParsedTransaction:
-    sale = columns.sale
-    tariff = amounts[0] if sale else None
-    amount = sale.compute_paid(tariff or 0, cells) if sale else sum(value or 0 for value in amounts)
-    if columns.sign is not None:
-        amount = bank_keywords.parse_debit_credit_sign(get_cell(cells, columns.sign)) * abs(amount)
-
+    amount = _sum_amounts(cells, columns, amounts)
     if ticket := get_cell(cells, columns.ticket):
         text = join_distinct_texts([text, f"{TICKET} {ticket}"])
 
@@ -169,7 +173,7 @@ def _build_transaction(
         value_on=parse_date_cell(get_cell(cells, columns.value_day), columns.order),
         balance=columns.balance.read(cells) if columns.balance and get_cell(cells, columns.balance.position) else None,
         details=_read_details(cells, columns) if columns.details else None,
-        tariff=tariff,
+        tariff=amounts[0] if columns.sale else None,
         campaign_type="" if ticket else _read_campaign_type(cells, columns),
     )
 

@@ -16,6 +16,7 @@ from secretariat.features.bank.rows import (
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.bank.text.amounts import format_bank_amount
 from secretariat.formats.statements.statement_types import StatementQuestion
+from secretariat.importing.left_out import format_left_out
 
 QUESTIONS = {
     "column": N_("Which column contains the amounts?"),
@@ -97,4 +98,7 @@ def format_skipped_line_notices(statements: Sequence[StatementImportResult]) -> 
                 foreign,
             )
         )
+
+    for statement in statements:
+        messages += format_left_out(statement.left_out, statement.currency)
     return messages

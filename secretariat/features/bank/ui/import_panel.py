@@ -180,7 +180,8 @@ class BankImportPanel(Panel):
                 cell=cell,
             )
 
-        needs_attention = unread_count or result.stale_on or result.order_notes or result.order_advice
+        has_left_out = any(statement.left_out for statement in result.statements)
+        needs_attention = unread_count or has_left_out or result.stale_on or result.order_notes or result.order_advice
         self._context.notify(
             message, undo=bool(result.added_count or result.order_notes), kind="warning" if needs_attention else "done"
         )

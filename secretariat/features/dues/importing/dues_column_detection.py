@@ -24,7 +24,7 @@ from secretariat.features.dues.importing.payment_cells import (
     parse_method_cell,
 )
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.member_import.money_titles import TitleHint, find_title_hint
+from secretariat.features.member_import.money_titles import TitleHint, find_title_hint, is_payment_status_column
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words
 from secretariat.importing.cells import DITTO_MARKS
@@ -95,7 +95,8 @@ class PaymentColumnDetector:
                 continue
 
             column = self._detect_column(index, header, keys[index], cells)
-            if index in paid_columns and not (column and column.shows_payment):
+            says_paid = index in paid_columns or is_payment_status_column(header, cells)
+            if says_paid and not (column and column.shows_payment):
                 column = self._detect_column(index, "Payé", keys[index], cells)
             if column is None and cells and columns and keys[index] == KEPT_AS_EXTRA:
                 column = self._detect_detail_column(index, header, cells, is_next=previous_index == index - 1)

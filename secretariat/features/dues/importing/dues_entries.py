@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.importing.payment_cells import (
     parse_method_cell,
 )
@@ -65,6 +66,11 @@ class ParsedDuesEntry:
     def received_on(self) -> date | None:
         """Return the date to record, exact or not; None if the list gives none."""
         return self.paid_on if self.is_held else self.paid_on or self.planned_on
+
+    @property
+    def means(self) -> str:
+        """Return a key for the means of payment; empty if the list gives none."""
+        return normalize(self.other_means) or ("" if self.method is PaymentMethod.UNKNOWN else self.method.value)
 
 
 def read_answered_status(index: int, cell: str, year: int, answers: ValueAnswers) -> ParsedDuesEntry:

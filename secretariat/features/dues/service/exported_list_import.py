@@ -75,9 +75,10 @@ class ExportedDuesImporter(ExportedListImporter):
         lines = [self._note_line(line) for line in iter_lines()]
         previews = dict(super().compare(lambda: lines, new_prices))
 
+        left_out = {position for position, _entry in self.findings.left_out}
         for line in lines:
             preview = previews.get(line.position, LinePaymentsPreview())
-            columns = () if line.position in self.findings.left_out else self._money_columns
+            columns = () if line.position in left_out else self._money_columns
             yield line.position, replace(preview, columns=columns)
 
     def _note_line(self, line: ListedMember) -> ListedMember:

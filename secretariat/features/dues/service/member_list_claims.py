@@ -45,7 +45,8 @@ def sum_claims(claims: Iterable[ListedClaim]) -> Decimal:
 
 def build_payment_key(claim: ListedClaim) -> tuple[object, ...]:
     """Return the same key for the parts of one payment."""
-    return claim.member.ref, claim.entry.year, claim.entry.paid_on, claim.entry.cheque_number, claim.entry.part
+    member, entry = claim
+    return member.ref, entry.year, entry.paid_on, entry.means, entry.cheque_number, entry.part
 
 
 def merge_payment_parts(parts: Iterable[tuple[ListedClaim, Decimal]]) -> list[tuple[ListedClaim, Decimal]]:
@@ -60,39 +61,48 @@ def merge_payment_parts(parts: Iterable[tuple[ListedClaim, Decimal]]) -> list[tu
     return [(claim, totals[key]) for key, claim in claims.items()]
 
 
-def drop_repeated_claims(account: ListedAccount, owed: Decimal | None) -> list[ListedClaim]:
-    """Return the claims that stand for distinct money.
+class SortedClaims(NamedTuple):
+    """Hold the claims of an account, sorted by what they stand for."""
 
-    « oui » adds nothing to another claim. A member's amounts add up only if a date or a cheque tells them apart. In a
-    household, the amount of the rate counts once, unless the cheques differ.
+    distinct: list[ListedClaim]
+    shared: list[ListedClaim]  # another line gives the same money for the household, or says how much « oui » was
+    repeated: list[ListedClaim]  # nothing tells them from an earlier payment of their member
+
+
+def sort_claims(account: ListedAccount, owed: Decimal | None) -> SortedClaims:
+    """Find the claims that stand for distinct money.
+
+    « oui » adds nothing to another claim. A member's amounts add up only if a means, a date or a cheque tells them
+    apart. In a household, the amount of the rate counts once, unless the cheques differ.
     """
-    with_amount = [claim for claim in account.claims if claim.entry.amount]
-    distinct: list[ListedClaim] = []
-    for claim in with_amount or account.claims[:1]:
+    has_amounts = any(claim.entry.amount for claim in account.claims)
+    claims = SortedClaims([], [], [])
+    for claim in account.claims:
         # The payments of one line are distinct.
         position = claim.member.position
-        others = [other for other in distinct if other.member.position != position or claim.entry.part is None]
-        is_rate_again = account.is_household and _repeats_household_rate(claim, others, owed)
-        if not (is_rate_again or _repeats_member_payment(claim, others)):
-            distinct.append(claim)
-    return distinct
+        others = [other for other in claims.distinct if other.member.position != position or claim.entry.part is None]
+        adds_nothing = not claim.entry.amount and (has_amounts or claims.distinct)
+
+        if adds_nothing or (account.is_household and _repeats_household_rate(claim, others, owed)):
+            claims.shared.append(claim)
+        elif any(_repeats_member_payment(claim, other) for other in others):
+            claims.repeated.append(claim)
+        else:
+            claims.distinct.append(claim)
+    return claims
 
 
-def _repeats_member_payment(claim: ListedClaim, others: Iterable[ListedClaim]) -> bool:
-    """Return whether nothing tells a claim from those of its member's other lines for the same activities."""
-    member, entry = claim
-    earlier = [
-        other.entry
-        for other in others
-        if other.member.ref == member.ref and other.member.activity_columns == member.activity_columns
-    ]
-    if not earlier:
+def _repeats_member_payment(claim: ListedClaim, other: ListedClaim) -> bool:
+    """Return whether nothing tells apart two claims of one member for the same activities."""
+    if (claim.member.ref, claim.member.activity_columns) != (other.member.ref, other.member.activity_columns):
         return False
-    if not all(part.paid_on or part.cheque_number for part in (entry, *earlier)):
-        return True
 
-    details = (entry.paid_on, entry.cheque_number, entry.amount)
-    return any((part.paid_on, part.cheque_number, part.amount) == details for part in earlier)
+    entries = (claim.entry, other.entry)
+    if len({entry.means for entry in entries} - {""}) > 1:
+        return False
+    if not all(entry.paid_on or entry.cheque_number for entry in entries):
+        return True
+    return len({(entry.paid_on, entry.cheque_number, entry.amount) for entry in entries}) == 1
 
 
 def _repeats_household_rate(claim: ListedClaim, others: Iterable[ListedClaim], owed: Decimal | None) -> bool:

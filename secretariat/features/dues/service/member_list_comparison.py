@@ -9,7 +9,7 @@ from decimal import Decimal
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
-from secretariat.features.dues.importing.recorded_payments import compute_new_amounts
+from secretariat.features.dues.importing.recorded_payments import compute_new_amounts, is_other_payment
 from secretariat.features.dues.queries.open_charges import CalledDueTotals
 from secretariat.features.dues.service.member_list_claims import ListedAccount, ListedClaim
 from secretariat.features.dues.service.member_list_context import ListImportContext
@@ -67,9 +67,24 @@ def list_new_amounts(
         room = max((account.price or ZERO) - listed, ZERO)
         recorded -= min(ledger.sum_earlier_excess(party_ids, account.year), room)
 
+    # A typed payment of a listed amount but by other means is not the list's, if the due has room for both.
+    entries = [claim.entry for claim in claims]
     payments = ledger.list_payments(party_ids, account.year)
-    amounts = compute_new_amounts([claim.entry for claim in claims], payments, recorded)
-    return list(zip(claims, amounts, strict=True))
+    room = (account.price or ZERO) - listed
+    for typed in ledger.list_typed(party_ids, account.year):
+        is_listed_amount = any(entry.amount == typed.amount for entry in entries)
+        if is_listed_amount and typed.amount <= room and all(is_other_payment(entry, typed) for entry in entries):
+            payments.remove(typed)
+            recorded = max(recorded - typed.amount, ZERO)
+            room -= typed.amount
+
+    return list(zip(claims, compute_new_amounts(entries, payments, recorded), strict=True))
+
+
+def is_paid_by_other_means(context: ListImportContext, account: ListedAccount, entry: ParsedDuesEntry) -> bool:
+    """Return whether an account has payments, none of which can be that of an entry with an amount."""
+    payments = context.ledger.list_payments(account.refs, account.year)
+    return bool(entry.amount and payments) and all(is_other_payment(entry, payment) for payment in payments)
 
 
 def describe_payment(
@@ -167,7 +182,7 @@ def warn_of_credit(
         )
 
 
-def warn_of_repeated_payment(findings: ListFindings, claim: ListedClaim) -> None:
+def warn_of_shared_payment(findings: ListFindings, claim: ListedClaim) -> None:
     findings.warnings[claim.member.position].append(
         _("This payment is also on another line of the household. It is recorded only once.")
     )

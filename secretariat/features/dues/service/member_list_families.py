@@ -14,7 +14,7 @@ from secretariat.features.dues.service.member_list_claims import (
     sum_claims,
 )
 from secretariat.features.dues.service.member_list_comparison import (
-    warn_of_repeated_payment,
+    warn_of_shared_payment,
 )
 from secretariat.features.dues.service.member_list_context import ListImportContext
 from secretariat.features.dues.service.member_list_dues import ListedSeason
@@ -67,11 +67,15 @@ def _share_excess(
     claims = [claim for other in accounts for claim in other.claims if claim.entry.amount]
     if sum_claims(account.claims) == price:
         for claim in claims[: -len(account.claims)]:
-            warn_of_repeated_payment(findings, claim)
+            warn_of_shared_payment(findings, claim)
+            findings.account_for(claim)
         claims = account.claims
 
     for other in accounts:
         del findings.accounts[year, other.refs]
+        for claim in other.claims:
+            if not claim.entry.amount:
+                findings.account_for(claim)
     findings.accounts[year, relatives] = ListedAccount(year, relatives, is_household=False, price=price, claims=claims)
     if sum(other.price or ZERO for other in accounts) < price:
         names = format_list([lines[ref].name for ref in sorted(relatives - account.refs)])

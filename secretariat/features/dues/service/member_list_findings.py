@@ -5,19 +5,23 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from decimal import Decimal
 
+from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.service.member_list_claims import ListedAccount, ListedClaim
-from secretariat.features.member_import.hookspecs import ListedMember
 from secretariat.features.member_import.rows import Difference
+from secretariat.importing.left_out import LeftOutAmount
 
 
 class ListFindings:
     """Hold what the preview shows for each line of a list, and the payments and enrolments to record.
 
+    Every listed payment starts as left out, and stays so unless it is accounted for. A path that drops a line
+    therefore cannot lose its money in silence.
+
     Attributes:
         used_columns: By position of a line, the columns that became amounts due or payments.
         differences: By position, the dues and payments that a line creates or changes.
         warnings: By position, the warnings about a line.
-        left_out: The positions of the lines whose payment is not imported.
+        left_out: The money that is not accounted for, by (position, entry).
         accounts: What the list says was paid, by (starting year, references of the debtors).
         new_payments: The claims that are not recorded yet, each with its new amount.
         known_count: The number of payments that are recorded already.
@@ -31,7 +35,7 @@ class ListFindings:
         self.used_columns: dict[int, list[int]] = defaultdict(list)
         self.differences: dict[int, list[Difference]] = defaultdict(list)
         self.warnings: dict[int, list[str]] = defaultdict(list)
-        self.left_out: set[int] = set()
+        self.left_out: dict[tuple[int, ParsedDuesEntry], LeftOutAmount] = {}
 
         self.accounts: dict[tuple[int, frozenset[int]], ListedAccount] = {}
         self.new_payments: list[tuple[ListedClaim, Decimal]] = []
@@ -41,7 +45,13 @@ class ListFindings:
         self.stated_refs: set[int] = set()
         self.unenrolled_refs: set[int] = set()
 
-    def leave_out(self, member: ListedMember, warning: str) -> None:
-        """Note that the payment of a line is not imported, and why."""
-        self.left_out.add(member.position)
-        self.warnings[member.position].append(warning)
+    def expect(self, claim: ListedClaim, amount: Decimal | None, shared_reason: str = "") -> None:
+        """Note an amount that a line says was paid; None if it does not say how much."""
+        member, entry = claim
+        self.left_out[member.position, entry] = LeftOutAmount(member.line, member.name, amount, shared_reason)
+
+    def account_for(self, claim: ListedClaim, amount: Decimal | None = None) -> None:
+        """Note that a payment, or an ``amount`` of it, will be recorded or already is."""
+        expected = self.left_out.pop((claim.member.position, claim.entry), None)
+        if expected and expected.amount and amount is not None and amount < expected.amount:
+            self.expect(claim, expected.amount - amount)

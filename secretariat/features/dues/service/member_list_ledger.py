@@ -118,8 +118,11 @@ class ListedLedger:
 
     def list_payments(self, party_ids: Collection[int], year: int) -> list[RecordedPayment]:
         """Return the payments that were imported or typed for a year's dues."""
-        typed = [payment for due in self.list_dues(party_ids, year) for payment in self._typed_payments[due.id]]
-        return self._list_imported(party_ids, year) + typed
+        return self._list_imported(party_ids, year) + self.list_typed(party_ids, year)
+
+    def list_typed(self, party_ids: Iterable[int], year: int) -> list[RecordedPayment]:
+        """Return the payments that were typed for a year's dues."""
+        return [payment for due in self.list_dues(party_ids, year) for payment in self._typed_payments[due.id]]
 
     def sum_earlier_excess(self, party_ids: Iterable[int], year: int) -> Decimal:
         """Return what a year's dues got from payments that were typed for an earlier year."""

@@ -14,9 +14,11 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years, load_today
 from secretariat.features.dues.importing.dues_entries import NO_SEASON, PAYMENT_CHOICES, ParsedDuesEntry
+from secretariat.features.dues.importing.payment_cells import OWED_PATTERN
 from secretariat.features.dues.models import LIST_OPERATION_PREFIX
 from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.renewal_choices import load_later_record_choices
@@ -30,17 +32,18 @@ from secretariat.features.dues.service.member_list_choices import MissingChoices
 from secretariat.features.dues.service.member_list_claims import (
     ListedAccount,
     ListedClaim,
-    drop_repeated_claims,
+    sort_claims,
     sum_account_dues,
 )
 from secretariat.features.dues.service.member_list_comparison import (
     describe_payment,
     explain_skipped_payment,
     find_other_season,
+    is_paid_by_other_means,
     is_payment_left_out,
     list_new_amounts,
     warn_of_credit,
-    warn_of_repeated_payment,
+    warn_of_shared_payment,
 )
 from secretariat.features.dues.service.member_list_context import ListImportContext
 from secretariat.features.dues.service.member_list_dues import ListedSeason
@@ -65,6 +68,7 @@ from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.duplicates import load_cheques_by_number
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.member_import.amount_cells import sum_cell
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.hookspecs import (
     LinePaymentsPreview,
@@ -86,6 +90,7 @@ from secretariat.features.member_import.rows import (
 from secretariat.features.members.mutations.dues_options import set_activities, set_discount
 from secretariat.features.members.mutations.edit_member import load_latest_membership
 from secretariat.features.members.season_rows import SeasonChoice
+from secretariat.importing.left_out import LeftOutAmount
 from secretariat.importing.values import ValueQuestion, list_value_questions
 
 
@@ -219,7 +224,6 @@ class DuesPaymentImporter:
         """Forget the payments unless the user chose to record them, and also their warnings if she refused."""
         if self.context.source.records_payments is False:
             self.findings.warnings.clear()
-            self.findings.left_out.clear()
         if not self.context.source.records_payments:
             self.findings.accounts.clear()
             self._exemptions.clear()
@@ -383,15 +387,6 @@ class DuesPaymentImporter:
         return replace(dated, unclear="") if dated.is_held else entry
 
     def _parse_itemised_payments(self, member: ListedMember, listed: ListedAmounts) -> Iterator[ParsedDuesEntry]:
-        stated = None
-        for entry in self.context.dues_columns.parse_line(member.cells, self.context.answers.values):
-            if entry.year == self.context.year:
-                stated = entry
-                continue
-            yield entry
-            if not set(entry.columns).isdisjoint(self.context.itemised.payment_columns):
-                return  # its date puts this payment in another season
-
         due = listed.by_position.get(member.position)
         others = [line for line in listed.families[member.relatives | {member.ref}] if line.ref != member.ref]
         if not any(line.cells[index] for line in others for index in self.columns):
@@ -401,17 +396,31 @@ class DuesPaymentImporter:
             due, _problem = self._find_price(member, self.context.year)
 
         is_on_other_line = others and self.read_price(member.cells) is None and self.context.itemised.due_columns
-        if stated is None and due and not is_on_other_line:
-            stated = self.context.itemised.read_missing_balance(member.cells)
-        yield from self.context.itemised.list_payments(member.cells, stated, due)
+        return self._parse_itemised_cells(member.cells, due, needs_balance=bool(due) and not is_on_other_line)
+
+    def _parse_itemised_cells(
+        self, cells: Sequence[str], due: Decimal | None, *, needs_balance: bool = False
+    ) -> Iterator[ParsedDuesEntry]:
+        stated = None
+        for entry in self.context.dues_columns.parse_line(cells, self.context.answers.values):
+            if entry.year == self.context.year:
+                stated = entry
+                continue
+            yield entry
+            if not set(entry.columns).isdisjoint(self.context.itemised.payment_columns):
+                return  # its date puts this payment in another season
+
+        if stated is None and needs_balance:
+            stated = self.context.itemised.read_missing_balance(cells)
+        yield from self.context.itemised.list_payments(cells, stated, due)
 
     def _compare_payments(self, lines: Iterable[ListedMember]) -> None:
-        skipped_columns: set[int] = set()
         has_paid = False
         has_entries = False
         for line in lines:
             member = line._replace(rate_sharers=self._lines.get(line.ref, line).rate_sharers)
             for entry in self._parse_payments(member):
+                self._expect_payment(member, entry)
                 self._count_payment(entry)
                 is_known = self._report_known_payment(member, entry)
                 if is_known:
@@ -425,12 +434,10 @@ class DuesPaymentImporter:
                         "This payment is not imported, because the member cannot be enrolled for {season}.",
                         season=self.context.years[entry.year].label,
                     )
-                    self.findings.leave_out(member, warning)
-                elif entry.is_paid:
-                    skipped_columns.update(entry.columns or self.context.dues_columns.telling)
-                    # With several groups of columns, this one is an earlier season's, which is kept as history.
-                    if len(self.context.dues_columns.groups) == 1 and self.context.years:
-                        self.findings.left_out.add(member.position)
+                    self.findings.warnings[member.position].append(warning)
+                elif entry.is_paid and not self._is_history(entry):
+                    warning = _("This payment is not imported, because no dues are recorded for its year.")
+                    self.findings.warnings[member.position].append(warning)
 
         share_family_payments(self.findings, self._lines, self._get_season)
         for account in self.findings.accounts.values():
@@ -440,18 +447,48 @@ class DuesPaymentImporter:
             check_family_balances(self.context, self.findings, self._listed_amounts, season)
 
         self._note_known_payments()
-        if titles := format_payment_headers(self.context, skipped_columns):
-            self.notes.append(
-                _(
-                    "Some payments in {columns} are not imported, because no dues are recorded for their year.",
-                    columns=titles,
-                )
-            )
         if has_entries and not has_paid:
             note = _("No payment was found in {columns}. The text is copied to the records.")
             self.notes.append(
                 note.format(columns=format_payment_headers(self.context, range(len(self.context.headers))))
             )
+
+    def _expect_payment(self, member: ListedMember, entry: ParsedDuesEntry) -> None:
+        """Note the money of an entry, also if a remark beside it was not understood."""
+        amount = entry.amount
+        if not entry.is_paid:
+            is_denied = not entry.unclear or entry.returned or OWED_PATTERN.search(normalize(entry.unclear))
+            amount = None if is_denied else amount or sum_cell(entry.unclear)
+            if not amount:
+                return
+
+        reason = ""
+        if self._is_history(entry):
+            titles = format_payment_headers(self.context, entry.columns or self.context.dues_columns.telling)
+            reason = _("No dues are recorded for the year of {columns}.", columns=titles)
+        self.findings.expect(ListedClaim(member, entry), amount, reason)
+
+    def _is_history(self, entry: ParsedDuesEntry) -> bool:
+        """Return whether an entry's column only stays on the records, being for an earlier season or for no dues."""
+        is_only_year = len(self.context.dues_columns.groups) == 1 and self.context.years
+        return entry.year == NO_SEASON and not is_only_year
+
+    def list_left_out(self, skipped: Iterable[ListedMember]) -> list[LeftOutAmount]:
+        """Return the money of the list that is neither recorded nor known, with that of its ``skipped`` lines."""
+        if not self._lists_payments:
+            return []
+
+        for line in skipped:
+            self._expect_skipped_line(line)
+        return list(self.findings.left_out.values())
+
+    def _expect_skipped_line(self, line: ListedMember) -> None:
+        if self.context.itemised.is_used:
+            entries = self._parse_itemised_cells(line.cells, self.read_price(line.cells))
+        else:
+            entries = self.context.dues_columns.parse_line(line.cells, self.context.answers.values)
+        for entry in entries:
+            self._expect_payment(line, entry)
 
     def _count_payment(self, entry: ParsedDuesEntry) -> None:
         """Count a payment for its season or, if the file has no such season, for that of its date."""
@@ -465,6 +502,7 @@ class DuesPaymentImporter:
     def _report_known_payment(self, member: ListedMember, entry: ParsedDuesEntry) -> bool:
         """Warn of a payment that is recorded for another season or as another cheque; return whether it is."""
         if other_year := find_other_season(self.context, member, entry):
+            self.findings.account_for(ListedClaim(member, entry))
             self.findings.used_columns[member.position] += entry.columns
             self.findings.warnings[member.position].append(
                 _("This payment is already recorded for {season}.", season=self.context.years[other_year].label)
@@ -477,7 +515,7 @@ class DuesPaymentImporter:
                 cheque=entry.cheque_number,
                 date=format_short_date(cheque.paid_on),
             )
-            self.findings.leave_out(member, warning)
+            self.findings.warnings[member.position].append(warning)
             return True
         return False
 
@@ -540,14 +578,12 @@ class DuesPaymentImporter:
         price, problem = self._find_price(member, entry.year)
         if price is None and (member.ref, entry.year) not in self.context.ledger.dues:
             if not self._keeps_unpriced_payments or entry.amount is None:
-                self.findings.leave_out(
-                    member,
-                    _(
-                        "The {year} payment will only be mentioned on the record. {reason}",
-                        year=self.context.years[entry.year].label,
-                        reason=problem,
-                    ),
+                warning = _(
+                    "The {year} payment will only be mentioned on the record. {reason}",
+                    year=self.context.years[entry.year].label,
+                    reason=problem,
                 )
+                self.findings.warnings[member.position].append(warning)
             elif not self.context.is_club or member.ref not in self._get_season(entry.year).dues:
                 self.findings.warnings[member.position].append(problem)
             if self.context.is_club and entry.amount is None:
@@ -571,7 +607,9 @@ class DuesPaymentImporter:
         is_counted = is_joint and any(
             claim.member.couple == member.couple and claim.entry.part == entry.part for claim in account.claims
         )
-        if not is_counted:
+        if is_counted:
+            self.findings.account_for(ListedClaim(member, entry))
+        else:
             account.claims.append(ListedClaim(member, entry))
         return True
 
@@ -655,14 +693,8 @@ class DuesPaymentImporter:
             account.price = sum_account_dues([due.amount for due in dues], is_household=account.is_household)
         owed = account.price
 
-        listed = account.claims
-        account.claims = drop_repeated_claims(account, owed)
-        for claim in listed:
-            is_dropped = all(claim.member.ref != kept.member.ref for kept in account.claims)
-            if is_dropped and not claim.member.couple:
-                warn_of_repeated_payment(self.findings, claim)
-
-        if owed is None and not self._keeps_unpriced_payments:
+        self._drop_repeated_claims(account)
+        if owed is None and not (self._keeps_unpriced_payments and account.claims[0].entry.amount):
             return
 
         amounts = list_new_amounts(self.context, account, account.refs, ledger)
@@ -672,18 +704,46 @@ class DuesPaymentImporter:
                 self.findings.differences[claim.member.position].append(
                     describe_payment(self.context, label, claim.entry, amount, dues)
                 )
-                continue
-
-            warning = ""
-            if dues:
-                warning = explain_skipped_payment(self.context, label, account, claim, dues[0])
-                if is_payment_left_out(self.context, account, claim.entry, dues[0]):
-                    self.findings.left_out.add(claim.member.position)
-            if warning:
-                self.findings.warnings[claim.member.position].append(warning)
-            elif not self._is_settled(claim.member, year):
-                self.findings.known_count += 1
+                self.findings.account_for(claim, amount)
+            if not amount or amount < (claim.entry.amount or ZERO):
+                self._report_recorded_part(account, claim, label, is_whole=not amount)
         warn_of_credit(self.context, self.findings, account, dues, sum((amount for _claim, amount in amounts), ZERO))
+
+    def _drop_repeated_claims(self, account: ListedAccount) -> None:
+        claims = sort_claims(account, account.price)
+        account.claims = claims.distinct
+
+        for claim in claims.shared:
+            self.findings.account_for(claim)
+            has_own_claim = any(claim.member.ref == kept.member.ref for kept in account.claims)
+            if not (has_own_claim or claim.member.couple):
+                warn_of_shared_payment(self.findings, claim)
+
+        for claim in claims.repeated:
+            warning = _("Nothing tells this payment from that of an earlier line. If it is a second payment, enter it.")
+            self.findings.warnings[claim.member.position].append(warning)
+
+    def _report_recorded_part(self, account: ListedAccount, claim: ListedClaim, label: str, *, is_whole: bool) -> None:
+        """Account for what recorded payments cover of a claim, unless it may be other money; warn where needed."""
+        warnings = self.findings.warnings[claim.member.position]
+        dues = self.context.ledger.list_dues(account.refs, account.year)
+        warning = ""
+        if dues and is_whole:
+            warning = explain_skipped_payment(self.context, label, account, claim, dues[0])
+            if is_payment_left_out(self.context, account, claim.entry, dues[0]):
+                warnings.append(warning)
+                return
+
+        if not warning and is_paid_by_other_means(self.context, account, claim.entry):
+            warning = _("{label}: the recorded payment has another means or cheque. If both were made, enter this one.")
+            warnings.append(warning.format(label=label))
+            return
+
+        if warning:
+            warnings.append(warning)
+        elif is_whole and not self._is_settled(claim.member, account.year):
+            self.findings.known_count += 1
+        self.findings.account_for(claim)
 
     def summarize(self) -> ListedPaymentsSummary:
         """Sum up the new payments, for the user to confirm."""
@@ -697,7 +757,6 @@ class DuesPaymentImporter:
             label=self.context.period.label,
             choices=self.context.list_season_choices(),
             amount_column=self.context.amount_column,
-            left_out_count=len(self.findings.left_out),
         )
 
         if past := list_caught_up_seasons(self.context) | list_paid_past_seasons(self.context, self.findings):
@@ -768,6 +827,12 @@ class DuesPaymentImporter:
         self.recorded = writer.record_payments(
             self.findings.accounts.values(), self._choose_dates(paid_on), keeps_unpriced=self._keeps_unpriced_payments
         )
+
+        for claim, announced in self.findings.new_payments:
+            # The dues that were created meanwhile may have changed what is new.
+            recorded = writer.amounts.get((claim.member.position, claim.entry))
+            if recorded is None or (claim.entry.amount and recorded < announced):
+                self.findings.expect(claim, announced - (recorded or ZERO))
 
         if writer.credit and not self.findings.has_announced_credit:
             amount_text = format_money(writer.credit, self.context.currency)

@@ -42,6 +42,7 @@ class ListedPaymentWriter:
     Attributes:
         unrecorded: Why some lines could not be recorded, by position.
         credit: What the payments leave beyond the dues.
+        amounts: What was recorded of each payment, by (position, entry).
     """
 
     def __init__(
@@ -61,6 +62,7 @@ class ListedPaymentWriter:
         self._balances = {due.id: max(due.amount - due.received, ZERO) for due in self._ledger.dues.values()}
         self.unrecorded: dict[int, str] = {}
         self.credit = ZERO
+        self.amounts: dict[tuple[int, ParsedDuesEntry], Decimal] = {}
 
     def waive_dues(self, exemptions: Iterable[ListedClaim]) -> None:
         """Waive the dues of those whom the list exempts."""
@@ -96,7 +98,9 @@ class ListedPaymentWriter:
                 self.unrecorded |= {claim.member.position: reason for claim in account.claims}
                 continue
 
-            for claim, amount in merge_payment_parts(list_new_amounts(self._context, account, party_ids, self._ledger)):
+            amounts = list_new_amounts(self._context, account, party_ids, self._ledger)
+            self.amounts |= {(claim.member.position, claim.entry): amount for claim, amount in amounts}
+            for claim, amount in merge_payment_parts(amounts):
                 commands.append(self._prepare_payment(account, party_ids, claim, amount, dates[account.year]))
 
         return len(insert_payments(self._unit, commands, self._context.today)) if commands else 0

@@ -9,7 +9,7 @@ from functools import cached_property
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.member_kind import MemberKind
 from secretariat.db.unit_of_work import WriteUnit
@@ -39,7 +39,9 @@ from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import ListedPaymentsSummary, ListedSeasonSummary
+from secretariat.features.members.fields.cell_parsers import parse_cancelled_status
 from secretariat.features.members.rules.members import State
+from secretariat.importing.left_out import LeftOutAmount
 
 
 class OrderListImporter(DuesPaymentImporter):
@@ -142,7 +144,7 @@ class OrderListImporter(DuesPaymentImporter):
             self._compare_gift(reference, members[reference])
             self._compare_refunds(reference, members[reference])
         if self.context.source.records_payments is not False:
-            self._add_notes(members)
+            self._add_notes()
 
     def _compare_line(self, reference: str, member: ListedMember) -> None:
         used = self.findings.used_columns[member.position]
@@ -152,14 +154,15 @@ class OrderListImporter(DuesPaymentImporter):
             used += self.columns
             return
 
+        claim = self._expect_order_line(member)
+        warnings = self.findings.warnings[member.position]
         if entry is None or entry.year == self.context.year:
             self._renewing_refs.update((member.ref, *member.couple))
         if entry is None:
             used.clear()
-            warning = _(
-                "The status, date, amount or means of payment of this order is not understood. Enter its payment."
+            warnings.append(
+                _("The status, date, amount or means of payment of this order is not understood. Enter its payment.")
             )
-            self.findings.leave_out(member, warning)
             return
 
         is_new_money = self._order_lines.is_new_money(member)
@@ -169,21 +172,45 @@ class OrderListImporter(DuesPaymentImporter):
             item.year = recorded.year or entry.year
             item.payment_id = recorded.payment.id
             self.findings.known_count += 1
+            same = (paid for paid in self._order_lines.unlinked[member.ref] if is_same_money(paid, entry))
+            self.findings.account_for(claim, sum((paid.payment.amount for paid in same), ZERO))
         elif not self._can_take(member, entry.year):
-            self.findings.leave_out(
-                member, _("This order is not imported, because its season is closed or has no dues.")
-            )
+            warnings.append(_("This order is not imported, because its season is closed or has no dues."))
             return
         elif is_new_money and self._order_lines.may_be_renewal(member, entry):
-            self.findings.leave_out(
-                member, _("This season is already paid. Choose the season of the list to import this order.")
-            )
+            warnings.append(_("This season is already paid. Choose the season of the list to import this order."))
             return
         elif any(item.party_id == member.ref for item in self._order_lines.misplaced.get(reference, ())):
             self._plan_move(member, entry)
+            self.findings.account_for(claim)
         else:
             self._plan_new_line(reference, member, entry, is_new_money=is_new_money)
+            self.findings.account_for(claim)
         used += self.columns
+
+    def _expect_order_line(self, line: ListedMember, shared_reason: str = "") -> ListedClaim:
+        """Note the amount of a line, whether or not its other cells are understood, and return its claim."""
+        claim = ListedClaim(line, ParsedDuesEntry(columns=(), year=self.context.year, is_paid=True))
+        amount = self._order_lines.columns.read_total(line.cells)
+        if amount != ZERO:
+            self.findings.expect(claim, amount, shared_reason)
+        return claim
+
+    def _expect_skipped_line(self, line: ListedMember) -> None:
+        columns = self._order_lines.columns
+        reference = self._order_lines.get_reference(line)
+        if columns.is_gift_line(line.cells) or self._order_lines.select_refunded([line.cells]):
+            return
+        if parse_cancelled_status(columns.get_cell(line.cells, "status")):
+            self._expect_order_line(line, _("Cancelled or unpaid orders are not recorded."))
+        elif not (reference and self._order_lines.is_known(reference, line)):
+            self._expect_order_line(line)
+
+    def list_left_out(self, skipped: Iterable[ListedMember]) -> list[LeftOutAmount]:
+        left_out = super().list_left_out(skipped)
+        orders = (*self._order_lines.stored.values(), *self._new_orders.values())
+        with_gift = {order.reference for order in orders if any(item.is_gift for item in order.items)}
+        return left_out + self._order_lines.list_gifts(without=with_gift)
 
     def _plan_new_line(
         self, reference: str, member: ListedMember, entry: ParsedDuesEntry, *, is_new_money: bool
@@ -334,7 +361,7 @@ class OrderListImporter(DuesPaymentImporter):
             amount = format_money(total, self.context.currency)
             self.notes.append(_("HelloAsso has refunded {amount} of order {order}.", amount=amount, order=reference))
 
-    def _add_notes(self, members: Mapping[str, Sequence[ListedMember]]) -> None:
+    def _add_notes(self) -> None:
         columns = self._order_lines.columns
         self._note_known_payments()
         if self._moved:
@@ -348,20 +375,6 @@ class OrderListImporter(DuesPaymentImporter):
             self.notes.append(_("These orders also include {amount} of gifts.", amount=total))
         if titles := [f"«\u00a0{header}\u00a0»" for header in columns.unknown_amount_headers]:
             self.notes.append(_("The amounts in {columns} are not counted.", columns=format_list(titles)))
-
-        incomplete = []
-        for reference in self._order_lines.rows:
-            imported_count = max(len(members[reference]), self._order_lines.count_known_lines(reference))
-            if self._order_lines.count_valid_lines(reference) > imported_count:
-                incomplete.append(reference)
-        if incomplete:
-            note = ngettext(
-                "A line of order {orders} is not imported, nor is its payment.",
-                "Some lines of orders {orders} are not imported, nor are their payments.",
-                len(incomplete),
-                orders=format_list(incomplete),
-            )
-            self.notes.append(note)
 
     def _pays_for_season(self, claim: ListedClaim) -> bool:
         purchase = self._reader.by_position.get(claim.member.position)

@@ -1,12 +1,13 @@
 """Read the lines of HelloAsso's list of members, beside the orders that are already stored (decision 080)."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import date
 from itertools import chain
 
 from sqlalchemy import select
 
+from secretariat.core.i18n import _
 from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import (
@@ -24,6 +25,7 @@ from secretariat.features.member_import.member_refs import pick_representative_r
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.members.fields.cell_parsers import parse_cancelled_status
 from secretariat.formats.statements import bank_keywords
+from secretariat.importing.left_out import LeftOutAmount
 
 
 class OrderListLines:
@@ -108,6 +110,22 @@ class OrderListLines:
             for cells in self.rows[reference]
         )
 
+    def list_gifts(self, without: Collection[str]) -> list[LeftOutAmount]:
+        """List the gifts of the orders that stand, apart from those with the references in ``without``."""
+        columns = self.columns
+        gifts = {}
+        for row in self._context.source.table.rows:
+            reference = columns.get_cell(row.cells, "order")
+            if reference in without or parse_cancelled_status(columns.get_cell(row.cells, "status")):
+                continue
+
+            if columns.is_gift_line(row.cells):
+                gifts[reference, row.line] = LeftOutAmount(row.line, _("Gift"), columns.read_total(row.cells))
+            elif reference:  # the column of the gift is the order's, so several lines may repeat it
+                gift = LeftOutAmount(row.line, _("Gift"), columns.read_amount(row.cells, "gift"))
+                gifts.setdefault((reference, 0), gift)
+        return [gift for gift in gifts.values() if gift.amount != 0]
+
     def list_season_items(self) -> list[OrderItem]:
         """List the stored items of the season, without those that are refunded here or in this list."""
         items = []
@@ -160,11 +178,13 @@ def is_same_money(recorded: UnlinkedPayment, entry: ParsedDuesEntry) -> bool:
     is_same_method = payment.method in (entry.method, PaymentMethod.UNKNOWN)
     is_same_amount = entry.amount in (recorded.amount, payment.amount)
 
+    if entry.method is PaymentMethod.CARD and not is_same_method:
+        return False
     if payment.paid_on == entry.paid_on:
         return is_same_method or is_same_amount
     if recorded.year != entry.year or payment.cancelled_on is not None:
         return False
     if entry.method is PaymentMethod.CARD:
-        return is_same_method and is_same_amount
+        return is_same_amount
     # The treasurer, who received this money herself, knows better than the site how and when it was paid.
     return is_same_method or is_same_amount

@@ -38,6 +38,7 @@ from secretariat.features.member_import.ui.review_table import (
     get_group_heading,
 )
 from secretariat.features.member_import.ui.season_questions import ImportSeasonQuestions
+from secretariat.importing.left_out import format_left_out
 from secretariat.importing.ui.value_questions import ValueQuestionList
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
@@ -278,15 +279,18 @@ class ImportReviewStep(QWidget):
         self.deposits.show_questions(report.season.deposit_questions)
         self.rates.show_questions(report, source)
 
-        notes = list(report.notes)
+        shared_amounts = [amount for amount in report.left_out if amount.shared_reason]
+        notes = [*report.notes, *format_left_out(shared_amounts, report.currency)]
         if new_fields := _format_new_fields(report):
             notes.append(new_fields)
         self.notes.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
         self.owing.show_question(report, source.currency)
 
         self.totals.setText(format_import_totals(report))
-        self.total_warning.setText(report.total_warning)
-        self.total_warning.setVisible(bool(report.total_warning))
+        own_amounts = [amount for amount in report.left_out if not amount.shared_reason]
+        warning = " ".join((*format_left_out(own_amounts, report.currency), report.total_warning)).strip()
+        self.total_warning.setText(warning)
+        self.total_warning.setVisible(bool(warning))
         self.totals_detail.setText(format_totals_detail(report))
         self.totals_detail.setVisible(bool(self.totals_detail.text()))
         self._share_height()

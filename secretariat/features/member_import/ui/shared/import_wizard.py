@@ -26,6 +26,7 @@ from secretariat.features.member_import.ui.import_review import ImportReviewStep
 from secretariat.formats.pasted_list_to_tsv import convert_pasted_list
 from secretariat.formats.table_reader import STATEMENT_NOT_LIST_MESSAGE
 from secretariat.hookspecs.window import TICKET_FILE_DIALOGS
+from secretariat.importing.left_out import format_left_out
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
@@ -334,6 +335,7 @@ class MemberImportWizard(ModalDialog):
         # Notes already shown in the review are left out.
         notes = [*report.notes, self._format_undecided_warning()]
         notes = [note for note in notes if note and note not in self._shown_notes]
+        notes += format_left_out(report.left_out, report.currency)
         if notes:
             # This notification replaces the one that offers Undo, so it offers Undo too.
             self.context.notify(" ".join(notes), kind="warning", undo=True)
