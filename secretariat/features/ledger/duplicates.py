@@ -79,14 +79,6 @@ def check_new_cheques(unit: WriteUnit, cheques: Collection[tuple[str, str]], exc
             )
 
 
-def load_cheques_by_number(session: Session) -> dict[str, list[Transaction]]:
-    """Load the cheques in the book, by their number without its leading zeros."""
-    cheques: dict[str, list[Transaction]] = {}
-    for cheque in session.scalars(_select_received(None).where(Transaction.cheque_number != "")):
-        cheques.setdefault(cheque.cheque_number.lstrip("0"), []).append(cheque)
-    return cheques
-
-
 def check_not_duplicate(
     unit: WriteUnit, money: NewMoney, *, is_on_statement: bool = False, is_another: bool = False
 ) -> None:

@@ -342,8 +342,12 @@ class ImportReport:
 
     @property
     def warnings(self) -> int:
-        """Return the total number of warnings on all lines, and of the sentences on the money left out."""
-        return sum(len(line.warnings) for line in self.lines) + len(format_left_out(self.left_out, self.currency))
+        """Count the warnings on all lines, and one for each kind of money left out that these do not cover."""
+        warned = {line.line for line in self.lines if line.warnings}
+        reasons = {
+            amount.shared_reason for amount in self.left_out if amount.shared_reason or amount.line not in warned
+        }
+        return sum(len(line.warnings) for line in self.lines) + len(reasons)
 
     def count_left_out(self) -> int:
         """Count the lines that are rejected, skipped as possible duplicates, or whose own payment is left out."""

@@ -259,7 +259,7 @@ def test_payments_are_recorded_before_any_call(app: Application, tmp_path: Path)
 
 def test_payments_are_reported_as_not_imported_when_there_is_no_scale(app: Application, tmp_path: Path) -> None:
     report = import_list(create_association(app), write_list(tmp_path, "Payé", "oui", "non", "oui"))
-    assert any("ne sont pas importés" in note for note in report.notes)
+    assert any("ne sont pas importés" in text for text in report.problems())
 
 
 def test_no_payment_is_recorded_unless_the_user_agrees(app: Application, tmp_path: Path) -> None:
@@ -297,7 +297,8 @@ def test_payments_of_a_year_that_was_never_called_only_stay_on_the_record(app: A
     path = write_list(tmp_path, "Cotisation 2024", "600", "300", "1200")
     assert read_payment_question(app, path) == ""
     report = import_list(app, path)
-    assert any("Cotisation 2024" in note and "ne sont pas importés" in note for note in report.notes)
+    assert any("Cotisation 2024" in text for text in report.problems())
+    assert [(amount.line, amount.amount) for amount in report.left_out] == [(2, 600), (3, 300), (4, 1200)]
     assert app.dues.payments() == ()
     row = next(row for row in app.overview.rows() if row.name == "Nacelle")
     assert app.members.member(row.id).extra == {"Cotisation 2024": "1200"}

@@ -7,7 +7,9 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportReport
 from tests.helpers.services.online_club import Club
@@ -115,7 +117,19 @@ def test_payment_by_other_means_for_a_paid_due_is_named(club: Club) -> None:
     assert club.dues() == {"Anaïs": (120, 120)}
 
 
-def test_order_of_an_undecided_line_is_named_with_its_gift(club: Club) -> None:
+@pytest.mark.parametrize("is_order", [False, True], ids=["list", "order"])
+def test_line_that_repeats_an_income_of_its_payer_is_named(club: Club, is_order: bool) -> None:
+    with club.app.store.read() as unit:
+        splits = (SplitDraft(Decimal(120), category_id=load_category_id(unit.session, CategoryKey.DUES)),)
+    income = SaveTransaction(paid_on=DAY, splits=splits, payer="Anaïs Esnault", method=PaymentMethod.CARD)
+    club.app.ledger.save_transaction(income)
+
+    report = club.import_members(ORDER) if is_order else import_lines(club, "Esnault;Anaïs;120;09/09/2026;CB;")
+    assert not club.app.dues.payments()
+    assert list_left_out(report) == [(2, 120)]
+
+
+def test_order_that_is_not_understood_is_named_with_its_gift(club: Club) -> None:
     report = club.import_members(ORDER._replace(gift=10, method="Troc"))
     assert list_left_out(report) == [(2, 120), (2, 10)]
 

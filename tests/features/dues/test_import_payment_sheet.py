@@ -33,7 +33,7 @@ def test_payments_are_recorded_once_as_the_sheet_grows(app: Application, tmp_pat
     for _import in ("first", "repeated"):
         report = import_as_proposed(app, path)
         assert format_dues(app) == "60/60 60/20 40/0"
-        assert report.total_warning == ""
+        assert (report.total_warning, report.left_out) == ("", ())
     assert (date(2026, 9, 2), "1234567") in [
         (payment.paid_on, payment.cheque_number) for payment in app.dues.payments()
     ]
@@ -51,7 +51,7 @@ def test_payment_by_an_unknown_means_is_recorded_once(app: Application, tmp_path
     for _import in ("first", "repeated"):
         report = import_as_proposed(app, path)
         assert format_dues(app) == "60/60 60/35 40/0"
-        assert report.total_warning == ""
+        assert (report.total_warning, report.left_out) == ("", ())
 
 
 @pytest.mark.parametrize(
@@ -70,7 +70,7 @@ def test_doubtful_payment_is_named_and_left_out(app: Application, tmp_path: Path
     report = import_as_proposed(app, write_two_sheets(tmp_path, MEMBERS, f"{PAYMENTS}|03/09/2026;{line}"))
     assert format_dues(app) == "60/60 60/20 40/0"
     name = line.partition(";")[0]
-    assert name in report.total_warning
+    assert [amount.name for amount in report.left_out] == [name]
 
 
 @pytest.mark.parametrize("title", ["Payé", "Chèque 1"])

@@ -52,7 +52,7 @@ def test_equal_payments_by_different_means_are_both_recorded_once(outing: Outing
 
 
 def test_line_that_repeats_a_payment_is_named(outing: Outing) -> None:
-    assert outing.import_lines(HEADER, "Anne Aubry;12;Espèces", "Anne Aubry;12;Espèces") == [(2, 12)]
+    assert outing.import_lines(HEADER, "Anne Aubry;12;Espèces", "Anne Aubry;12;Espèces") == [(3, 12)]
     assert outing.list_paid() == [12]
 
 

@@ -494,8 +494,8 @@ def test_the_report_names_the_columns_that_are_not_imported(app: Application, tm
     )
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
 
-    dues_note, note = report.notes
-    assert "ne sont pas importés" in dues_note
+    assert [(amount.line, amount.amount) for amount in report.left_out] == [(2, 300)]
+    (note,) = report.notes
     assert "Langue" in note
     assert "Photo (" in note
     assert "4" in note, "a repeated header is told apart by its column number"

@@ -68,6 +68,11 @@ class ParsedDuesEntry:
         return self.paid_on if self.is_held else self.paid_on or self.planned_on
 
     @property
+    def recorded_method(self) -> PaymentMethod:
+        """Return the method to compare with that of a recorded payment."""
+        return PaymentMethod.VOUCHER if self.other_means else self.method
+
+    @property
     def means(self) -> str:
         """Return a key for the means of payment; empty if the list gives none."""
         return normalize(self.other_means) or ("" if self.method is PaymentMethod.UNKNOWN else self.method.value)

@@ -12,6 +12,7 @@ from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 class RecordedPayment(NamedTuple):
     """Hold what identifies a payment in the book."""
 
+    id: int
     amount: Decimal
     method: PaymentMethod
     cheque_number: str
@@ -48,18 +49,14 @@ def compute_new_amounts(
 
 def is_other_payment(entry: ParsedDuesEntry, payment: RecordedPayment) -> bool:
     """Return whether the means or the cheque number of a recorded payment rule out that it is that of an entry."""
-    methods = {_get_method(entry), payment.method} - {PaymentMethod.UNKNOWN}
+    methods = {entry.recorded_method, payment.method} - {PaymentMethod.UNKNOWN}
     numbers = {entry.cheque_number.lstrip("0"), payment.cheque_number.lstrip("0")} - {""}
     return len(methods) > 1 or len(numbers) > 1
 
 
-def _get_method(entry: ParsedDuesEntry) -> PaymentMethod:
-    return PaymentMethod.VOUCHER if entry.other_means else entry.method
-
-
 def _compare(entry: ParsedDuesEntry, payment: RecordedPayment) -> tuple[bool, ...]:
     """Return what an entry and a payment have in common, as a sort key: the strongest sign first."""
-    method = _get_method(entry)
+    method = entry.recorded_method
     is_same_amount = entry.amount == payment.amount
     return (
         bool(entry.cheque_number) and entry.cheque_number == payment.cheque_number,

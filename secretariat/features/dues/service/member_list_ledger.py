@@ -39,6 +39,14 @@ class _DuePart(NamedTuple):
     amount: Decimal
 
 
+class _TypedCredit(NamedTuple):
+    """Hold what is left of the credit of one typed payment."""
+
+    payment_id: int
+    paid_on: date
+    amount: Decimal
+
+
 class ListedLedger:
     """Hold what members owe for a season, and how much of it has ever been recorded.
 
@@ -47,6 +55,7 @@ class ListedLedger:
     Attributes:
         dues: The uncancelled dues by (party id, year), also for those who share a household's due.
         payment_dates: The (party id, day) of every member's payments, and of the planned deposit of her cheques.
+        payment_years: By payment id, the season that it was imported for, or the earliest that it pays.
     """
 
     def __init__(self, session: Session, years: Mapping[int, MembershipPeriod]) -> None:
@@ -55,6 +64,7 @@ class ListedLedger:
         dues_by_id = {due.id: due for due in self.dues.values()}
 
         self.payment_dates: set[tuple[int, date]] = set()
+        self.payment_years: dict[int, int] = {}
         self._imported_payments: dict[tuple[int, int], list[RecordedPayment]] = defaultdict(list)  # like ``dues``
         payments = self._note_payments(session)
 
@@ -75,24 +85,21 @@ class ListedLedger:
         payments = {}
         for row in session.execute(detailed):
             payment_id, party_id, day, amount, operation, method, cheque_number, deposit_from = row
-            payments[payment_id] = RecordedPayment(amount, method, cheque_number, day)
+            payments[payment_id] = RecordedPayment(payment_id, amount, method, cheque_number, day)
             if party_id is None:
                 continue
 
             self.payment_dates |= {(party_id, day), (party_id, deposit_from or day)}
             year = _parse_imported_year(operation)
             if year is not None:
+                self.payment_years[payment_id] = year
                 self._imported_payments[party_id, year].append(payments[payment_id])
         return payments
 
     def _note_typed_parts(self, parts: Iterable[_DuePart], payments: Mapping[int, RecordedPayment]) -> None:
         """Count each typed payment for the earliest season that it pays, and what it gives later ones as an excess."""
-        first_years: dict[int, int] = {}  # by payment id
         for part in sorted(parts, key=lambda part: part.due.year):
-            if part.payment_id not in first_years:
-                first_years[part.payment_id] = part.due.year
-
-            if part.due.year == first_years[part.payment_id]:
+            if part.due.year == self.payment_years.setdefault(part.payment_id, part.due.year):
                 self._typed_payments[part.due.id].append(payments[part.payment_id]._replace(amount=part.amount))
             else:
                 self._excess_by_due[part.due.id] += part.amount
@@ -124,17 +131,29 @@ class ListedLedger:
         """Return the payments that were typed for a year's dues."""
         return [payment for due in self.list_dues(party_ids, year) for payment in self._typed_payments[due.id]]
 
+    def list_compared_ids(self, party_ids: Collection[int], year: int) -> list[int]:
+        """Return the ids of the payments that :meth:`sum_recorded` counts."""
+        ids = [payment.id for payment in self.list_payments(party_ids, year)]
+        return ids + [credit.payment_id for credit in self._list_credits(party_ids, year)]
+
+    def _list_credits(self, party_ids: Iterable[int], year: int) -> list[_TypedCredit]:
+        period = self._years[year]
+        credits = (credit for party_id in party_ids for credit in self._typed_credits.get(party_id, ()))
+        return [credit for credit in credits if period.starts_on <= credit.paid_on <= period.ends_on]
+
+    def list_imported_ids(self, years: Collection[int]) -> list[int]:
+        """Return the ids of the payments that lists brought for some years."""
+        by_debtor = self._imported_payments.items()
+        return [payment.id for (_party_id, year), payments in by_debtor if year in years for payment in payments]
+
     def sum_earlier_excess(self, party_ids: Iterable[int], year: int) -> Decimal:
         """Return what a year's dues got from payments that were typed for an earlier year."""
         return sum((self._excess_by_due[due.id] for due in self.list_dues(party_ids, year)), ZERO)
 
     def sum_recorded(self, party_ids: Collection[int], year: int) -> Decimal:
         """Return the money recorded for a year's dues, with its excess. Cancelled payments count as recorded."""
-        period = self._years[year]
         typed = [self._typed_by_due.get(due.id, ZERO) for due in self.list_dues(party_ids, year)]
-        for party_id in party_ids:
-            credits = self._typed_credits.get(party_id, ())
-            typed += [amount for day, amount in credits if period.starts_on <= day <= period.ends_on]
+        typed += [credit.amount for credit in self._list_credits(party_ids, year)]
         return sum(typed, self.sum_imported(party_ids, year))
 
 
@@ -179,13 +198,15 @@ def _load_typed_parts(session: Session, dues_by_id: Mapping[int, CalledDueTotals
     ]
 
 
-def _load_typed_credits(session: Session) -> dict[int, list[tuple[date, Decimal]]]:
-    """Load by party id the (payment date, amount) of the credits that typed payments left."""
+def _load_typed_credits(session: Session) -> dict[int, list[_TypedCredit]]:
+    """Load by party id the credits that typed payments left."""
     imported_ids = set(session.scalars(_select_imported_ids()))
     credits_by_party = {}
     for party_id, credits in load_credits(session).items():
         typed = [credit for credit in credits if credit.allocation.payment_id not in imported_ids]
-        credits_by_party[party_id] = [(credit.paid_on, credit.amount) for credit in typed]
+        credits_by_party[party_id] = [
+            _TypedCredit(credit.allocation.payment_id, credit.paid_on, credit.amount) for credit in typed
+        ]
     return credits_by_party
 
 

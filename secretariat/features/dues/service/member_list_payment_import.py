@@ -13,13 +13,12 @@ from itertools import chain
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years, load_today
 from secretariat.features.dues.importing.dues_entries import NO_SEASON, PAYMENT_CHOICES, ParsedDuesEntry
 from secretariat.features.dues.importing.payment_cells import OWED_PATTERN
-from secretariat.features.dues.models import LIST_OPERATION_PREFIX
 from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.renewal_choices import load_later_record_choices
 from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
@@ -47,6 +46,7 @@ from secretariat.features.dues.service.member_list_comparison import (
 )
 from secretariat.features.dues.service.member_list_context import ListImportContext
 from secretariat.features.dues.service.member_list_dues import ListedSeason
+from secretariat.features.dues.service.member_list_duplicates import explain_duplicates
 from secretariat.features.dues.service.member_list_enrolments import ListedEnrolments
 from secretariat.features.dues.service.member_list_families import check_family_balances, share_family_payments
 from secretariat.features.dues.service.member_list_findings import ListFindings
@@ -65,8 +65,6 @@ from secretariat.features.dues.service.rate_saving import retire_default_categor
 from secretariat.features.dues.service.rates import add_past_season, load_season_to_price
 from secretariat.features.dues.service.record_following import follow_record_changes, mark_followed
 from secretariat.features.ledger.corrections import find_correction_date
-from secretariat.features.ledger.duplicates import load_cheques_by_number
-from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.amount_cells import sum_cell
 from secretariat.features.member_import.club_columns import ColumnRole
@@ -436,10 +434,12 @@ class DuesPaymentImporter:
                     )
                     self.findings.warnings[member.position].append(warning)
                 elif entry.is_paid and not self._is_history(entry):
-                    warning = _("This payment is not imported, because no dues are recorded for its year.")
-                    self.findings.warnings[member.position].append(warning)
+                    self.findings.warnings[member.position].append(self._explain_missing_year(entry))
 
         share_family_payments(self.findings, self._lines, self._get_season)
+        for account in self.findings.accounts.values():
+            self._drop_repeated_claims(account)
+        self._drop_duplicates()
         for account in self.findings.accounts.values():
             self._preview_account(account)
         if self._listed_amounts is not None:
@@ -462,11 +462,12 @@ class DuesPaymentImporter:
             if not amount:
                 return
 
-        reason = ""
-        if self._is_history(entry):
-            titles = format_payment_headers(self.context, entry.columns or self.context.dues_columns.telling)
-            reason = _("No dues are recorded for the year of {columns}.", columns=titles)
+        reason = self._explain_missing_year(entry) if self._is_history(entry) else ""
         self.findings.expect(ListedClaim(member, entry), amount, reason)
+
+    def _explain_missing_year(self, entry: ParsedDuesEntry) -> str:
+        titles = format_payment_headers(self.context, entry.columns or self.context.dues_columns.telling)
+        return _("No dues are recorded for the year of {columns}.", columns=titles)
 
     def _is_history(self, entry: ParsedDuesEntry) -> bool:
         """Return whether an entry's column only stays on the records, being for an earlier season or for no dues."""
@@ -500,22 +501,13 @@ class DuesPaymentImporter:
             self.findings.paid_years[load_period(self.context.session, entry.paid_on).year] += 1
 
     def _report_known_payment(self, member: ListedMember, entry: ParsedDuesEntry) -> bool:
-        """Warn of a payment that is recorded for another season or as another cheque; return whether it is."""
+        """Warn of a payment that is recorded for another season; return whether it is."""
         if other_year := find_other_season(self.context, member, entry):
             self.findings.account_for(ListedClaim(member, entry))
             self.findings.used_columns[member.position] += entry.columns
             self.findings.warnings[member.position].append(
                 _("This payment is already recorded for {season}.", season=self.context.years[other_year].label)
             )
-            return True
-
-        if cheque := self._find_known_cheque(member, entry):
-            warning = _(
-                "Cheque no. {cheque} is already recorded on {date}. It is not imported again.",
-                cheque=entry.cheque_number,
-                date=format_short_date(cheque.paid_on),
-            )
-            self.findings.warnings[member.position].append(warning)
             return True
         return False
 
@@ -528,26 +520,28 @@ class DuesPaymentImporter:
         if is_used:
             self.findings.used_columns[member.position] += entry.columns
 
-    @cached_property
-    def _known_cheques(self) -> dict[str, list[Transaction]]:
-        return load_cheques_by_number(self.context.session)
+    def _drop_duplicates(self) -> None:
+        """Take out of their accounts the new payments that may be money recorded for something or somebody else."""
+        ledger = self.context.ledger
+        accounts = self.findings.accounts
+        # A family's cheque is repeated on each line, and some lines may come with a later version of the list.
+        excluded_ids = ledger.list_imported_ids({year for year, _refs in accounts})
+        payments = []
+        for account in accounts.values():
+            excluded_ids += ledger.list_compared_ids(account.refs, account.year)
+            amounts = list_new_amounts(self.context, account, account.refs, ledger)
+            payments += [(claim, new) for claim, new in amounts if new and claim.entry.amount in (None, new)]
 
-    def _find_known_cheque(self, member: ListedMember, entry: ParsedDuesEntry) -> Transaction | None:
-        """Find a listed cheque that the book has for somebody or something else.
+        dropped = set()
+        for (member, entry), warning in explain_duplicates(self.context, payments, excluded_ids):
+            dropped.add((member.position, entry))
+            self.findings.warnings[member.position].append(warning)
+            self.findings.used_columns[member.position].clear()
 
-        A list names no bank, so the payer or the amount must agree besides the number.
-        """
-        if not (entry.is_paid and entry.cheque_number) or entry.year == NO_SEASON:
-            return None
-        if self.context.ledger.sum_recorded({member.ref, *member.rate_sharers}, entry.year):
-            return None  # the amounts tell what is new
-
-        for cheque in self._known_cheques.get(entry.cheque_number.lstrip("0"), ()):
-            # A family's cheque is repeated on each line, and some lines may come with a later version of the list.
-            is_of_list = (cheque.operation or "").startswith(f"{LIST_OPERATION_PREFIX}{entry.year}:")
-            if not is_of_list and (cheque.party_id == member.ref or entry.amount in (None, cheque.amount)):
-                return cheque
-        return None
+        for key, account in list(accounts.items()):
+            account.claims = [claim for claim in account.claims if (claim.member.position, claim.entry) not in dropped]
+            if not account.claims:
+                del accounts[key]
 
     def _note_known_payments(self) -> None:
         if self.findings.known_count and not self.context.source.was_imported:
@@ -689,12 +683,7 @@ class DuesPaymentImporter:
         year = account.year
         label = pgettext("column", "Dues {year}", year=self.context.years[year].label)
         dues = ledger.list_dues(account.refs, year)
-        if dues and account.price is None:
-            account.price = sum_account_dues([due.amount for due in dues], is_household=account.is_household)
-        owed = account.price
-
-        self._drop_repeated_claims(account)
-        if owed is None and not (self._keeps_unpriced_payments and account.claims[0].entry.amount):
+        if account.price is None and not (self._keeps_unpriced_payments and account.claims[0].entry.amount):
             return
 
         amounts = list_new_amounts(self.context, account, account.refs, ledger)
@@ -710,6 +699,10 @@ class DuesPaymentImporter:
         warn_of_credit(self.context, self.findings, account, dues, sum((amount for _claim, amount in amounts), ZERO))
 
     def _drop_repeated_claims(self, account: ListedAccount) -> None:
+        dues = self.context.ledger.list_dues(account.refs, account.year)
+        if dues and account.price is None:
+            account.price = sum_account_dues([due.amount for due in dues], is_household=account.is_household)
+
         claims = sort_claims(account, account.price)
         account.claims = claims.distinct
 

@@ -25,6 +25,7 @@ from secretariat.features.dues.rules.purchases import PurchaseKind
 from secretariat.features.dues.service.member_list_claims import ListedClaim
 from secretariat.features.dues.service.member_list_comparison import describe_payment, warn_of_credit
 from secretariat.features.dues.service.member_list_dues import ListedSeason
+from secretariat.features.dues.service.member_list_duplicates import explain_duplicates
 from secretariat.features.dues.service.member_list_enrolments import ListedEnrolments
 from secretariat.features.dues.service.member_list_payment_import import DuesPaymentImporter
 from secretariat.features.dues.service.online_orders import OrderRecorder
@@ -129,9 +130,10 @@ class OrderListImporter(DuesPaymentImporter):
         for member in lines:
             if not is_couple_partner(member):
                 members[self._order_lines.get_reference(member)].append(member)
+        duplicates = self._explain_duplicates(members)
         for reference, listed in members.items():
             for member in listed:
-                self._compare_line(reference, member)
+                self._compare_line(reference, member, duplicates.get(member.position, ""))
 
         for account in self.findings.accounts.values():
             dues = self.context.ledger.list_dues(account.refs, account.year)
@@ -146,7 +148,23 @@ class OrderListImporter(DuesPaymentImporter):
         if self.context.source.records_payments is not False:
             self._add_notes()
 
-    def _compare_line(self, reference: str, member: ListedMember) -> None:
+    def _explain_duplicates(self, members: Mapping[str, Sequence[ListedMember]]) -> dict[int, str]:
+        """Return by position a warning for the lines of new orders that may be money recorded outside the dues."""
+        lines = self._order_lines
+        payments = []
+        for reference, listed in members.items():
+            for member in listed:
+                entry = lines.read_entry(member.cells)
+                if entry and entry.amount and lines.is_new_money(member) and not lines.is_known(reference, member):
+                    payments.append((ListedClaim(member, entry), entry.amount))
+
+        # Those of other orders are other money, and those of dues are recognised as the line's own payment.
+        excluded_ids = [payment.id for order in lines.all_orders.values() for payment in order.payments]
+        excluded_ids += [paid.payment.id for unlinked in lines.unlinked.values() for paid in unlinked]
+        explained = explain_duplicates(self.context, payments, excluded_ids)
+        return {claim.member.position: warning for claim, warning in explained}
+
+    def _compare_line(self, reference: str, member: ListedMember, duplicate_warning: str) -> None:
         used = self.findings.used_columns[member.position]
         entry = self._order_lines.read_entry(member.cells)
         if reference and self._order_lines.is_known(reference, member):
@@ -174,6 +192,9 @@ class OrderListImporter(DuesPaymentImporter):
             self.findings.known_count += 1
             same = (paid for paid in self._order_lines.unlinked[member.ref] if is_same_money(paid, entry))
             self.findings.account_for(claim, sum((paid.payment.amount for paid in same), ZERO))
+        elif duplicate_warning:
+            warnings.append(duplicate_warning)
+            return
         elif not self._can_take(member, entry.year):
             warnings.append(_("This order is not imported, because its season is closed or has no dues."))
             return

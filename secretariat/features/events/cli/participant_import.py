@@ -57,6 +57,7 @@ def import_participants(context: CommandContext, arguments: argparse.Namespace) 
     from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
     from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportAnswers
     from secretariat.features.events.text import format_import_warnings
+    from secretariat.importing.left_out import format_left_out
     from secretariat.importing.values import parse_value_answers
 
     tickets = context.app.tickets
@@ -82,9 +83,13 @@ def import_participants(context: CommandContext, arguments: argparse.Namespace) 
         plan = result.plan
         promoted_names = [participant.name for participant in result.promoted]
 
+    for text in format_left_out(plan.left_out, preview.currency, is_complete=True):
+        echo_error(text)
+
     if arguments.json:
         lines = [_serialize_step(step) for step in plan.steps]
-        echo_json({"lines": lines, "promoted": promoted_names, "is_dry_run": arguments.dry_run})
+        left_out = [{"line": amount.line, "name": amount.name, "amount": amount.amount} for amount in plan.left_out]
+        echo_json({"lines": lines, "left_out": left_out, "promoted": promoted_names, "is_dry_run": arguments.dry_run})
     else:
         _print_import_steps(context, plan, preview.currency)
         _print_import_summary(plan, promoted_names, is_dry_run=arguments.dry_run)

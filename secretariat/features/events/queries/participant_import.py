@@ -19,6 +19,7 @@ from secretariat.features.dues.models import OrderItem
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.events import load_zone_and_currency
+from secretariat.features.events.queries.participant_duplicates import flag_repeated_payments
 from secretariat.features.events.queries.registrations import load_registration_rows
 from secretariat.features.events.queries.tickets import load_event_prices, load_price_categories
 from secretariat.features.events.rows.events import RegistrationRow
@@ -160,7 +161,8 @@ def load_participant_import_context(
     price_categories = _load_candidate_price_categories(session, event, context)
     visits = _load_visit_counts(session, now)
     matches = [_sort_namesakes_by_visits(match, visits) for match in matches]
-    return replace(context, lines=matches, price_categories=price_categories, visits=visits)
+    context = replace(context, lines=matches, price_categories=price_categories, visits=visits)
+    return flag_repeated_payments(session, context, command.answers)
 
 
 def _load_candidate_price_categories(

@@ -1055,3 +1055,25 @@ def test_sheets_of_classes_are_read_together_on_request(
         assert sorted(due.balance for due in club.dues.debts()) == [25, 65, 65, 100, 130, 130, 130, 220]
     context.runner.close()
     club.close_without_backup()
+
+
+def test_a_payment_left_out_is_named_before_and_after_the_import(
+    qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
+    create_club(club)
+    context = make_context(window, app_theme, club)
+    line = ("Roux", "Léa", "Réduit", "10", "14/09/2026", "Espèces", "5")
+    rows = [("Nom", "Prénom", "Tarif", "Montant payé", "Date de paiement", "Mode de paiement", "Don"), line, line]
+
+    wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    warning = wizard.review_step.total_warning.text()
+    assert " ".join(warning.split()) == "1 paiement de 10,00 € n’est pas importé : ligne 3 (Léa Roux, 10,00 €)."
+
+    messages: list[str] = []
+    monkeypatch.setattr(UiContext, "notify", lambda _context, text, **_options: messages.append(text))
+    wizard.next.click()
+    context.runner.wait_idle()
+    assert messages == [warning]
+    context.runner.close()
+    club.close_without_backup()

@@ -12,6 +12,7 @@ from secretariat.core.text_normalization import name_key
 from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.events.rules.participant_import.directory_index import may_be_same_firm
 from secretariat.features.events.rules.participant_import.later_answers import find_replaced_answers
+from secretariat.features.events.rules.participant_import.left_out_payments import iter_left_out
 from secretariat.features.events.rules.participant_import.match_types import (
     FIRM_QUESTIONS,
     ParticipantCandidate,
@@ -73,7 +74,8 @@ def plan_participant_import(
 
     steps += planner.plan_dropped_companions(steps)
     steps += replaced.values()
-    return allocate_places(context, steps)
+    plan = allocate_places(context, steps)
+    return replace(plan, left_out=tuple(iter_left_out(context, plan.steps)))
 
 
 @dataclass
@@ -86,7 +88,7 @@ class _ParticipantImportPlanner:
     by_ticket: dict[str, RegistrationKey] = field(default_factory=dict)
     by_person: defaultdict[int | None, list[RegistrationKey]] = field(default_factory=lambda: defaultdict(list))
     by_name: NamesakeGroups[RegistrationKey] = field(default_factory=NamesakeGroups)
-    matched_keys: set[RegistrationKey] = field(default_factory=set)  # registrations matched by an active order
+    matched_lines: dict[RegistrationKey, list[ParticipantLine]] = field(default_factory=dict)  # their active orders
     tickets: set[str] = field(default_factory=set)  # tickets of those orders
     noted_refunds: set[TicketPaymentEntry] = field(default_factory=set)  # those that a negative line accounts for
     companions: Counter[str] = field(default_factory=Counter)  # the rank of the last one given to each name
@@ -126,9 +128,16 @@ class _ParticipantImportPlanner:
 
         is_first_ticket = not line.ticket or self._can_take_ticket(registration, line)
         has_other_email = _has_other_email(line, registration)
-        is_same_place = is_first_ticket and registration.key not in self.matched_keys and not has_other_email
+        is_same_place = is_first_ticket and registration.key not in self.matched_lines and not has_other_email
         if step.reason is ParticipantMatchReason.TICKET or is_same_place:
             return self._finish_step(self._plan_update(step, registration))
+
+        earlier = self.matched_lines.get(registration.key, [])
+        if not (line.ticket or has_other_email) and line.is_further_payment(earlier):
+            listed_earlier = sum((other.paid for other in earlier), ZERO)
+            step = add_payment(replace(step, before=registration), registration, listed_earlier)
+            action = ParticipantImportAction.UPDATE if step.money else ParticipantImportAction.ALREADY
+            return self._finish_step(replace(step, action=action))
         return self._plan_duplicate(step, registration, has_other_email=has_other_email)
 
     def plan_ended_order(self, match: ParticipantMatch) -> ParticipantImportStep:
@@ -176,7 +185,7 @@ class _ParticipantImportPlanner:
             may_leave = registration.state in _COMING
         else:
             may_leave = registration.state is not _CANCELLED
-        if may_leave and registration.key not in self.matched_keys and registration.ticket in ("", line.ticket):
+        if may_leave and registration.key not in self.matched_lines and registration.ticket in ("", line.ticket):
             withdrawal = replace(
                 step,
                 action=ParticipantImportAction.WITHDRAW,
@@ -487,7 +496,7 @@ class _ParticipantImportPlanner:
         """Tick a step according to the user's answer; later lines see the effect of a ticked step."""
         assert step.registration is not None
         if step.line.is_active:
-            self.matched_keys.add(step.registration.key)
+            self.matched_lines.setdefault(step.registration.key, []).append(step.line)
         if step.action is ParticipantImportAction.ALREADY:
             return step
 

@@ -41,6 +41,8 @@ def find_replaced_answers(
             later = [other for other in later if may_be_same_firm(line.organisation, other.organisation)]
         group.append(match)
 
+        if all(other.is_active for other in later) and line.is_active and line.is_further_payment(later):
+            continue
         if any(person_id or _may_share_email(line, other) for other in later):
             steps[line.id] = _build_replaced_step(match)
         elif any(other.listed_state is not line.listed_state for other in later):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
@@ -92,6 +92,7 @@ class ParticipantLine:
     kept: Decimal = ZERO  # for a negative line whose sale is in the same list, the part of the sale that stays paid
     method: PaymentMethod = PaymentMethod.UNKNOWN
     is_online: bool = False
+    repeats_payment: bool = False  # it may be money that is recorded for something else, and is left out
 
     @property
     def is_from_table(self) -> bool:
@@ -128,6 +129,14 @@ class ParticipantLine:
     def paid(self) -> Decimal:
         """Return the amount paid according to the list, options and discount included."""
         return max(ZERO, self.amount_with_options - self.discount) if self.is_paid else ZERO
+
+    def has_other_means(self, method: PaymentMethod) -> bool:
+        """Return whether the line's payment is known to be by another means."""
+        return len({self.method, method} - {PaymentMethod.UNKNOWN}) > 1
+
+    def is_further_payment(self, others: Collection[ParticipantLine]) -> bool:
+        """Return whether the line and some others of its person all give an amount, and it alone has its means."""
+        return bool(self.paid and others) and all(other.paid and self.has_other_means(other.method) for other in others)
 
     @property
     def own_email(self) -> str:

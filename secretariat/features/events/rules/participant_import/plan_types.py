@@ -24,6 +24,7 @@ from secretariat.features.events.rules.tickets import (
     RegistrationChannel,
     TicketPaymentEntry,
 )
+from secretariat.importing.left_out import LeftOutAmount
 from secretariat.importing.values import ValueQuestion
 
 RegistrationKey = int | str
@@ -97,6 +98,10 @@ class PlannedRegistration:
     @property
     def own_email(self) -> str:
         return "" if self.is_payers_email else self.email.lower()
+
+    def is_paid_by_other_means(self, line: ParticipantLine) -> bool:
+        """Return whether the place has payments without a ticket, none of which can be that of a line."""
+        return bool(line.paid and self.by_hand) and all(line.has_other_means(paid.method) for paid in self.by_hand)
 
     def get_refund_day(self, line: ParticipantLine) -> date | None:
         """Return the day of a negative line; None if the file dates it like the sale, or not at all."""
@@ -266,6 +271,7 @@ class ParticipantImportPlan:
     steps: tuple[ParticipantImportStep, ...] = ()
     taken: int = 0
     added: int = 0
+    left_out: tuple[LeftOutAmount, ...] = ()
 
     @property
     def ticked(self) -> tuple[ParticipantImportStep, ...]:

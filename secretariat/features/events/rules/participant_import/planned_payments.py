@@ -17,19 +17,25 @@ from secretariat.features.events.rules.tickets import (
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 
-def add_payment(step: ParticipantImportStep, registration: PlannedRegistration) -> ParticipantImportStep:
+def add_payment(
+    step: ParticipantImportStep, registration: PlannedRegistration, listed_earlier: Decimal = ZERO
+) -> ParticipantImportStep:
     """Return the step with the line's payment that is not recorded yet, counted once per ticket.
 
     A manual payment with the same amount and method is taken as the same payment if both together would exceed the
-    price.
+    price. ``listed_earlier`` is what earlier lines without a ticket say was paid for the place.
     """
     line = step.line
     listed_amount = registration.price if line.is_settled else line.paid
     if line.ticket:
         money = ZERO if line.ticket in registration.by_ticket else listed_amount
     else:
-        money = max(ZERO, listed_amount - registration.paid)
-    if not money:
+        money = max(ZERO, listed_earlier + listed_amount - registration.paid)
+        # The means of an imported payment may have been corrected since, and the same list must not add it again.
+        is_another = registration.is_paid_by_other_means(line) and not registration.is_imported
+        if not money and is_another and listed_amount <= registration.left:
+            money = listed_amount
+    if not money or line.repeats_payment:
         return replace(step, registration=registration)
 
     step = replace(step, sold_for=money)

@@ -38,6 +38,7 @@ from secretariat.features.events.ui.participant_import.preview import (
 )
 from secretariat.formats.table_types import ParsedTable
 from secretariat.importing.fields import ColumnMatch
+from secretariat.importing.left_out import format_left_out
 from secretariat.importing.ui.column_review import ColumnReview
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
@@ -212,7 +213,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
             )
         if command.file and command.file.has_known_headers:
             warnings += command.file.table.warnings
-        warnings.append(format_import_warnings(detail))
+        warnings += (format_import_warnings(detail), *format_left_out(self.plan.left_out, detail.currency))
         self.show_problem(" ".join(filter(None, warnings)), "warn")
 
     # Showing
@@ -302,6 +303,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
         if self.detail is not None and self._previewed_command is not None:
             self._command = replace(self._command, answers=answers)
             self.plan = plan_participant_import(self.detail.context, answers)
+            self._show_warnings(self._previewed_command, self.detail)
             self._show_plan()
 
     def _on_value_answered(self) -> None:
@@ -413,6 +415,10 @@ class ParticipantImportDialog(ParticipantImportFrame):
         if wants_confirmation and (result.added_ids or promoted):
             context.go_to(build_route((*result.added_ids, *promoted)))
 
+        if self.detail is not None and result.plan.left_out:
+            context.notify(
+                " ".join(format_left_out(result.plan.left_out, self.detail.currency)), kind="warning", undo=True
+            )
         if promoted:
             message = checkin_messages.build_promotion_message(result.promoted)
             context.notify(

@@ -335,7 +335,7 @@ class MemberImportWizard(ModalDialog):
         # Notes already shown in the review are left out.
         notes = [*report.notes, self._format_undecided_warning()]
         notes = [note for note in notes if note and note not in self._shown_notes]
-        notes += format_left_out(report.left_out, report.currency)
+        notes += format_left_out((amount for amount in report.left_out if not amount.shared_reason), report.currency)
         if notes:
             # This notification replaces the one that offers Undo, so it offers Undo too.
             self.context.notify(" ".join(notes), kind="warning", undo=True)
