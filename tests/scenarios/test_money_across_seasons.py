@@ -474,3 +474,18 @@ def test_held_cheque_pays_the_event_place_again_once_a_duplicate_payment_is_corr
     figures = correct_after(treasurer, mistake, cheque, yoga, build_payment(date(2027, 4, 1), 180, 2026), deposit)
 
     assert figures["report 2026, Événements"] == 25
+
+
+def test_transfer_older_than_its_renewal_lets_the_advance_pay_that_renewal_at_once(treasurer: Treasurer) -> None:
+    lines = (
+        StatementLine(date(2027, 1, 5), "VIR BEA NOEL COTISATION 2026-2027", Decimal(100)),
+        StatementLine(date(2027, 8, 28), "VIR BEA NOEL COTISATION 2027-2028", Decimal(110)),
+    )
+    renewal = Enrol(OCTOBER, BEA, 2027, starts=("Jazz",))
+    enter_facts(treasurer, JOINING, renewal, StatementFile(NOVEMBER, lines), Reconcile(NOVEMBER, lines))
+    closed_year = treasurer.app.ledger.report(2026)
+
+    enter_facts(treasurer, Enrol(date(2027, 12, 1), BEA, 2027, starts=("Yoga",)))
+
+    assert (closed_year.credits, closed_year.advance_dues) == (0, 150)
+    assert treasurer.app.ledger.report(2026).advance_dues == 150
