@@ -4,7 +4,7 @@ Each seed draws a history, which is entered in two files. ``tests/helpers/histor
 """
 
 import shutil
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from random import Random
 
@@ -13,8 +13,9 @@ import pytest
 from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.ledger.rules.kinds import AccountingBasis
-from tests.helpers.histories.club_life import ClubLife
-from tests.helpers.histories.figures import list_differences, read_figures
+from tests.helpers.histories.club_life import ClubLife, InvoicingClubLife
+from tests.helpers.histories.figures import Figures, list_differences, read_figures, read_final_figures
+from tests.helpers.histories.locks import check_locked_years, lock_too_early, lock_when_complete
 from tests.helpers.histories.orders import draw_files
 from tests.helpers.histories.treasurer import Bookkeeping, Treasurer
 from tests.helpers.histories.ways import (
@@ -22,6 +23,7 @@ from tests.helpers.histories.ways import (
     enter_payments_as_income,
     enter_with_mistakes,
     import_files,
+    invoice_at_the_end,
     shuffle_files,
 )
 from tests.helpers.setup_cache import skip_file_checks
@@ -30,14 +32,19 @@ from tests.helpers.stress_rounds import rounds
 BOOKKEEPINGS = [
     Bookkeeping(basis, closes_in_december) for basis in AccountingBasis for closes_in_december in (False, True)
 ]
-GATE_SEEDS = range(len(BOOKKEEPINGS))
 REGRESSION_SEEDS = (67, 84)  # they found faults in the instalments of orders that no hand-worked test covers
-RELEASE_SEEDS = [
-    pytest.param(seed, marks=pytest.mark.release)
-    for seed in sorted({*range(len(GATE_SEEDS), rounds(40, 200)), *REGRESSION_SEEDS})
-]
+SEEDS = sorted({*range(rounds(40, 200)), *REGRESSION_SEEDS})
 
-pytestmark = [pytest.mark.gate, pytest.mark.parametrize("seed", [*GATE_SEEDS, *RELEASE_SEEDS])]
+pytestmark = pytest.mark.gate
+
+
+def parametrize_seeds(*, gate: tuple[int, int]) -> pytest.MarkDecorator:
+    """Run a test with two seeds in the gate, and with the others before a release.
+
+    A seed also chooses the bookkeeping. 0 and 3, like 1 and 2, differ in both the basis and the closing day.
+    """
+    seeds = [seed if seed in gate else pytest.param(seed, marks=pytest.mark.release) for seed in SEEDS]
+    return pytest.mark.parametrize("seed", seeds)
 
 
 @pytest.fixture
@@ -61,25 +68,30 @@ def careless_treasurer(empty_file: Path, tmp_path: Path, seed: int) -> Iterator[
         app.close_without_backup()
 
 
-def check_same_figures(careful_treasurer: Treasurer, careless_treasurer: Treasurer) -> None:
-    expected = read_figures(careful_treasurer)
-    assert expected["season 2026, asked"], "an empty reading proves nothing"
+def check_same_figures(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, read: Callable[[Treasurer], Figures] = read_figures
+) -> None:
+    expected = read(careful_treasurer)
+    assert any(label.endswith("asked") for label in expected), "an empty reading proves nothing"
 
-    if differences := list_differences(expected, read_figures(careless_treasurer)):
+    if differences := list_differences(expected, read(careless_treasurer)):
         pytest.fail("\n".join(differences), pytrace=False)
+    check_locked_years(careless_treasurer)
 
 
+@parametrize_seeds(gate=(0, 3))
 def test_facts_entered_late_give_the_same_accounts_as_facts_entered_on_time(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
     random = Random(f"late {seed}")
     facts = ClubLife(random, careful_treasurer, refunds_orders=True).live()
 
-    enter_late(random, careless_treasurer, facts)
+    enter_late(random, careless_treasurer, lock_when_complete(careless_treasurer, facts))
 
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
+@parametrize_seeds(gate=(1, 2))
 def test_corrected_mistakes_give_the_same_accounts_as_correct_entries(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -91,6 +103,55 @@ def test_corrected_mistakes_give_the_same_accounts_as_correct_entries(
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
+@parametrize_seeds(gate=(0, 3))
+def test_corrections_after_a_lock_leave_the_locked_years_and_give_the_same_final_accounts(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
+    random = Random(f"locked {seed}")
+    facts = ClubLife(random, careful_treasurer).live()
+
+    enter_with_mistakes(random, careless_treasurer, lock_too_early(random, careless_treasurer, facts))
+
+    check_same_figures(careful_treasurer, careless_treasurer, read_final_figures)
+
+
+@parametrize_seeds(gate=(1, 2))
+def test_invoices_without_vat_issued_at_the_end_give_the_same_accounts_for_each_year(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
+    random = Random(f"invoiced at the end {seed}")
+    facts = InvoicingClubLife(random, careful_treasurer, changes_income=False).live()
+
+    enter_late(random, careless_treasurer, invoice_at_the_end(facts, careful_treasurer.list_invoices()))
+
+    check_same_figures(careful_treasurer, careless_treasurer)
+
+
+@parametrize_seeds(gate=(0, 3))
+def test_invoices_issued_late_give_the_same_final_accounts(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
+    random = Random(f"invoiced late {seed}")
+    facts = InvoicingClubLife(random, careful_treasurer).live()
+
+    enter_late(random, careless_treasurer, facts)
+
+    check_same_figures(careful_treasurer, careless_treasurer, read_final_figures)
+
+
+@parametrize_seeds(gate=(1, 2))
+def test_invoices_corrected_by_credit_notes_give_the_same_final_accounts(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
+    random = Random(f"invoiced wrongly {seed}")
+    facts = InvoicingClubLife(random, careful_treasurer).live()
+
+    enter_with_mistakes(random, careless_treasurer, facts)
+
+    check_same_figures(careful_treasurer, careless_treasurer, read_final_figures)
+
+
+@parametrize_seeds(gate=(0, 3))
 def test_income_corrected_into_dues_gives_the_same_accounts_as_payments(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -102,6 +163,7 @@ def test_income_corrected_into_dues_gives_the_same_accounts_as_payments(
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
+@parametrize_seeds(gate=(1, 2))
 def test_any_order_of_files_gives_the_same_accounts(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:

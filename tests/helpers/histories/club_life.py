@@ -4,9 +4,11 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import partial
 from itertools import count
 from random import Random
 
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from tests.helpers.histories.facts import (
     DINNER_PRICE,
@@ -33,6 +35,7 @@ from tests.helpers.histories.files import (
     StatementLine,
     TicketsFile,
 )
+from tests.helpers.histories.invoices import Bill, CancelInvoice, PayInvoice, Sell
 from tests.helpers.histories.orders import NAMES, REFUNDED, OrderDrawer, sum_payments
 from tests.helpers.histories.treasurer import (
     ACTIVITY_PRICES,
@@ -40,6 +43,7 @@ from tests.helpers.histories.treasurer import (
     LAST_DAY,
     RENEWAL_DAY,
     SEASONS,
+    Debt,
     Treasurer,
     find_season,
     get_last_name,
@@ -88,8 +92,12 @@ class ClubLife:
                 self._enter(OpenSeason(day, self._rise))
             action = self._choose_action()
             action()
+            self._end_day()
 
         return self._facts
+
+    def _end_day(self) -> None:
+        """Enter what a kind of club does besides the day's fact."""
 
     def _choose_action(self) -> Callable[[], None]:
         member_count = len(self._first_seasons)
@@ -174,7 +182,7 @@ class ClubLife:
     def _give_up_debt(self) -> None:
         name, _year = self._choose_member()
         due = self._treasurer.find_due(name, self._first_seasons[name])
-        if due is not None and due.balance > 1:
+        if due is not None and due.balance > 1 and not due.invoice:
             self._enter(GiveUpDebt(self._day, name, due.year, due.balance // 2))
 
     def _leave(self) -> None:
@@ -290,3 +298,56 @@ class ClubLife:
         self._enter(StatementFile(self._day, tuple(self._bank_lines)))
         self._enter(Reconcile(self._day, tuple(self._bank_lines)))
         self._bank_lines.clear()
+
+
+class InvoicingClubLife(ClubLife):
+    """Draw the history of a club that also sells services, and invoices its dues, places and sales.
+
+    With ``changes_income``, an invoice may bear VAT, and a credit note may end its debt.
+    """
+
+    def __init__(self, random: Random, treasurer: Treasurer, *, changes_income: bool = True) -> None:
+        super().__init__(random, treasurer)
+        self._changes_income = changes_income
+
+    def _end_day(self) -> None:
+        invoiced = list(self._treasurer.list_invoices())
+        actions = [self._bill, self._bill, self._bill, self._sell]
+        if invoiced:
+            debt = self._random.choice(invoiced)
+            actions += [partial(action, debt) for action in (self._pay_invoice, self._pay_invoice, self._credit)]
+        self._random.choice(actions)()
+
+    def _sell(self) -> None:
+        name, _year = self._choose_member()
+        debt = Debt(name, f"Stage {next(self._numbers)}")
+        self._enter(Sell(self._day, debt, Decimal(self._random.randint(70, 99))))
+
+    def _bill(self) -> None:
+        name, year = self._choose_member()
+        debts = [*self._treasurer.sale_ids, *(Debt(guest, title) for title, guest in self._unpaid_places)]
+        if self._treasurer.find_due(name, year):
+            debts += [Debt(name, year)] * max(len(debts), 1)
+
+        if debts:
+            self._bill_debt(self._random.choice(debts))
+
+    def _bill_debt(self, debt: Debt) -> None:
+        receivable = self._treasurer.find_receivable(debt)
+        if receivable.amount and not receivable.is_cancelled and not self._treasurer.find_invoice(debt):
+            # A family keeps its taxation, since its members may share a due.
+            has_vat = self._changes_income and len(get_last_name(debt.name)) % 2
+            self._enter(Bill(self._day, debt, Taxation.VAT if has_vat else Taxation.OUTSIDE))
+
+    def _pay_invoice(self, debt: Debt) -> None:
+        receivable = self._treasurer.find_receivable(debt)
+        unpaid = receivable.balance - receivable.held
+        if unpaid > 1:
+            self._enter(PayInvoice(self._day, debt, self._random.choice((unpaid, unpaid // 2))))
+
+    def _credit(self, debt: Debt) -> None:
+        """Cancel an invoice. The debt ends, stays without an invoice, or is invoiced again."""
+        is_still_owed = self._happens(0.7) or not self._changes_income
+        self._enter(CancelInvoice(self._day, debt, is_still_owed))
+        if is_still_owed and self._happens(0.7):
+            self._bill_debt(debt)

@@ -4,6 +4,7 @@ from abc import ABC, abstractmethod
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
+from typing import Self
 
 from secretariat.features.dues.commands import (
     AdjustDue,
@@ -29,6 +30,7 @@ from tests.helpers.histories.treasurer import (
     SEASONS,
     Treasurer,
     UnexpectedScreenError,
+    find_season,
 )
 from tests.helpers.services import event_tickets
 from tests.helpers.services.events import draft
@@ -42,6 +44,15 @@ class Fact(ABC):
     """Describe something that happened on a day. It holds no id, so it can be entered in any file."""
 
     day: date
+
+    @property
+    def first_day(self) -> date:
+        """Return the earliest date that the fact bears, which for a file is that of its oldest line."""
+        return self.day
+
+    def move_to(self, day: date) -> Self:
+        """Return the fact as it is typed when its true date is refused."""
+        return replace(self, day=day)
 
     @abstractmethod
     def enter(self, treasurer: Treasurer) -> None:
@@ -176,6 +187,13 @@ class Pay(Fact):
     year: int | None = None
     is_ticked: bool = False
     held_until: date | None = None
+
+    def move_to(self, day: date) -> Self:
+        # The new date would choose another season, and a cheque cannot be held until a day before it is received.
+        year = self.year
+        if year is None and find_season(day) != find_season(self.day):
+            year = find_season(self.day)
+        return replace(self, day=day, year=year, held_until=self.held_until and max(self.held_until, day))
 
     def enter(self, treasurer: Treasurer) -> None:
         party_id = treasurer.member_ids[self.name]

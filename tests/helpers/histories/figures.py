@@ -1,47 +1,64 @@
 """Read the figures that must not depend on how the facts were entered. References and the history are left out."""
 
+import re
+from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
 from sqlalchemy import select
 
 from secretariat.application import Application
+from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.gifts.book_queries import load_gift_book
-from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.ledger.rows.book import ReceivableFilter
+from secretariat.features.ledger.rows.financial_report import FinancialReport
+from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, CategoryKey
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.merges import select_absorbed_ids
-from tests.helpers.histories.treasurer import FIRST_DAY, READING_DAY, SEASONS, Treasurer
+from tests.helpers.histories.treasurer import FIRST_DAY, READING_DAY, SEASONS, Treasurer, get_last_name
 
 Figures = dict[str, Decimal | int]
 
+_READ_SEASONS = (*SEASONS, READING_DAY.year)
+_MEMBERS_CATEGORIES = (CategoryKey.DUES, CategoryKey.EVENTS, CategoryKey.SERVICES)
+
 
 def read_figures(treasurer: Treasurer) -> Figures:
-    """Read by label the reports, gifts, debts, seasons, places, payments, slips and addresses, without zeros."""
+    """Read by label the figures of each financial year, what was charged, and who paid what, without zeros."""
     treasurer.go_to(READING_DAY)
     app = treasurer.app
-    assert app.ledger.count_unbalanced() == 0
 
-    figures: Figures = {}
-    for year in app.association.financial_years().list_between(FIRST_DAY, READING_DAY):
-        figures |= _read_report(app, year.key)
-        figures |= _read_gifts(app, year.key)
+    figures = _read_charges(treasurer) | _read_settlements(treasurer) | _read_payments(app) | _read_payers(app)
+    for year in _list_years(app):
+        figures |= read_year(app, year)
         figures |= _read_debts(app, min(year.ends_on, READING_DAY))
-    for season in (*SEASONS, READING_DAY.year):
-        figures |= _read_season(app, season)
-    figures |= _read_payments(app)
-    figures |= _read_payers(app)
-    figures |= _read_addresses(app)
-
-    for title, event_id in treasurer.event_ids.items():
-        for place in app.events.registrations(event_id):
-            _add(figures, f"{title}, {place.name}, paid", place.paid)
-            _add(figures, f"{title}, {place.name}, left", place.left)
     for slip in app.dues.deposit_slips():
         _add(figures, f"slip of {slip.deposited_on}", slip.total)
-    for row in treasurer.bank.unmatched_lines():
-        _add(figures, f"unmatched line, {row.line.text}", row.line.amount)
+    return _drop_zeros(figures)
 
-    return {label: value for label, value in figures.items() if value}
+
+def read_final_figures(treasurer: Treasurer) -> Figures:
+    """Read, without zeros, what stays the same when a lock or a credit note makes a change count from a later date.
+
+    The change may then fall in another year. The payments made meanwhile keep the debts that they paid (decision 035),
+    so a family has the same balance, but not always on the same debt.
+    """
+    treasurer.go_to(READING_DAY)
+    app = treasurer.app
+    reports = [app.ledger.report(year.key) for year in _list_years(app)]
+
+    figures = _read_charges(treasurer) | _read_family_balances(app) | _sum_results(reports)
+    for account in reports[0].accounts:
+        _add(figures, f"balance of {account.name}", account.closing)
+    for report in reports:
+        for label, amount in _read_gifts(app, report.year).items():
+            _add(figures, re.sub(r" on [\d-]+", "", label), amount)
+    return _drop_zeros(figures)
+
+
+def read_year(app: Application, year: FinancialYear) -> Figures:
+    """Read a financial year's report and gifts, without zeros."""
+    return _drop_zeros(_read_report(app, year.key) | _read_gifts(app, year.key))
 
 
 def list_differences(expected: Figures, found: Figures) -> list[str]:
@@ -53,6 +70,15 @@ def _add(figures: Figures, label: str, amount: Decimal | int) -> None:
     figures[label] = figures.get(label, ZERO) + amount
 
 
+def _drop_zeros(figures: Figures) -> Figures:
+    return {label: value for label, value in figures.items() if value}
+
+
+def _list_years(app: Application) -> list[FinancialYear]:
+    """List the financial years, latest first."""
+    return app.association.financial_years().list_between(FIRST_DAY, READING_DAY)
+
+
 def _read_report(app: Application, year: int) -> Figures:
     report = app.ledger.report(year)
     figures: Figures = {
@@ -61,12 +87,78 @@ def _read_report(app: Application, year: int) -> Figures:
         "advances": report.credits,
         "dues of the next season": report.advance_dues,
         "deferred income": report.deferred,
+        "VAT": report.vat,
     }
     for category in report.categories:
         _add(figures, category.name, category.amount)
     for account in report.accounts:
         _add(figures, account.name, account.closing)
     return {f"report {year}, {label}": value for label, value in figures.items()}
+
+
+def _sum_results(reports: Sequence[FinancialReport]) -> Figures:
+    """Add up each category over all years. On the cash basis, the members' money is one sum, whatever it paid."""
+    last = reports[0]
+    is_cash = last.basis is AccountingBasis.CASH
+
+    figures: Figures = {}
+    for report in reports:
+        for category in report.categories:
+            is_from_members = is_cash and category.key in _MEMBERS_CATEGORIES
+            _add(figures, "members' money" if is_from_members else f"all years, {category.name}", category.amount)
+
+    if is_cash:
+        _add(figures, "members' money", last.credits + last.advance_dues + last.vat)
+    else:
+        figures |= {"VAT": last.vat, "deferred income": last.deferred + last.advance_dues}
+    return figures
+
+
+def _read_family_balances(app: Application) -> Figures:
+    """Read what each family has paid, and what it owes less its advances."""
+    figures: Figures = {}
+    for debt in app.ledger.receivables(ReceivableFilter()):
+        _add(figures, f"balance of the {get_last_name(debt.name)} family", debt.balance)
+    for payment in app.dues.payments():
+        if payment.is_received:
+            _add(figures, f"balance of the {get_last_name(payment.name)} family", -payment.credit)
+            _add(figures, f"paid by {payment.name}", payment.received)
+    return figures
+
+
+def _read_charges(treasurer: Treasurer) -> Figures:
+    """Read what is asked for the seasons and on invoices, with the addresses and the lines that wait in « Banque »."""
+    app = treasurer.app
+    assert app.ledger.count_unbalanced() == 0
+
+    figures = _read_invoices(treasurer) | _read_addresses(app)
+    for season in _READ_SEASONS:
+        figures |= _read_enrolments(app, season)
+    for row in treasurer.bank.unmatched_lines():
+        _add(figures, f"unmatched line, {row.line.text}", row.line.amount)
+    return figures
+
+
+def _read_settlements(treasurer: Treasurer) -> Figures:
+    """Read what is paid for each season and place, and what each member's valid invoices show as unpaid."""
+    app = treasurer.app
+    figures: Figures = {}
+    for year in _READ_SEASONS:
+        season = app.dues.season_list(year)
+        figures[f"season {year}, received"] = season.totals.received
+        for row in season.rows:
+            _add(figures, f"season {year}, {row.name}, paid", row.paid)
+            _add(figures, f"season {year}, {row.name}, advance", row.credit)
+
+    for title, event_id in treasurer.event_ids.items():
+        for place in app.events.registrations(event_id):
+            _add(figures, f"{title}, {place.name}, paid", place.paid)
+            _add(figures, f"{title}, {place.name}, left", place.left)
+
+    for listed in treasurer.invoices.listed_invoices():
+        if listed.invoice.is_active:
+            _add(figures, f"unpaid invoices of {listed.debt.name}", listed.debt.balance)
+    return figures
 
 
 def _read_gifts(app: Application, year: int) -> Figures:
@@ -82,6 +174,18 @@ def _read_debts(app: Application, day: date) -> Figures:
     figures: Figures = {}
     for debt in (*app.dues.debts(day), *app.dues.other_debts(day)):
         _add(figures, f"debts on {day}, {debt.name}, {debt.label}", debt.balance)
+    return figures
+
+
+def _read_invoices(treasurer: Treasurer) -> Figures:
+    """Read what each member was invoiced, less her credit notes. A valid invoice must have the amount of its debt."""
+    figures: Figures = {}
+    for row in treasurer.invoices.listed_invoices():
+        invoice = row.invoice
+        _add(figures, f"invoiced to {row.debt.name}", row.signed_total)
+        _add(figures, f"VAT invoiced to {row.debt.name}", -invoice.tax if invoice.cancels else invoice.tax)
+        if invoice.is_active:
+            assert invoice.total == row.debt.amount, f"{invoice.number} differs from its debt"
     return figures
 
 
@@ -119,14 +223,12 @@ def _read_payers(app: Application) -> Figures:
     return figures
 
 
-def _read_season(app: Application, year: int) -> Figures:
+def _read_enrolments(app: Application, year: int) -> Figures:
     season = app.dues.season_list(year)
-    figures: Figures = {"asked": season.totals.asked, "received": season.totals.received}
+    figures: Figures = {"asked": season.totals.asked}
     for row in season.rows:
         _add(figures, f"{row.name}, enrolled", row.is_enrolled)
         _add(figures, f"{row.name}, asked", row.asked)
-        _add(figures, f"{row.name}, paid", row.paid)
-        _add(figures, f"{row.name}, advance", row.credit)
     for activity_id, total in season.activity_totals.items():
         figures[season.activity_names[activity_id]] = total
     return {f"season {year}, {label}": value for label, value in figures.items()}

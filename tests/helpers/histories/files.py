@@ -28,12 +28,16 @@ class MembersFile(Fact):
     year: int
     orders: tuple[SampleOrder, ...]
 
+    @property
+    def first_day(self) -> date:
+        return min(order.day for order in self.orders)
+
     def _build_list(self) -> bytes:
         """Build the list, in which each family has another address each season."""
         header, *lines = build_members_list(*self.orders).decode().splitlines()
         families = [get_last_name(member.name) for order in self.orders for member in order.members]
-        lines = [f"{line};{self.year} rue {family}" for line, family in zip(lines, families, strict=True)]
-        return "\n".join((f"{header};Adresse", *lines, "")).encode()
+        lines = [f"{line};{self.year} rue {family};63100;Aulnat" for line, family in zip(lines, families, strict=True)]
+        return "\n".join((f"{header};Adresse;Code postal;Ville", *lines, "")).encode()
 
     def enter(self, treasurer: Treasurer) -> None:
         imports = treasurer.app.imports
@@ -55,6 +59,10 @@ class MembersFile(Fact):
 class TicketsFile(Fact):
     title: str
     orders: tuple[SampleOrder, ...]
+
+    @property
+    def first_day(self) -> date:
+        return min(order.day for order in self.orders)
 
     def enter(self, treasurer: Treasurer) -> None:
         lines = []
@@ -80,6 +88,10 @@ class TicketsFile(Fact):
 @dataclass(frozen=True)
 class PaymentsFile(Fact):
     orders: tuple[SampleOrder, ...]
+
+    @property
+    def first_day(self) -> date:
+        return min(order.day for order in self.orders)
 
     def enter(self, treasurer: Treasurer) -> None:
         lines = build_payments_list().splitlines()
@@ -114,6 +126,10 @@ class StatementLine(NamedTuple):
 class StatementFile(Fact):
     lines: tuple[StatementLine, ...]
 
+    @property
+    def first_day(self) -> date:
+        return min(line.day for line in self.lines)
+
     def enter(self, treasurer: Treasurer) -> None:
         rows = []
         for line in self.lines:
@@ -132,6 +148,10 @@ class Reconcile(Fact):
     """Match the lines of a statement. One that was typed waits until its own transaction is proposed."""
 
     lines: tuple[StatementLine, ...]
+
+    @property
+    def first_day(self) -> date:
+        return min(line.day for line in self.lines)
 
     def enter(self, treasurer: Treasurer) -> None:
         if typed := [line for line in self.lines if line.confirms]:

@@ -12,6 +12,7 @@ from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.dues.commands import AdjustDue, CancelPayment, EditPayment
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.merge.service import MergeService
@@ -30,12 +31,14 @@ from tests.helpers.histories.facts import (
     RefundAdvance,
 )
 from tests.helpers.histories.files import MembersFile, Reconcile
+from tests.helpers.histories.invoices import Bill, CancelInvoice, Sell
 from tests.helpers.histories.treasurer import (
     FIRST_DAY,
     LAST_DAY,
     READING_DAY,
     RENEWAL_DAY,
     SEASONS,
+    Debt,
     Treasurer,
     find_season,
     get_last_name,
@@ -102,7 +105,9 @@ class WrongPayment(Mistake):
         # The form sends the season only if the treasurer changes it.
         if self.field in ("name", "year") and treasurer.app.dues.payment_edit_draft(command.id).year != fact.year:
             command = replace(command, year=fact.year)
-        treasurer.app.dues.edit_payment(command)
+
+        # A locked payment is replaced by another.
+        treasurer.transaction_ids[fact.number] = treasurer.app.dues.edit_payment(command)
 
 
 @dataclass
@@ -190,6 +195,10 @@ class MemberTwice(Mistake):
     duplicate_id: int = 0
 
     def is_revealed_by(self, fact: Fact) -> bool:
+        # If a credit note has ended her due, the merge keeps that of the other record.
+        if isinstance(fact, CancelInvoice) and not fact.is_still_owed:
+            return get_last_name(fact.debt.name) == get_last_name(self.fact.name)
+
         # A merge keeps the activities of both records, as the guide says, even one that was stopped on the other.
         return isinstance(fact, Enrol) and fact.name == self.fact.name and bool({*fact.stops} & {*self.fact.activities})
 
@@ -220,13 +229,17 @@ class WrongAgreedAmount(Mistake):
     def correct(self, treasurer: Treasurer) -> None:
         due = treasurer.find_due(self.fact.name, self.fact.year)
         assert due is not None
+        _cancel_invoice(treasurer, Debt(self.fact.name, self.fact.year))
+
+        # After a credit note the form no longer takes the day of joining. Without a date, it corrects a mistake too.
+        was_invoiced = any(due.id in row.receivable_ids for row in treasurer.invoices.invoices().rows)
         command = AdjustDue(
             id=due.id,
             version=due.version,
             amount=due.called - self.excess,
             reason=_REASON,
             keep_credit=True,
-            changed_on=self.fact.day,
+            changed_on=None if was_invoiced else self.fact.day,
         )
         treasurer.app.dues.adjust_due(command)
 
@@ -276,6 +289,14 @@ class WrongSeasonPrices(Mistake):
 class WrongDinnerPrice(Mistake):
     fact: HoldDinner
     price: int
+    is_billed: bool = False
+    may_be_paid: bool = False
+
+    def is_revealed_by(self, fact: Fact) -> bool:
+        # An invoiced place changes from its credit note, so it keeps what a payment gave it by itself before that.
+        self.is_billed |= isinstance(fact, Bill) and fact.debt.subject == self.fact.title
+        self.may_be_paid |= isinstance(fact, Pay | Reconcile)
+        return self.is_billed and self.may_be_paid
 
     def make(self, treasurer: Treasurer) -> None:
         replace(self.fact, price=Decimal(self.price)).enter(treasurer)
@@ -303,6 +324,40 @@ class WrongRent(Mistake):
         ledger.save_transaction(replace(self.fact.build_command(treasurer), id=row.id, version=row.version))
 
 
+@dataclass
+class WrongSaleAmount(Mistake):
+    fact: Sell
+    excess: int
+
+    def is_revealed_by(self, fact: Fact) -> bool:
+        # A sale keeps what a payment gave it by itself, and its amount cannot go below that.
+        return isinstance(fact, Pay | Reconcile)
+
+    def make(self, treasurer: Treasurer) -> None:
+        replace(self.fact, amount=self.fact.amount + self.excess).enter(treasurer)
+
+    def correct(self, treasurer: Treasurer) -> None:
+        _cancel_invoice(treasurer, self.fact.debt)
+
+        sale = treasurer.find_receivable(self.fact.debt)
+        command = replace(self.fact.build_command(treasurer), id=sale.id, version=sale.version)
+        treasurer.app.ledger.save_receivable(command)
+
+
+@dataclass
+class WrongTaxation(Mistake):
+    fact: Bill
+    taxation: Taxation
+
+    def make(self, treasurer: Treasurer) -> None:
+        replace(self.fact, taxation=self.taxation).enter(treasurer)
+
+    def correct(self, treasurer: Treasurer) -> None:
+        if treasurer.find_invoice(self.fact.debt):
+            _cancel_invoice(treasurer, self.fact.debt)
+            self.fact.enter(treasurer)
+
+
 def draw_mistake(random: Random, fact: Fact, typed_on: date, names: Sequence[str]) -> Mistake | None:
     """Draw a way to mistype a fact, if there is one. ``names`` are the members in the file."""
     earlier_day = max(FIRST_DAY, fact.day - timedelta(days=random.choice((30, 120, 365))))
@@ -324,6 +379,10 @@ def draw_mistake(random: Random, fact: Fact, typed_on: date, names: Sequence[str
             mistakes = [WrongDinnerPrice(fact, random.choice((0, 20, 52)))]
         case PayRent():
             mistakes = [WrongRent(fact, wrong_day)]
+        case Sell():
+            mistakes = [WrongSaleAmount(fact, random.choice((-30, 30)))]
+        case Bill():
+            mistakes = [WrongTaxation(fact, Taxation.OUTSIDE if fact.taxation.is_vat else Taxation.VAT)]
     return random.choice(mistakes) if mistakes else None
 
 
@@ -339,6 +398,12 @@ def find_misfiled_payment(treasurer: Treasurer, fact: Fact) -> PaymentAsIncome |
     if fact.method is PaymentMethod.CHEQUE:
         return ChequeAsIncome(fact, due.id, due.year)
     return PaymentAsIncome(fact, due.id)
+
+
+def _cancel_invoice(treasurer: Treasurer, debt: Debt) -> None:
+    """Issue the credit note that must precede a new amount, if the debt has an invoice."""
+    if treasurer.find_invoice(debt):
+        CancelInvoice(treasurer.app.today, debt).enter(treasurer)
 
 
 def _list_wrong_payments(random: Random, fact: Pay, wrong_day: date, names: Sequence[str]) -> list[WrongPayment]:

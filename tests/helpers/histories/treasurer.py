@@ -4,6 +4,7 @@ import re
 from dataclasses import dataclass
 from datetime import UTC, date, datetime
 from decimal import Decimal
+from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
@@ -11,13 +12,18 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.rows.events import RegistrationRow
+from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.commands import SaveAccount
+from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow
+from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.kinds import AccountingBasis
+from tests.helpers.services.invoices import SIRET
 from tests.helpers.setup_cache import cached_setup
 
 SEASONS = (2026, 2027)
@@ -42,12 +48,20 @@ class Bookkeeping:
     closes_in_december: bool
 
 
+class Debt(NamedTuple):
+    """Name a member's debt by the starting year of its season, or by the title of its dinner or sale."""
+
+    name: str
+    subject: int | str
+
+
 class Treasurer:
     """Create the club in an empty file, and find its records by the names that facts give them."""
 
     def __init__(self, app: Application, bookkeeping: Bookkeeping) -> None:
         self.app = app
         self.bank = app.service(BankService)
+        self.invoices = app.service(InvoicesService)
         self.go_to(FIRST_DAY)
         self.account_id = _create_club(app, bookkeeping)
 
@@ -56,6 +70,9 @@ class Treasurer:
         self.member_ids: dict[str, int] = {}
         self.event_ids: dict[str, int] = {}
         self.transaction_ids: dict[int, int] = {}  # by the number of the fact
+        self.sale_ids: dict[Debt, int] = {}
+        self.billed_debts: list[Debt] = []
+        self.locked_figures: dict[FinancialYear, dict[str, Decimal | int]] = {}
 
     def go_to(self, day: date) -> None:
         self.app.store.clock = FixedClock(datetime(day.year, day.month, day.day, 10, tzinfo=UTC))
@@ -86,6 +103,33 @@ class Treasurer:
         places = self.app.events.registrations(self.event_ids[title])
         return next(place for place in places if place.name == name)
 
+    def find_receivable(self, debt: Debt) -> ReceivableRow:
+        receivable_id = self._find_receivable_id(debt)
+        if receivable_id is None:
+            raise UnexpectedScreenError("there is no such debt")
+
+        (row,) = self.app.ledger.receivables(ReceivableFilter(ids=(receivable_id,), is_open=False))
+        return row
+
+    def find_invoice(self, debt: Debt) -> InvoiceRow | None:
+        """Return a debt's invoice, unless a credit note has cancelled it."""
+        receivable_id = self._find_receivable_id(debt)
+        rows = self.invoices.invoices().rows
+        return next((row for row in rows if row.is_active and receivable_id in row.receivable_ids), None)
+
+    def list_invoices(self) -> dict[Debt, InvoiceRow]:
+        """List the invoices that no credit note has cancelled, by debt."""
+        invoices = {debt: self.find_invoice(debt) for debt in self.billed_debts}
+        return {debt: invoice for debt, invoice in invoices.items() if invoice}
+
+    def _find_receivable_id(self, debt: Debt) -> int | None:
+        if isinstance(debt.subject, int):
+            due = self.find_due(debt.name, debt.subject)
+            return due.id if due else None
+        if debt.subject in self.event_ids:
+            return self.find_place(debt.subject, debt.name).receivable_id
+        return self.sale_ids[debt]
+
 
 def get_last_name(name: str) -> str:
     return name.split()[1]
@@ -105,6 +149,10 @@ def _create_club(app: Application, bookkeeping: Bookkeeping) -> int:
         year_kind=MembershipYearKind.FIXED,
         year_start_month=FIRST_DAY.month,
         accounts_start_month=1 if bookkeeping.closes_in_december else None,
+        street="4 rue de la Danse",
+        postcode="63000",
+        city="Clermont-Ferrand",
+        siret=SIRET,
     )
     rates = [
         Rate(name=name, amount=Decimal(price), is_per_household=name == "Foyer") for name, price in RATE_PRICES.items()

@@ -1,14 +1,20 @@
 """Enter facts late, with mistakes, or in another order. Each step is logged, so a failure shows the whole story."""
 
-from collections.abc import Sequence
+import re
+from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
+from functools import partial
 from random import Random
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.features.closing.rules.errors import LockedDateError
+from secretariat.features.ledger.rows.invoices import InvoiceRow
 from tests.helpers.histories.facts import Fact
 from tests.helpers.histories.files import AcceptProposals, Reconcile
+from tests.helpers.histories.invoices import Bill, CancelInvoice
+from tests.helpers.histories.locks import unlock_if_told
 from tests.helpers.histories.mistakes import Mistake, draw_mistake, find_misfiled_payment
-from tests.helpers.histories.treasurer import READING_DAY, Treasurer, UnexpectedScreenError, find_season
+from tests.helpers.histories.treasurer import READING_DAY, Debt, Treasurer, UnexpectedScreenError, find_season
 
 _MISTAKE_RATE = 0.3
 
@@ -33,35 +39,42 @@ def enter_late(random: Random, treasurer: Treasurer, facts: Sequence[Fact]) -> N
             typed_on = READING_DAY.replace(year=find_season(fact.day) + 1)
         else:
             typed_on = READING_DAY
-        enter_on(treasurer, typed_on, fact)
+
+        treasurer.go_to(typed_on)
+        _enter_as_told(treasurer, fact)
+
+
+def invoice_at_the_end(facts: Sequence[Fact], invoices: Mapping[Debt, InvoiceRow]) -> list[Fact]:
+    """Replace the invoices and credit notes among some facts by the valid ``invoices``, issued on the last day."""
+    others = [fact for fact in facts if not isinstance(fact, Bill | CancelInvoice)]
+    return [*others, *(Bill(READING_DAY, debt, invoice.taxation) for debt, invoice in invoices.items())]
 
 
 def enter_with_mistakes(random: Random, treasurer: Treasurer, facts: Sequence[Fact]) -> None:
     """Mistype some facts. Correct each at once, months later, at the end, or when it keeps another from being typed."""
     delay = timedelta(days=random.choice((0, 0, 40)))
     pending: list[tuple[date, Mistake]] = []
+    today = facts[0].day
 
     for fact in facts:
-        today = fact.day + delay
+        today = min(max(today, fact.day + delay), READING_DAY)
         pending = [(min(day, today) if made.is_revealed_by(fact) else day, made) for day, made in pending]
         _correct_until(treasurer, pending, today)
         treasurer.go_to(today)
 
         mistake = draw_mistake(random, fact, today, list(treasurer.member_ids))
-        if mistake is not None and random.random() < _MISTAKE_RATE:
-            treasurer.note(mistake)
-            mistake.make(treasurer)
+        if mistake is not None and random.random() < _MISTAKE_RATE and _make(treasurer, mistake):
             noticed_on = today + timedelta(days=random.choice((0, 150, 1000, 1000)))
             pending.append((max(today, min(noticed_on, mistake.last_day)), mistake))
             continue
 
         try:
-            enter_on(treasurer, today, fact)
+            _enter_as_told(treasurer, fact)
         except (UnexpectedScreenError, UserError) as error:
             treasurer.note(f"refused: {error}")
             pending = [(today, earlier) for _day, earlier in pending]
             _correct_until(treasurer, pending, today)
-            enter_on(treasurer, today, fact)
+            _enter_as_told(treasurer, fact)
 
     _correct_until(treasurer, pending, READING_DAY)
 
@@ -70,6 +83,7 @@ def enter_with_mistakes(random: Random, treasurer: Treasurer, facts: Sequence[Fa
     for fact in facts:
         if isinstance(fact, Reconcile):
             lines += [line for line in fact.lines if line.confirms]
+    treasurer.go_to(READING_DAY)
     Reconcile(READING_DAY, tuple(lines)).enter(treasurer)
 
 
@@ -108,6 +122,39 @@ def shuffle_files(random: Random, files: Sequence[Fact]) -> list[Fact]:
     return steps
 
 
+def _enter_as_told(treasurer: Treasurer, fact: Fact) -> None:
+    """Enter a fact. If its date is refused, because of a lock or of a credit note, type the one that is proposed."""
+    treasurer.note(fact)
+    try:
+        unlock_if_told(treasurer, partial(fact.enter, treasurer))
+    except ValidationError as error:
+        day = _find_proposed_day(treasurer, error)
+        if day is None:
+            raise
+        treasurer.note(f"refused: {error}")
+        _enter_as_told(treasurer, fact.move_to(day))
+
+
+def _find_proposed_day(treasurer: Treasurer, error: UserError) -> date | None:
+    """Return the first date that a refusal allows. Only a lock or a credit note may keep a true date from a fact."""
+    has_credit_notes = any(invoice.cancels for invoice in treasurer.invoices.invoices().rows)
+    found = re.search(r"(?:Saisissez le|à partir du|date du) (\d\d)/(\d\d)/(\d{4})", str(error))
+    if found and (treasurer.locked_figures or has_credit_notes):
+        return date(*map(int, reversed(found.groups())))
+    return None
+
+
+def _make(treasurer: Treasurer, mistake: Mistake) -> bool:
+    """Make a mistake, and return whether it could be made."""
+    treasurer.note(mistake)
+    try:
+        mistake.make(treasurer)
+    except (LockedDateError, UnexpectedScreenError) as error:
+        treasurer.note(f"refused: {error}")
+        return False
+    return True
+
+
 def _correct_until(treasurer: Treasurer, pending: list[tuple[date, Mistake]], last_day: date) -> None:
     """Correct the mistakes that are noticed by a day, and remove them from ``pending``."""
     pending.sort(key=lambda item: item[0])
@@ -115,4 +162,10 @@ def _correct_until(treasurer: Treasurer, pending: list[tuple[date, Mistake]], la
         day, mistake = pending.pop(0)
         treasurer.go_to(day)
         treasurer.note(f"corrects {mistake}")
-        mistake.correct(treasurer)
+        invoices = treasurer.list_invoices()
+        unlock_if_told(treasurer, partial(mistake.correct, treasurer))
+
+        # What the correction has credited is invoiced again.
+        for debt, invoice in invoices.items():
+            if not treasurer.find_invoice(debt):
+                enter_on(treasurer, day, Bill(day, debt, invoice.taxation))
