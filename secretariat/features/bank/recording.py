@@ -26,7 +26,8 @@ from secretariat.features.bank.rules.line_text_parsing import DIRECT_DEBIT_PATTE
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart
 from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.dues.queries import load_open_charges
-from secretariat.features.dues.queries.expected_dues import load_labelled_year
+from secretariat.features.dues.queries.expected_dues import load_labelled_year, load_payment_season
+from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.dues.rules.settlement import Charge, split_payment
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
@@ -106,7 +107,7 @@ class BankMatchRecorder:
         return lines
 
     def _load_balances(self) -> dict[int, Decimal]:
-        """Lock the receivables that the shares name, and load their balances by id."""
+        """Lock the receivables that the shares name, and load by id what can be paid on them."""
         session = self._unit.session
         receivable_ids = {
             share.receivable_id for command in self._commands for share in command.shares if share.receivable_id
@@ -116,7 +117,7 @@ class BankMatchRecorder:
             # Lock first: another workstation may be paying them.
             session.execute(select(Receivable.id).where(condition).order_by(Receivable.id).with_for_update())
             ledger = BalanceSql(Receivable, LATEST, condition)
-            balances |= dict(session.execute(ledger.select(Receivable.id, ledger.balance)).all())
+            balances |= dict(session.execute(ledger.select(Receivable.id, ledger.balance + ledger.mark)).all())
         return balances
 
     def _get_enrolment(self, day: date) -> PayerEnrolment:
@@ -302,13 +303,14 @@ class BankMatchRecorder:
         assert party_id is not None  # ``MatchLine`` refuses a payment with neither a receivable nor a party
         session.execute(select(Receivable.id).where(Receivable.party_id == party_id).with_for_update())
 
-        charges = [] if share.is_credit else self._load_dues(party_id)
+        year = load_labelled_year(session, self._today, line.text)
+        season = load_payment_season(session, self._today, year, line.booked_on)
+        charges = [] if share.is_credit else self._load_dues(party_id, season)
         first_ids = [charge.id for charge in charges if charge.year == share.year]
         if not (share.is_credit or share.is_called):
-            year = load_labelled_year(session, self._today, line.text)
             enrolment = self._get_enrolment(line.booked_on)
             first_ids = enrolment.choose_dues(party_id, share.amount, charges, year, with_next=True)
-            charges = self._load_dues(party_id)
+            charges = self._load_dues(party_id, season)
 
         split = split_payment(share.amount, charges, first_ids=first_ids)
         if split.rest and not may_keep_credit:
@@ -320,12 +322,13 @@ class BankMatchRecorder:
             self._balances[due_id] -= part
         return [SplitDraft(part, due_id) for due_id, part in split.shares]
 
-    def _load_dues(self, party_id: int) -> list[Charge]:
+    def _load_dues(self, party_id: int, season: PaymentSeason) -> list[Charge]:
         """Load a member's open dues, less what the shares handled so far pay, and start to track their balances."""
         dues = []
-        for charge in load_open_charges(self._unit.session, [party_id], with_covered=True).get(party_id, ()):
-            balance = self._balances.setdefault(charge.id, charge.balance)
-            dues.append(replace(charge, paid=charge.amount - balance))
+        charges = load_open_charges(self._unit.session, [party_id], with_covered=True, season=season)
+        for charge in charges.get(party_id, ()):
+            payable = self._balances.setdefault(charge.id, charge.payable)
+            dues.append(replace(charge, paid=charge.amount + charge.mark - payable))
         return dues
 
     def _find_or_add_account_id(self, counterpart: Counterpart) -> int:

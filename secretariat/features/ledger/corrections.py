@@ -19,6 +19,7 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.queries.conditions import select_splits
+from secretariat.features.ledger.rules.kinds import AdjustmentKind
 
 
 def find_correction_date(unit: WriteUnit, fact_on: date) -> date:
@@ -110,5 +111,9 @@ def _load_renewal_date(unit: WriteUnit, receivable: Receivable) -> date | None:
 def load_amount_date(unit: WriteUnit, receivable: Receivable) -> date:
     """Load the day since which a debt has had its present amount, from which a mistake in it is corrected."""
     query = select(func.max(ReceivableAdjustment.noted_on)).where(ReceivableAdjustment.receivable_id == receivable.id)
+    # A payment that replaces what was settled before the import does not change the price.
+    query = query.where(
+        (ReceivableAdjustment.kind != AdjustmentKind.SETTLED) | ReceivableAdjustment.payment_id.is_(None)
+    )
     changed_on = unit.session.scalar(query) or date.min
     return max(load_first_changeable_date(unit, receivable), min(changed_on, load_today(unit)))

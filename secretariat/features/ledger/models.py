@@ -208,8 +208,13 @@ class ReceivableAdjustment(Record):
     is_automatic: Mapped[bool] = mapped_column(default=False, server_default=false())
     # The amount was really owed, and is given up.
     is_waiver: Mapped[bool] = mapped_column(default=False, server_default=false())
-    # For a promotion code: the online payment that brought it, and without which it ends.
+    # The payment that brought a promotion code or replaces a settlement, and without which the line ends.
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
+
+    @property
+    def is_replacement(self) -> bool:
+        """Return whether this is what a payment replaces of an amount that was settled before the import."""
+        return self.kind is AdjustmentKind.SETTLED and self.payment_id is not None
 
 
 class Invoice(Record):

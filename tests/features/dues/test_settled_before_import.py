@@ -1,91 +1,31 @@
 """Test the totals of an import, and the dues that were settled before it."""
 
 from dataclasses import replace
-from datetime import UTC, date, datetime
+from datetime import UTC, datetime
 from decimal import Decimal
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
-from secretariat.features.dues.commands import RecordPayment, SaveEnrolment
-from secretariat.features.dues.rows.season_list import SeasonMemberRow
-from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
-from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.settlement import DuesStatus
-from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from secretariat.features.members.queries.membership_cards import load_default_card_ids
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.pdf.letter_to_email import render_letter_text
-from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.services.marked_club import MEMBERS_LIST, OCTOBER, MarkedClub
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
-
-RATES = (Rate(name="Adulte", amount=Decimal(80)), Rate(name="Jeune", amount=Decimal(50)))
-ACTIVITIES = (PricedActivity(name="Piano", amount=Decimal(150)), PricedActivity(name="Yoga", amount=Decimal(30)))
-MEMBERS_LIST = "Nom;Prénom;Tarif;Activités\nAubert;Alice;Adulte;Piano\nBlanc;Bruno;Adulte;\nCosta;Carla;Adulte;\n"
-BRUNO_LINE = 3
-OCTOBER = date(2026, 10, 1)
-
-
-class Club:
-    """Hold a club that imported three members in January, of whom only Bruno still owes."""
-
-    def __init__(self, app: Application, folder: Path) -> None:
-        self.app = app
-        self._path = folder / "liste.csv"
-        app.store.clock = FixedClock(datetime(2027, 1, 2, 10, tzinfo=UTC))
-        self.rate_ids = create_club(app, RATES)
-        app.dues.save_activities(ACTIVITIES)
-        self.yoga = frozenset({app.dues.activities()[1].activity_id})
-        self.report = self.import_list(MEMBERS_LIST, owing=frozenset({BRUNO_LINE}))
-
-    def import_list(self, text: str, **answers: Any) -> ImportReport:
-        """Import a list, and check that its preview gave the totals that « Cotisations » then shows."""
-        self._path.write_text(text, encoding="utf-8")
-        before = self.app.dues.season_list()
-        preview = self.app.imports.import_file(self._path, dry_run=True, answers=ImportAnswers(**answers))
-        assert self.app.dues.season_list() == before
-
-        report = self.app.imports.import_file(self._path, answers=ImportAnswers(**answers))
-        shown = self.app.dues.season_totals()
-        assert preview.totals is not None
-        assert preview.totals == report.totals
-        assert (preview.totals.season_asked, preview.totals.season_received) == (shown.asked, shown.received)
-        return report
-
-    def find(self, first_name: str) -> SeasonMemberRow:
-        return next(row for row in self.app.dues.season_list().rows if row.name.startswith(first_name))
-
-    def read_money(self, first_name: str) -> tuple[Decimal, Decimal, Decimal]:
-        """Return what a member has paid, owes and holds as credit."""
-        row = self.find(first_name)
-        return row.paid, row.owed, row.credit
-
-    def edit(self, first_name: str, **changes: Any) -> None:
-        command = SaveEnrolment(party_ids=(self.find(first_name).id,), year=2026, edit=EnrolmentEdit(**changes))
-        self.app.dues.save_enrolment(command)
-
-    def set_settled(self, first_name: str, *, is_settled: bool) -> None:
-        due = self.find(first_name).due
-        assert due is not None
-        self.app.dues.set_settled_before_import([due.id], is_settled=is_settled)
-
-    def pay(self, party_id: int, amount: int) -> None:
-        command = RecordPayment(party_id=party_id, paid_on=self.app.today, amount=Decimal(amount), keep_credit=True)
-        self.app.dues.record_payment(command)
 
 
 @pytest.fixture
-def club(app: Application, tmp_path: Path) -> Club:
-    return Club(app, tmp_path)
+def club(app: Application, tmp_path: Path) -> MarkedClub:
+    return MarkedClub(app, tmp_path)
 
 
 @pytest.mark.both_databases
-def test_settled_members_are_enrolled_and_up_to_date_all_season(club: Club) -> None:
+def test_settled_members_are_enrolled_and_up_to_date_all_season(club: MarkedClub) -> None:
     app = club.app
     alice = club.find("Alice")
     assert [debt.amount for debt in club.report.debts] == [80 + 150, 80, 80]
@@ -102,7 +42,7 @@ def test_settled_members_are_enrolled_and_up_to_date_all_season(club: Club) -> N
         assert alice.id in load_default_card_ids(unit.session, app.today)
 
 
-def test_settled_dues_give_no_income_and_no_certificate(club: Club) -> None:
+def test_settled_dues_give_no_income_and_no_certificate(club: MarkedClub) -> None:
     report = club.app.ledger.report(2026)
     assert report.owed == 80
     assert sum(category.amount for category in report.categories) == 0
@@ -112,7 +52,7 @@ def test_settled_dues_give_no_income_and_no_certificate(club: Club) -> None:
         club.app.dues_letters.prepare_certificates(2026, [club.find("Alice").id])
 
 
-def test_a_settled_member_owes_only_an_activity_added_later_and_nothing_once_it_is_removed(club: Club) -> None:
+def test_a_settled_member_owes_only_an_activity_added_later_and_nothing_once_it_is_removed(club: MarkedClub) -> None:
     club.edit("Alice", added_ids=club.yoga)
     assert club.read_money("Alice") == (0, 30, 0)
     club.app.store.clock = FixedClock(datetime(2027, 2, 2, 10, tzinfo=UTC))
@@ -123,7 +63,7 @@ def test_a_settled_member_owes_only_an_activity_added_later_and_nothing_once_it_
     assert club.read_money("Alice") == (0, 0, 0)
 
 
-def test_a_lower_rate_gives_a_settled_member_no_credit_and_applies_when_her_due_is_reopened(club: Club) -> None:
+def test_a_lower_rate_gives_a_settled_member_no_credit_and_applies_when_her_due_is_reopened(club: MarkedClub) -> None:
     club.edit("Carla", category_id=club.rate_ids["Jeune"])
     assert club.read_money("Carla") == (0, 0, 0)
 
@@ -131,7 +71,7 @@ def test_a_lower_rate_gives_a_settled_member_no_credit_and_applies_when_her_due_
     assert club.read_money("Carla") == (0, 50, 0)
 
 
-def test_a_higher_price_spares_settled_dues_and_renewal_asks_it_in_full(club: Club) -> None:
+def test_a_higher_price_spares_settled_dues_and_renewal_asks_it_in_full(club: MarkedClub) -> None:
     club.app.dues.save_rates([replace(rate, amount=Decimal(90)) for rate in club.app.dues.rates()])
     assert (club.find("Alice").owed, club.find("Bruno").owed) == (0, 90)
 
@@ -139,38 +79,39 @@ def test_a_higher_price_spares_settled_dues_and_renewal_asks_it_in_full(club: Cl
     assert (club.find("Alice").expected, club.find("Alice").earlier) == (90 + 150, 0)
 
 
-def test_marking_or_unmarking_a_due_as_settled_applies_to_the_whole_season(club: Club) -> None:
+def test_marking_or_unmarking_a_due_as_settled_applies_to_the_whole_season(club: MarkedClub) -> None:
     club.set_settled("Bruno", is_settled=True)
     club.set_settled("Carla", is_settled=False)
     assert [(due.name, due.balance) for due in club.app.dues.debts(OCTOBER)] == [("Carla Costa", 80)]
 
 
-def test_reopening_uses_the_payment_entered_meanwhile(club: Club) -> None:
-    club.pay(club.find("Carla").id, 80)
+def test_reopening_keeps_the_payment_entered_meanwhile(club: MarkedClub) -> None:
+    club.pay(club.find("Carla").id, 30)
     club.set_settled("Carla", is_settled=False)
-    assert club.read_money("Carla") == (80, 0, 0)
+    assert club.read_money("Carla") == (30, 50, 0)
 
 
-def test_importing_the_list_again_does_not_change_who_owes(club: Club) -> None:
+def test_importing_the_list_again_does_not_change_who_owes(club: MarkedClub) -> None:
     assert not club.import_list(MEMBERS_LIST, owing=frozenset()).debts
     assert club.app.dues.season_totals().owed == 80
 
 
-def test_a_later_list_of_payments_replaces_the_settlement(club: Club) -> None:
+def test_a_later_list_of_payments_replaces_the_settlement(club: MarkedClub) -> None:
     report = club.import_list("Nom;Prénom;Montant payé\nAubert;Alice;230\nCosta;Carla;40\n")
     assert club.read_money("Alice") == (230, 0, 0)
-    assert club.read_money("Carla") == (40, 40, 0)
+    assert club.read_money("Carla") == (40, 0, 0)
+    assert (club.read_mark("Alice"), club.read_mark("Carla")) == (0, 40)
     assert report.warnings == 0
     assert report.debts == ()
 
 
-def test_a_later_online_order_replaces_the_settlement(club: Club) -> None:
+def test_a_later_online_order_replaces_the_settlement(club: MarkedClub) -> None:
     order = SampleOrder(9001, OCTOBER, "Carla Costa", [OrderedMember("Carla Costa", "Adulte", 80)])
     import_members_list(club.app, build_members_list(order))
     assert club.read_money("Carla") == (80, 0, 0)
 
 
-def test_merging_a_settled_member_into_a_duplicate_leaves_neither_debt_nor_credit(club: Club) -> None:
+def test_merging_a_settled_member_into_a_duplicate_leaves_neither_debt_nor_credit(club: MarkedClub) -> None:
     carla = club.find("Carla").id
     duplicate = add_person(club.app, "Carla Kosta")
 
@@ -178,7 +119,7 @@ def test_merging_a_settled_member_into_a_duplicate_leaves_neither_debt_nor_credi
     assert club.read_money("Carla") == (0, 0, 0)
 
 
-def test_merging_a_duplicate_into_a_settled_member_leaves_neither_debt_nor_credit(club: Club) -> None:
+def test_merging_a_duplicate_into_a_settled_member_leaves_neither_debt_nor_credit(club: MarkedClub) -> None:
     carla = club.find("Carla").id
     duplicate = add_person(club.app, "Carla Kosta")
 
@@ -186,7 +127,7 @@ def test_merging_a_duplicate_into_a_settled_member_leaves_neither_debt_nor_credi
     assert club.read_money("Carla") == (0, 0, 0)
 
 
-def test_merging_a_duplicate_who_paid_into_a_settled_member_keeps_only_the_payment(club: Club) -> None:
+def test_merging_a_duplicate_who_paid_into_a_settled_member_keeps_only_the_payment(club: MarkedClub) -> None:
     carla = club.find("Carla").id
     duplicate = add_person(club.app, "Carla Kosta")
     club.pay(duplicate, 30)
@@ -196,31 +137,38 @@ def test_merging_a_duplicate_who_paid_into_a_settled_member_keeps_only_the_payme
 
 
 @pytest.mark.parametrize("title", ["Montant dû", "Prix", "Total à payer"])
-def test_a_list_of_amounts_due_asks_who_still_owes(club: Club, title: str) -> None:
+def test_a_list_of_amounts_due_asks_who_still_owes(club: MarkedClub, title: str) -> None:
     text = f"Nom;Prénom;Tarif;{title}\nDumas;Denis;Adulte;70\nFaure;Fanny;Jeune;50\n"
     assert [debt.amount for debt in club.import_list(text, owing=frozenset()).debts] == [70, 50]
     assert club.read_money("Denis") == (0, 0, 0)
 
 
-def test_a_later_list_warns_of_a_settled_member_marked_unpaid_and_accepts_one_marked_paid(club: Club) -> None:
+def test_a_later_list_warns_of_a_settled_member_marked_unpaid_and_accepts_one_marked_paid(club: MarkedClub) -> None:
     report = club.import_list("Nom;Prénom;Payé\nAubert;Alice;oui\nCosta;Carla;non\n")
     assert ["Remettre à payer" in "".join(line.warnings) for line in report.lines] == [False, True]
     assert not report.notes
 
 
-def test_a_later_list_with_a_smaller_payment_names_the_member_who_owes_again(club: Club) -> None:
-    report = club.import_list("Nom;Prénom;Montant payé\nAubert;Alice;30\nCosta;Carla;80\n")
-    assert "Alice Aubert (200,00" in report.notes[0]
-    assert "Carla" not in report.notes[0]
+@pytest.mark.parametrize("amount", [40, 80])
+def test_a_list_that_replaced_a_mark_adds_nothing_when_imported_again(club: MarkedClub, amount: int) -> None:
+    for _round in range(2):
+        assert club.import_list(f"Nom;Prénom;Montant payé\nCosta;Carla;{amount}\n").warnings == 0
+        assert (club.read_money("Carla"), club.read_mark("Carla")) == ((amount, 0, 0), 80 - amount)
 
 
-def test_a_later_payment_of_a_supplement_keeps_the_settlement(club: Club) -> None:
+def test_a_list_that_only_says_paid_leaves_what_a_payment_left_of_a_mark(club: MarkedClub) -> None:
+    club.pay(club.find("Carla").id, 30)
+    assert club.import_list("Nom;Prénom;Payé\nCosta;Carla;oui\n").warnings == 0
+    assert (club.read_money("Carla"), club.read_mark("Carla")) == ((30, 0, 0), 50)
+
+
+def test_a_later_payment_of_a_supplement_keeps_the_settlement(club: MarkedClub) -> None:
     club.edit("Alice", added_ids=club.yoga)
     club.import_list("Nom;Prénom;Montant payé\nAubert;Alice;30\n")
     assert club.read_money("Alice") == (30, 0, 0)
 
 
-def test_merging_with_a_dearer_duplicate_keeps_the_settled_due(club: Club) -> None:
+def test_merging_with_a_dearer_duplicate_keeps_the_settled_due(club: MarkedClub) -> None:
     club.import_list("Nom;Prénom;Tarif\nDumas;Denis;Jeune\n", owing=frozenset())
     club.app.merge.merge(MergeRecords(kept_id=club.find("Bruno").id, absorbed_id=club.find("Denis").id))
     assert [(row.owed, row.credit) for row in club.app.dues.season_list().rows] == [(0, 0)] * 3

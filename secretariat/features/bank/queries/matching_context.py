@@ -40,6 +40,7 @@ from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due
 from secretariat.features.dues.queries.deposits import load_held_cheques
 from secretariat.features.dues.queries.due_schedules import load_instalment_plans
 from secretariat.features.dues.queries.household_dues import select_covered
+from secretariat.features.dues.queries.marked_dues import load_marks
 from secretariat.features.dues.rules.payment_season import EARLIEST_RENEWAL
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.events.models import Event, Registration
@@ -294,10 +295,12 @@ def _iter_dues(
         Due.origin,
         Due.starts_on,
         Due.renewed_on,
+        Due.ends_on,
     )
 
-    rows = session.execute(query.where(is_due_active()).order_by(Due.due_on, Due.id))
-    for due_id, party_id, reference, year, label, called_on, amount, paid, origin, starts_on, renewed_on in rows:
+    marks = load_marks(session)
+    for row in session.execute(query.where(is_due_active()).order_by(Due.due_on, Due.id)):
+        due_id, party_id, reference, year, label, called_on, amount, paid, origin, starts_on, renewed_on, ends_on = row
         is_early_renewal = origin is DuesOrigin.AUTOMATIC and renewed_on is not None
         if is_early_renewal:
             called_on = min(renewed_on or called_on, starts_on - EARLIEST_RENEWAL)
@@ -319,6 +322,8 @@ def _iter_dues(
             covered_ids=tuple(covered_ids_by_due.get(due_id, ())),
             renewed_on=renewed_on,
             starts_on=starts_on if is_early_renewal else None,
+            mark=marks.get(due_id, ZERO),
+            ends_on=ends_on,
         )
 
 

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey
 
 
 class Counterpart(NamedTuple):
@@ -100,6 +100,8 @@ class MatchableDue(NamedTuple):
     participant: str = ""  # who has a place, which their organisation may owe
     renewed_on: date | None = None  # of an enrolment made before its season
     starts_on: date | None = None  # of that season, in a club
+    mark: Decimal = ZERO  # settled before the import: it is not owed, but a line may replace it
+    ends_on: date = date.max  # of a due's season; a later line replaces the mark only by naming that season
 
     @property
     def is_in_directory(self) -> bool:

@@ -47,6 +47,15 @@ class DueState:
         return -sum((line.amount for line in self.lines if line.kind is AdjustmentKind.SETTLED), ZERO)
 
     @property
+    def replacements(self) -> dict[int, Decimal]:
+        """Return by payment id what payments have replaced of the amount that was settled before the import."""
+        amounts: dict[int, Decimal] = {}
+        for line in self.lines:
+            if line.is_replacement and line.payment_id:
+                amounts[line.payment_id] = amounts.get(line.payment_id, ZERO) + line.amount
+        return amounts
+
+    @property
     def price(self) -> Decimal:
         """Return the part of the total that follows from the enrolments, without tax and changes made by hand."""
         return self.total + self.settled - self.tax - sum((line.amount for line in self._list_manual_lines()), ZERO)

@@ -6,13 +6,14 @@ from collections.abc import Collection
 from decimal import Decimal
 from typing import NamedTuple
 
-from sqlalchemy import func, or_, type_coerce
+from sqlalchemy import ColumnElement, case, func, or_, type_coerce
 from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
+from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.dues.rules.settlement import Charge
 from secretariat.features.ledger.models import (
     Split,
@@ -34,6 +35,7 @@ class CalledDueTotals(NamedTuple):
     amount: Decimal
     received: Decimal
     ever: Decimal  # the total received, including the payments cancelled since
+    mark: Decimal  # settled before the import, and no part of ``amount``
 
 
 def load_open_charges(
@@ -43,6 +45,7 @@ def load_open_charges(
     *,
     settled: Collection[int] = (),
     with_covered: bool = False,
+    season: PaymentSeason | None = None,
 ) -> dict[int, tuple[Charge, ...]]:
     """Load the dues with an outstanding balance, by party id, oldest first.
 
@@ -51,13 +54,20 @@ def load_open_charges(
         due_ids: Dues to load besides those of ``party_ids``.
         settled: Ids of dues to include even if fully paid.
         with_covered: Also list a household's due under each member whom it covers, not only under its holder.
+        season: That of a payment, to load the marks that it may replace besides those of ``due_ids``. Money that comes
+            after a marked season is not what was paid before the import, unless it names that season.
     """
     conditions = []
     if party_ids is not None:
         of_parties = is_due_of(party_ids) if with_covered else Due.party_id.in_(party_ids)
         conditions.append(of_parties | Due.id.in_(due_ids))
 
+    has_payable_mark: ColumnElement[bool] = Due.id.in_(due_ids)
+    if season is not None:
+        has_payable_mark |= (Due.ends_on >= season.paid_on) | (Campaign.year == season.year)
+
     ledger = DuesBalanceSql(LATEST, *conditions)
+    mark = type_coerce(case((has_payable_mark, ledger.mark), else_=0), Cents)
     query = (
         ledger.select_dues(
             Due.party_id,
@@ -69,9 +79,10 @@ def load_open_charges(
             Due.starts_on,
             Due.ends_on,
             ledger.paid,
+            mark,
             is_shared_due(),
         )
-        .where(is_due_active(), or_(ledger.amount > ledger.paid, *(Due.id == due_id for due_id in settled)))
+        .where(is_due_active(), or_(ledger.amount + mark > ledger.paid, *(Due.id == due_id for due_id in settled)))
         .order_by(Due.due_on, Due.id)
     )
     rows = session.execute(query).all()
@@ -80,7 +91,7 @@ def load_open_charges(
         covered = load_covered_members(session, *conditions)
 
     charges: dict[int, list[Charge]] = {}
-    for party_id, id_, year, amount, called_on, due_on, starts_on, ends_on, paid, _is_shared in rows:
+    for party_id, id_, year, amount, called_on, due_on, starts_on, ends_on, paid, marked, _is_shared in rows:
         charge = Charge(
             id=id_,
             year=year,
@@ -90,6 +101,7 @@ def load_open_charges(
             starts_on=starts_on,
             ends_on=ends_on,
             paid=paid,
+            mark=marked,
         )
         for debtor_id in (party_id, *(member.party_id for member in covered.get(id_, ()))):
             charges.setdefault(debtor_id, []).append(charge)
@@ -110,5 +122,6 @@ def load_called_dues(session: Session, years: Collection[int]) -> dict[tuple[int
         ledger.amount,
         type_coerce(ledger.paid + held, Cents),
         ever.correlate(Due).scalar_subquery(),
+        ledger.mark,
     ).where(is_due_active(), Campaign.year.in_(years))
     return {(due.party_id, due.year): due for due in map(CalledDueTotals._make, session.execute(query))}

@@ -91,8 +91,9 @@ class _PayerAccountBuilder:
         self._reversals = _load_reversals(session, without) if without else {}
 
         self._charges: defaultdict[PayerKey, tuple[Charge, ...]] = defaultdict(tuple)
-        self._charges.update(load_open_charges(session, party_ids, settled=self._reversals, with_covered=True).items())
         self._season = load_payment_season(session, on, paid_on=paid_on)
+        dues = load_open_charges(session, party_ids, settled=self._reversals, with_covered=True, season=self._season)
+        self._charges.update(dues.items())
         self._renewals = _key_by_payer(load_expected_charges(session, self._season, party_ids, with_next=True))
         self._references = dict(session.execute(select(Due.id, Due.reference).where(*of_parties)).all())
         self._names = _load_outside_payers(session, party_ids)
@@ -125,7 +126,7 @@ class _PayerAccountBuilder:
 
     def build(self, key: PayerKey) -> PayerAccount:
         owed = apply_allocations(self._charges[key], self._reversals)
-        dues = tuple(due for due in apply_allocations(owed, self._held_amounts) if due.balance > 0)
+        dues = tuple(due for due in apply_allocations(owed, self._held_amounts) if due.payable > 0)
 
         # Only one season is offered, so that an excess enrols nobody for the one after.
         of_season = self._season.select_dues([*dues, *self._renewals.get(key, ())])

@@ -31,9 +31,12 @@ def compute_expected_amounts(
 ) -> dict[int, Decimal]:
     """Return a member's likely payment by due id: all that is payable by the date, else the next due.
 
-    Places and sales are expected only from somebody who owes no dues.
+    Places and sales are expected only from somebody who owes no dues, and a mark from somebody who owes nothing.
     """
     open_debts = [due for due in dues if due.balance > 0]
+    if not open_debts:
+        return {due.id: due.payable for due in dues if due.payable > 0}
+
     owed = [due for due in open_debts if due.is_due] or open_debts
     parts = {
         due.id: DueSchedule(instalments=tuple(plans.get(due.id, ()))).split(due.balance, due.due_on) for due in owed

@@ -67,8 +67,15 @@ class PaymentSeason:
         """Return those of one member's open or expected dues that belong to the season.
 
         If no season is named and the running one is settled, that is the next. Rolling years follow on likewise.
+        A due that is only marked as settled counts if its season was chosen, or if the others could not be paid yet.
         """
-        dues = [charge for charge in charges if charge.is_due]
+        all_dues = [charge for charge in charges if charge.is_due]
+        dues = [due for due in all_dues if not due.is_only_marked]
+        marked = [due for due in all_dues if due.is_only_marked and self.year in (None, due.year)]
+        are_far_ahead = bool(dues) and all(due.starts_on - self.paid_on > EARLIEST_RENEWAL for due in dues)
+        if marked and (are_far_ahead or not self.is_running):
+            return marked
+
         is_season_named = self.year is not None
         if not self.is_running or (is_season_named and not self.is_rolling):
             return [due for due in dues if due.year == self.year]

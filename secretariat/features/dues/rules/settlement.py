@@ -103,6 +103,7 @@ class Charge:
     held: Decimal = ZERO  # what cheques kept for later will pay; loaded for statuses only
     was_settled: bool = False  # before the import; loaded for statuses only
     is_due: bool = True
+    mark: Decimal = ZERO  # settled before the import: it is not owed, but a payment may replace it
 
     @property
     def is_expected(self) -> bool:
@@ -120,6 +121,16 @@ class Charge:
     @property
     def balance(self) -> Decimal:
         return self.amount - self.paid
+
+    @property
+    def payable(self) -> Decimal:
+        """Return the most that a payment can put on the debt."""
+        return self.balance + self.mark
+
+    @property
+    def is_only_marked(self) -> bool:
+        """Return whether nothing is owed, and the due can be paid only because it was settled before the import."""
+        return self.mark > 0 and self.balance <= 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -180,26 +191,42 @@ def split_payment(
 ) -> PaymentSplit:
     """Split an amount among open dues: as ``chosen`` (amounts by due id), or else ``first_ids``, then the oldest.
 
-    Other debts come after the dues, but any debt whose balance equals the amount has priority. Raises
-    ``OverAllocationError`` if a chosen part exceeds its balance, or their sum exceeds the amount.
+    Other debts come after the dues, but any debt whose balance equals the amount has priority. Marks come last. Raises
+    ``OverAllocationError`` if a chosen part exceeds what is payable, or their sum exceeds the amount.
     """
     ordered = sorted(dues, key=lambda due: (not due.is_due, due.due_on, due.id))
-    open_dues = {due.id: due for due in ordered if due.balance > 0}
+    open_dues = {due.id: due for due in ordered if due.payable > 0}
     if chosen is None:
         return _split_in_order(amount, open_dues.values(), first_ids)
     return _split_as_chosen(amount, open_dues, chosen)
 
 
-def _split_in_order(amount: Decimal, open_dues: Iterable[Charge], first_ids: Collection[int]) -> PaymentSplit:
+def _split_in_order(amount: Decimal, open_dues: Collection[Charge], first_ids: Collection[int]) -> PaymentSplit:
+    # The sort is stable, so ties keep the given order.
+    ordered = sorted(open_dues, key=lambda due: (due.id not in first_ids, due.balance != amount))
+    limits = [(due.id, due.payable) for due in ordered if _is_mark_meant(amount, due, open_dues, first_ids)]
+    limits += [(due.id, due.balance) for due in ordered]
+    limits += [(due.id, due.payable) for due in ordered]
+
     parts: dict[int, Decimal] = {}
     remaining = amount
-    # The sort is stable, so ties keep the given order.
-    for due in sorted(open_dues, key=lambda due: (due.id not in first_ids, due.balance != amount)):
-        if remaining <= 0:
-            break
-        parts[due.id] = min(remaining, due.balance)
-        remaining -= parts[due.id]
+    for due_id, limit in limits:
+        if (part := min(remaining, limit - parts.get(due_id, ZERO))) > 0:
+            parts[due_id] = parts.get(due_id, ZERO) + part
+            remaining -= part
     return PaymentSplit(parts=parts, rest=remaining)
+
+
+def _is_mark_meant(amount: Decimal, due: Charge, debts: Collection[Charge], first_ids: Collection[int]) -> bool:
+    """Return whether a due's mark comes before the open debts.
+
+    It does if it was chosen, or if it equals an amount that is more than those debts, none of which is a renewal.
+    """
+    if due.is_only_marked and due.id in first_ids:
+        return True
+    if due.mark != amount or any(debt.is_due and debt.year > due.year for debt in debts):
+        return False
+    return sum(debt.balance for debt in debts) < amount
 
 
 def _split_as_chosen(amount: Decimal, open_dues: Mapping[int, Charge], chosen: Mapping[int, Decimal]) -> PaymentSplit:
@@ -207,7 +234,7 @@ def _split_as_chosen(amount: Decimal, open_dues: Mapping[int, Charge], chosen: M
     for due_id, part in chosen.items():
         if part <= 0:
             continue
-        if due_id not in open_dues or part > open_dues[due_id].balance:
+        if due_id not in open_dues or part > open_dues[due_id].payable:
             raise OverAllocationError(N_("One of the chosen dues has just been paid or changed. Check the amounts."))
         parts[due_id] = part
 

@@ -27,6 +27,7 @@ from secretariat.features.ledger.queries.allocations import (
 )
 from secretariat.features.ledger.queries.conditions import is_booked, select_splits
 from secretariat.features.ledger.reallocations import reallocate
+from secretariat.features.ledger.rules.kinds import AdjustmentKind
 
 
 def apply_credit(
@@ -62,7 +63,7 @@ def _load_last_increase_date(unit: WriteUnit, debt_id: int) -> date:
     """Return the last day on which a debt was raised or lost a payment; ``date.min`` if there is none."""
     reopened = select_splits(func.max(Transaction.booked_on)).where(Split.receivable_id == debt_id, Split.amount < 0)
     raised = select(func.max(ReceivableAdjustment.noted_on)).filter_by(receivable_id=debt_id)
-    raised = raised.where(ReceivableAdjustment.amount > 0)
+    raised = raised.where(ReceivableAdjustment.amount > 0, ReceivableAdjustment.kind != AdjustmentKind.SETTLED)
     return max(unit.session.scalar(reopened) or date.min, unit.session.scalar(raised) or date.min)
 
 

@@ -6,6 +6,7 @@ from decimal import Decimal
 from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
+from secretariat.features.dues.queries.expected_dues import load_payment_season
 from secretariat.features.dues.rules.settlement import apply_allocations, split_payment
 from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.allocations import allocate_credit
@@ -18,11 +19,12 @@ from secretariat.features.ledger.rules.kinds import ZERO
 
 def spend_credits(unit: WriteUnit, party_id: int, credits: Sequence[PaymentCredit]) -> Decimal:
     """Allocate credits to a member's open debts, then on a yes to her family's dues; return the amount used."""
-    charges = load_payer_debts(unit, party_id)
+    paid_on = max((credit.paid_on for credit in credits), default=None)
+    charges = load_payer_debts(unit, party_id, load_payment_season(unit.session, load_today(unit), paid_on=paid_on))
     held = load_held_amounts(unit.session, Split.receivable_id.in_([charge.id for charge in charges]))
     charges = apply_allocations(charges, held)
 
-    own_ids = [charge.id for charge in charges]
+    own_ids = [charge.id for charge in charges if not charge.is_only_marked]
     rest = split_payment(sum((credit.amount for credit in credits), ZERO), charges).rest
     charges += tuple(ask_family_dues(unit, party_id, rest, load_today(unit)))
 

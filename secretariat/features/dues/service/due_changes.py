@@ -204,7 +204,7 @@ def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | N
     """
     due = state.due
     # Nobody entered what was paid before the import, so a lower price lowers that amount and gives no credit.
-    unsettled = min(state.tax - state.total - change, state.settled)
+    unsettled = min(sum_replaced(unit, state) + state.tax - state.total - change, state.settled)
     if unsettled > 0:
         state.lines.append(add_settlement_line(unit, due, -unsettled, find_change_date(unit, due, on)))
 
@@ -232,14 +232,24 @@ def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | N
     release_excess(unit, due, total, on)
 
 
-def add_settlement_line(unit: WriteUnit, due: Due, amount: Decimal, on: date) -> ReceivableAdjustment:
-    """Raise what was settled of a due before the import, or lower it by a negative amount."""
+def sum_replaced(unit: WriteUnit, state: DueState) -> Decimal:
+    """Return the money on a due that stands in place of what was marked as settled before the import."""
+    replacements = state.replacements
+    parts = load_allocations(unit.session, Split.receivable_id == state.due.id) if replacements else []
+    return sum((min(part.amount, replacements.get(part.payment_id, ZERO)) for part in parts), ZERO)
+
+
+def add_settlement_line(
+    unit: WriteUnit, due: Due, amount: Decimal, on: date, payment_id: int | None = None
+) -> ReceivableAdjustment:
+    """Raise what was settled of a due before the import, or lower it by a negative amount, as a payment does."""
     line = ReceivableAdjustment(
         receivable_id=due.id,
         kind=AdjustmentKind.SETTLED,
         amount=-amount,
-        reason=_("Settled before the import"),
+        reason=_("Replaced by a payment") if payment_id else _("Settled before the import"),
         noted_on=on,
+        payment_id=payment_id,
     )
     unit.touch(due)
     return unit.add(line)

@@ -10,7 +10,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues import queries
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.due_states import load_due_states
-from secretariat.features.dues.service.due_changes import add_settlement_line, find_change_date
+from secretariat.features.dues.service.due_changes import add_settlement_line, find_change_date, sum_replaced
 from secretariat.features.ledger.corrections import (
     find_correction_date,
     load_first_changeable_date,
@@ -29,18 +29,18 @@ from secretariat.features.ledger.rules.kinds import ZERO
 
 
 def _merge_settlements(unit: WriteUnit, survivor: Due, other: Due, unpaid: Decimal, on: date) -> Decimal:
-    """Let what two dues had settled before the import cover what their payments leave; return the survivor's gain.
+    """Let the mark of the other due cover what is ``unpaid`` on the survivor, whose own mark its payments may replace.
 
-    ``unpaid`` is negative if the payments exceed the survivor's amount.
+    Returns how much more than ``unpaid`` the survivor can take.
     """
     states = load_due_states(unit.session, on, Due.id.in_((survivor.id, other.id)))
     if len(states) < 2 or states[survivor.id].is_invoiced:
         return ZERO
 
-    change = max(min(unpaid, states[other.id].settled), -states[survivor.id].settled)
-    if change:
-        add_settlement_line(unit, survivor, change, max(on, find_change_date(unit, survivor, None)))
-    return change
+    gain = min(unpaid, states[other.id].settled + sum_replaced(unit, states[other.id]))
+    if gain > 0:
+        add_settlement_line(unit, survivor, gain, max(on, find_change_date(unit, survivor, None)))
+    return states[survivor.id].settled
 
 
 def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date | None = None) -> None:
@@ -57,10 +57,9 @@ def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date | None = Non
     survivor_allocations = load_allocations(unit.session, Split.receivable_id == survivor.id)
     called, _paid = load_amount_and_paid(unit.session, survivor.id)
     balance = called - sum((allocation.amount for allocation in survivor_allocations), ZERO)
-    moving = load_allocations(unit.session, Split.receivable_id == other.id)
-    balance -= _merge_settlements(unit, survivor, other, balance - sum(part.amount for part in moving), on)
+    balance += _merge_settlements(unit, survivor, other, balance, on)
 
-    for allocation in moving:
+    for allocation in load_allocations(unit.session, Split.receivable_id == other.id):
         part = max(ZERO, min(balance, allocation.amount))
         reallocate(unit, allocation, {survivor.id: part} if part else {}, on)
         balance -= part

@@ -1,6 +1,7 @@
 """Offer to pay the dues of a payer's family, or group of companies, with money that she does not owe herself."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -100,4 +101,5 @@ def _lock_family_dues(session: Session, party_id: int, relative_ids: Collection[
     due_ids = session.scalars(query.order_by(Due.id).with_for_update()).all()
 
     dues = [due for charges in load_open_charges(session, (), due_ids).values() for due in charges]
+    dues = [due if due.ends_on >= on else replace(due, mark=ZERO) for due in dues]
     return apply_allocations(dues, load_held_amounts(session, Split.receivable_id.in_(due_ids)))

@@ -169,7 +169,7 @@ def warn_of_credit(
 ) -> None:
     """Warn if the new payments of an account exceed what is left to pay on its dues."""
     owed = account.price
-    balance = max((owed or ZERO) - sum(due.received for due in dues), ZERO)
+    balance = max((owed or ZERO) + sum(due.mark - due.received for due in dues), ZERO)
     if owed is not None and new_total > balance:
         findings.has_announced_credit = True
         findings.warnings[account.claims[-1].member.position].append(

@@ -63,6 +63,11 @@ class ListedDue:
         return sum((state.total for state in self.states), ZERO)
 
     @property
+    def settled(self) -> Decimal:
+        """Return what is marked as settled before the import, which is part of neither ``before`` nor ``total``."""
+        return sum((state.settled for state in self.states), ZERO)
+
+    @property
     def needs_approval(self) -> bool:
         return self.total != self.before and any(state.is_protected for state in self.states)
 

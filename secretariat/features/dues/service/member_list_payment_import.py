@@ -52,7 +52,6 @@ from secretariat.features.dues.service.member_list_families import check_family_
 from secretariat.features.dues.service.member_list_findings import ListFindings
 from secretariat.features.dues.service.member_list_prices import list_answered_rates, write_new_prices
 from secretariat.features.dues.service.member_list_recording import ListedPaymentWriter
-from secretariat.features.dues.service.member_list_settlements import reopen_paid_dues, sum_by_debtors
 from secretariat.features.dues.service.member_list_summary import (
     format_payment_headers,
     list_caught_up_seasons,
@@ -765,7 +764,7 @@ class DuesPaymentImporter:
         )
 
     def prepare(self, unit: WriteUnit) -> str:
-        """Price a past season, or reopen the settled dues that the list pays; return a note if anything changed.
+        """Price a past season; return a note if that was needed.
 
         Raises ``UnpricedSeasonError`` if the user gave no price for a rate of that past season.
         """
@@ -778,16 +777,7 @@ class DuesPaymentImporter:
         if is_unpriced and self._lines and not self.orders:
             add_past_season(unit, self.context.year, list_answered_rates(self.context, self._lines))
             return _("The {season} season is added with these rates.", season=self.context.period.label)
-
-        payments = [(claim, amount) for claim, amount in self.findings.new_payments if self._pays_for_season(claim)]
-        amounts = sum_by_debtors(self.findings, payments)
-        return reopen_paid_dues(
-            unit, self.context, amounts, self._lines, self._get_season, is_order_list=bool(self.orders)
-        )
-
-    def _pays_for_season(self, claim: ListedClaim) -> bool:
-        """Return whether a new payment says how much was paid for the season. A mere « oui » does not."""
-        return bool(self.context.source.records_payments and claim.entry.amount)
+        return ""
 
     def settle(self, unit: WriteUnit, line_keys: Mapping[int, int]) -> tuple[ListedDebt, ...]:
         has_payments = self._lists_payments and self.columns and self.context.source.records_payments is not False

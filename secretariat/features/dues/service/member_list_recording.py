@@ -59,7 +59,7 @@ class ListedPaymentWriter:
         self._reasons = reasons
         self._file_name = file_name
         self._ledger = ListedLedger(unit.session, context.years)
-        self._balances = {due.id: max(due.amount - due.received, ZERO) for due in self._ledger.dues.values()}
+        self._balances = {due.id: max(due.amount + due.mark - due.received, ZERO) for due in self._ledger.dues.values()}
         self.unrecorded: dict[int, str] = {}
         self.credit = ZERO
         self.amounts: dict[tuple[int, ParsedDuesEntry], Decimal] = {}

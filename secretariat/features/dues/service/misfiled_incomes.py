@@ -167,8 +167,8 @@ def _find_year_to_pay(unit: WriteUnit, party_id: int, paid_on: date) -> int | No
     """Return the starting year of the season that a member pays on a date, or else of her oldest open due."""
     session = unit.session
     season = load_payment_season(session, load_today(unit), paid_on=paid_on)
-    debts = load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
+    debts = load_open_charges(session, [party_id], with_covered=True, season=season).get(party_id, ())
     expected = load_expected_charges(session, season, [party_id], with_next=True).get(party_id, ())
 
-    dues = season.select_dues([*debts, *expected]) or debts
+    dues = season.select_dues([*debts, *expected]) or [due for due in debts if due.balance > 0] or debts
     return min((due.year for due in dues), default=None)

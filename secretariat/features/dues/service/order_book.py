@@ -14,7 +14,8 @@ from secretariat.core.text_normalization import name_key
 from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
-from secretariat.features.dues.models import Enrolment, OrderItem
+from secretariat.features.dues.models import Due, Enrolment, OrderItem
+from secretariat.features.dues.queries.marked_dues import load_marks
 from secretariat.features.dues.queries.online_orders import (
     OnlineOrder,
 )
@@ -182,9 +183,10 @@ class OrderBook:
                         ordered[given.receivable_id] -= given.amount
 
         splits = []
+        marks = load_marks(self._session, Due.id.in_(ordered))
         for due_id, limit in ordered.items():
             owed, paid = load_amount_and_paid(self._session, due_id)
-            if (part := min(amount, limit, owed - paid)) > 0:
+            if (part := min(amount, limit, owed + marks.get(due_id, ZERO) - paid)) > 0:
                 splits.append(SplitDraft(part, due_id))
                 amount -= part
         if amount:

@@ -115,8 +115,9 @@ class OrderedEnrolments(ListedEnrolments):
 
     def _set_aside_codes(self, due: ListedDue) -> None:
         """Leave out the discounts that the payments of these orders brought, since this list says whose they are."""
+        payment_ids = self._purchases.payment_ids
         for state in due.states:
-            codes = [line for line in state.lines if line.payment_id in self._purchases.payment_ids]
+            codes = [line for line in state.lines if line.payment_id in payment_ids and not line.is_replacement]
             state.lines = [line for line in state.lines if line not in codes]
             due.total = (due.total or ZERO) - sum(line.amount for line in codes)
             self._codes[due] += codes
@@ -152,7 +153,7 @@ class OrderedEnrolments(ListedEnrolments):
 
         # A form may sell the rate and the activities under one name, at their total.
         is_only_rate = len(counted) == 1 and not known and counted[0].kind is PurchaseKind.RATE
-        if is_only_rate and counted[0].price + sum(counted[0].options.values()) == due.total:
+        if is_only_rate and counted[0].price + sum(counted[0].options.values()) == (due.total or ZERO) + due.settled:
             return counted[0].total
 
         amount = self._compute_unmentioned(due) + self._compute_rate(due)
@@ -175,7 +176,7 @@ class OrderedEnrolments(ListedEnrolments):
     def _compute_unmentioned(self, due: ListedDue) -> Decimal:
         """Return what a due asks apart from the new orders."""
         if any(purchase.displaced for purchase in self._purchases.list_new(due)):
-            return due.before
+            return due.before + due.settled
 
         members = []
         for member in due.members:
@@ -184,7 +185,7 @@ class OrderedEnrolments(ListedEnrolments):
             others = {id_: price for id_, price in member.activities.items() if id_ not in ids}
             members.append(replace(member, activities=others))
 
-        by_hand = sum((state.total - state.price for state in due.states), ZERO)
+        by_hand = sum((state.total + state.settled - state.price for state in due.states), ZERO)
         if not self._is_rate_new(due):
             return self._price(due, members) + by_hand
 
@@ -279,7 +280,7 @@ class OrderedEnrolments(ListedEnrolments):
 
 
 def _is_waiver(line: ReceivableAdjustment) -> bool:
-    return line.amount < 0 and not (line.is_automatic or line.payment_id)
+    return line.amount < 0 and not (line.is_automatic or line.payment_id or line.kind is AdjustmentKind.SETTLED)
 
 
 def _postpone(unit: WriteUnit, due: Due, amount: Decimal, owed_on: date, later_on: date) -> None:

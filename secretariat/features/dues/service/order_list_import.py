@@ -397,11 +397,6 @@ class OrderListImporter(DuesPaymentImporter):
         if titles := [f"«\u00a0{header}\u00a0»" for header in columns.unknown_amount_headers]:
             self.notes.append(_("The amounts in {columns} are not counted.", columns=format_list(titles)))
 
-    def _pays_for_season(self, claim: ListedClaim) -> bool:
-        purchase = self._reader.by_position.get(claim.member.position)
-        is_class = purchase is not None and purchase.kind is PurchaseKind.ACTIVITY
-        return not is_class and super()._pays_for_season(claim)
-
     def summarize(self) -> ListedPaymentsSummary:
         references = {self._order_lines.get_reference(claim.member) for claim, _amount in self.findings.new_payments}
         return replace(super().summarize(), count=len(references), has_order_changes=self.has_order_changes)

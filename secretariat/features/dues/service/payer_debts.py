@@ -17,6 +17,7 @@ from secretariat.features.dues.queries.other_debts import (
     load_other_charges,
 )
 from secretariat.features.dues.rows.payment_entry import get_payer_key
+from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.dues.rules.settlement import (
     Charge,
 )
@@ -34,10 +35,10 @@ def lock_debts(unit: WriteUnit, party_id: int | None, payer: str = "", ids: Coll
 
 
 def load_payer_debts(
-    unit: WriteUnit, party_id: int | None, payer: str = "", ids: Collection[int] = ()
+    unit: WriteUnit, party_id: int | None, season: PaymentSeason, payer: str = "", ids: Collection[int] = ()
 ) -> tuple[Charge, ...]:
-    """Load a payer's open dues, places and sales, and those with the ``ids``."""
-    dues = queries.load_open_charges(unit.session, [party_id], ids, with_covered=True)
+    """Load the dues, places and sales that a payer's payment of a season can pay, and those with the ``ids``."""
+    dues = queries.load_open_charges(unit.session, [party_id], ids, with_covered=True, season=season)
     others = load_other_charges(unit.session, get_payer_key(party_id, payer), ids)
     return tuple(dict.fromkeys(chain(*dues.values(), others)))
 

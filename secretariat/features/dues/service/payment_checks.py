@@ -149,7 +149,7 @@ def split_checked(
         raise OverpaidError(
             N_("{name} owes only {owed}, which is {rest} less. Lower the amount, or keep the excess as credit."),
             name=name,
-            owed=format_money(sum((charge.balance for charge in charges), ZERO), currency),
+            owed=format_money(sum((charge.payable for charge in charges), ZERO), currency),
             rest=format_money(split.rest, currency),
         )
     return split

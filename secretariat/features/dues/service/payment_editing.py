@@ -36,6 +36,7 @@ from secretariat.features.dues.service.due_changes import lock_due_creation, red
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
 from secretariat.features.dues.service.family_dues import ask_family_dues
 from secretariat.features.dues.service.later_payments import resplit_payments
+from secretariat.features.dues.service.mark_replacement import replace_marks
 from secretariat.features.dues.service.payer_debts import lock_debts
 from secretariat.features.dues.service.payment_checks import PaymentCancelledError, validate_payment
 from secretariat.features.dues.service.payment_resplitting import (
@@ -168,10 +169,12 @@ class _PaymentEditor:
         end_unpaid_enrolments(unit)
         debtor_ids = unit.session.scalars(select(Due.party_id).where(Due.id.in_(debt_ids)))
         party_ids = {party_id for party_id in (former_party_id, self._party_id, *debtor_ids) if party_id}
+        replace_marks(unit, gives_back=False)
         if self._get_split_basis() != former_basis:
             resplit_payments(unit, party_ids, min(former_on, self._paid_on), self._payment)
         self._offer_to_family(increase)
 
+        replace_marks(unit, gives_back=True)
         redo_allocations(unit, party_ids)
         self._check_covers_later_uses()
         self._check_season_is_used()
@@ -288,6 +291,7 @@ class _PaymentEditor:
             raise add_switch_hint(unit.session, "bank", UserError(message, day=format_short_date(self._line_on)))
 
         on = find_correction_date(unit, locked.paid_on)
+        paid_years = load_paid_years(unit.session, locked)
         splits = resize_splits(unit, locked, load_current_splits(unit, locked), locked.amount)
         allocate_anew(unit, locked, splits, on)
         reversal = Reversal(
@@ -299,6 +303,7 @@ class _PaymentEditor:
         values = _build_replacement_values(locked, on)
         if self._paid_on == locked.paid_on:  # only the entry moves, so papers keep the locked payment's date
             values["operation"] = f"{REPLACEMENT_OPERATION_PREFIX}{reversal.id}"
+            values["season_year"] = locked.season_year or max(paid_years, default=None)
         (copy_id,) = receive_money_in_bulk(unit, [IncomingMoney(values, splits)])
         copy = unit.get(Payment, copy_id)
 

@@ -15,6 +15,7 @@ from secretariat.features.dues.models import Campaign, Due, Enrolment
 from secretariat.features.dues.queries.advances import load_payments_to_resplit
 from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
 from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.queries.marked_dues import load_marks
 from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.payment_edits import load_paid_years
 from secretariat.features.dues.queries.season_periods import load_season
@@ -104,7 +105,7 @@ def _load_room(unit: WriteUnit, payment: Payment, receivable_id: int) -> Decimal
         return ZERO
 
     ledger = BalanceSql(Receivable, max(on, debt.called_on), Receivable.id == debt.id)
-    room: Decimal = unit.session.scalar(ledger.select(ledger.amount)) or ZERO
+    room: Decimal = unit.session.scalar(ledger.select(ledger.amount + ledger.mark)) or ZERO
     for other in load_allocations(unit.session, Split.receivable_id == debt.id):
         if other.payment_id != payment.id and unit.get(Transaction, other.payment_id).paid_on <= on:
             room -= other.amount
@@ -114,7 +115,8 @@ def _load_room(unit: WriteUnit, payment: Payment, receivable_id: int) -> Decimal
 def can_hand_over(unit: WriteUnit, payment: Payment, party_id: int) -> bool:
     """Return whether ``resplit_payments`` would find by itself what a payment pays for another member."""
     kept = _list_parts_of_others(unit, payment, party_id, load_current_splits(unit, payment))
-    if any(split.receivable_id for split in kept):
+    is_running = Due.ends_on >= payment.paid_on
+    if any(split.receivable_id for split in kept) or load_marks(unit.session, is_due_of([party_id]), is_running):
         return False
     return payment in load_payments_to_resplit(unit.session, [payment.party_id or UNKNOWN_PAYER_ID], payment.paid_on)
 
@@ -184,7 +186,9 @@ def move_payment(unit: WriteUnit, payment: Payment, party_id: int, year: int | N
     available = payment.amount - sum((split.amount for split in splits), ZERO)
     due_ids = _find_or_create_dues(unit, enrolment, party_id, available, own_year)
     if year is None:
-        due_ids += [due.id for due in load_open_charges(unit.session, [party_id], with_covered=True).get(party_id, ())]
+        season = load_payment_season(unit.session, load_today(unit), paid_on=payment.paid_on)
+        dues = load_open_charges(unit.session, [party_id], with_covered=True, season=season).get(party_id, ())
+        due_ids += [due.id for due in sorted(dues, key=lambda due: due.is_only_marked)]
     rest = _pay_dues(unit, payment, splits, due_ids, available)
 
     # The credit of a locked payment would stay in the account of the party to whom it is booked.

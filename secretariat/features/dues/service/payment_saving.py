@@ -15,7 +15,7 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import Currency
 from secretariat.db.attachments import read_attachment_file
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_currency
+from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.dues.commands import (
     RecordPayment,
 )
@@ -24,7 +24,7 @@ from secretariat.features.dues.queries.expected_dues import (
     load_labelled_year,
     load_payment_season,
 )
-from secretariat.features.dues.rules.payment_season import find_ticked_year
+from secretariat.features.dues.rules.payment_season import PaymentSeason, find_ticked_year
 from secretariat.features.dues.rules.settlement import (
     Charge,
     ExpectedDueId,
@@ -135,7 +135,7 @@ def split_around_held_cheques(
         adjusted = split_payment(command.amount, uncovered.values(), first_ids=first_paid_ids)
 
     leaves_same_rest = adjusted.rest == split.rest
-    if leaves_same_rest and all(part <= uncovered[due_id].balance for due_id, part in adjusted.parts.items()):
+    if leaves_same_rest and all(part <= uncovered[due_id].payable for due_id, part in adjusted.parts.items()):
         return adjusted
     if command.is_another:
         return split
@@ -191,7 +191,9 @@ def _allocate(
     unit: WriteUnit, payment: Payment, command: RecordPayment, first_ids: Collection[int], name: str, currency: Currency
 ) -> PaymentSplit:
     """Split a payment among its open debts, and note its purpose on it; ``name`` is the payer's."""
-    charges = load_payer_debts(unit, command.party_id, command.payer, command.allocation or ())
+    charges = load_payer_debts(
+        unit, command.party_id, _load_season(unit, command), command.payer, command.allocation or ()
+    )
     if not command.is_another:
         check_not_paid_meanwhile(command, charges, name, currency)
 
@@ -199,6 +201,10 @@ def _allocate(
     split = split_around_held_cheques(unit, command, charges, split, currency, payment.id or _NO_PAYMENT_ID)
     _note_purpose(payment, command, split, charges)
     return split
+
+
+def _load_season(unit: WriteUnit, command: RecordPayment) -> PaymentSeason:
+    return load_payment_season(unit.session, load_today(unit), command.year, command.paid_on)
 
 
 def _note_purpose(payment: Payment, command: RecordPayment, split: PaymentSplit, charges: Sequence[Charge]) -> None:
@@ -280,6 +286,6 @@ def _enrol_payer(
     if command.party_id is None:
         return command, []
 
-    debts = load_payer_debts(unit, command.party_id)
+    debts = load_payer_debts(unit, command.party_id, _load_season(unit, command))
     with_next = may_enrol and _may_be_early_renewal(unit, command, today)
     return command, enrolment.choose_dues(command.party_id, command.amount, debts, command.year, with_next=with_next)

@@ -45,6 +45,7 @@ def reopen_dues(unit: WriteUnit, due_ids: Collection[int]) -> None:
             if line.noted_on >= open_on:
                 unit.delete(line)
             else:
+                line.payment_id = None
                 add_settlement_line(unit, state.due, line.amount, find_change_date(unit, state.due, open_on))
         unit.touch(state.due)
 

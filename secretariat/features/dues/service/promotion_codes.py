@@ -60,7 +60,8 @@ def withdraw_promotion_codes(unit: WriteUnit) -> None:
     query = select(ReceivableAdjustment, Transaction.id).join(
         Transaction, Transaction.id == ReceivableAdjustment.payment_id
     )
-    for discount, payment_id in unit.session.execute(query.where(Transaction.ending.is_(None))).all():
+    query = query.where(ReceivableAdjustment.kind == AdjustmentKind.REDUCTION, Transaction.ending.is_(None))
+    for discount, payment_id in unit.session.execute(query).all():
         allocations = load_allocations(unit.session, is_of_payments([payment_id]))
         if all(paid.receivable_id != discount.receivable_id for paid in allocations):
             withdraw_promotion_code(unit, discount)

@@ -31,7 +31,7 @@ class TickedDebts:
         """Return a payer's account with these debts in place of its own."""
         return replace(
             account,
-            dues=tuple(charge for charge in self._list_uncovered() if charge.balance > 0),
+            dues=tuple(charge for charge in self._list_uncovered() if charge.payable > 0),
             owed=self.owed,
             expected={due.charge.id: due.expected for due in self.dues if due.expected},
             labels={due.charge.id: due.label for due in self.dues},

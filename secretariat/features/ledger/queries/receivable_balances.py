@@ -13,8 +13,16 @@ from sqlalchemy import ColumnElement, Select, case, func, select, type_coerce
 from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
-from secretariat.features.ledger.models import Receivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.models import (
+    Invoice,
+    InvoiceItem,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
 from secretariat.features.ledger.queries.conditions import is_booked, select_splits, was_held
+from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.rules.kinds import LATEST, AdjustmentKind
 
 
@@ -61,9 +69,16 @@ class BalanceSql:
         self.paid = func.coalesce(self._received.c.paid, 0, type_=Cents)
 
     @property
-    def was_settled(self) -> ColumnElement[bool]:
-        """Return the condition that something was settled before the import."""
-        return func.coalesce(self._changed.c.settled, 0) < 0
+    def settled(self) -> ColumnElement[Decimal]:
+        """Return what is marked as settled before the import."""
+        return type_coerce(-func.coalesce(self._changed.c.settled, 0), Cents)
+
+    @property
+    def mark(self) -> ColumnElement[Decimal]:
+        """Return the part of ``settled`` that payments can replace: none once an invoice has fixed the amount."""
+        is_invoiced = select_invoiced(Invoice.id).where(InvoiceItem.receivable_id == self._kind.id).exists()
+        is_payable = (self.settled > 0) & self._kind.cancelled_on.is_(None) & ~is_invoiced
+        return type_coerce(case((is_payable, self.settled), else_=0), Cents)
 
     @property
     def held(self) -> ColumnElement[Decimal]:

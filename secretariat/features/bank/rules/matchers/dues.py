@@ -49,7 +49,7 @@ from secretariat.features.bank.rules.proposals import (
     build_payment_share,
     build_receivable_share,
 )
-from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, was_too_far_ahead
+from secretariat.features.dues.rules.payment_season import EARLIEST_RENEWAL, EARLY_PAYMENT, was_too_far_ahead
 from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.ledger.rules.kinds import ZERO
 
@@ -60,6 +60,7 @@ _ADVANCE_DAYS = 60  # a due called longer than this after a line takes no part o
 _HINT_PENALTY = 4
 _NO_DUE_PENALTY = 22
 _UNOPENED_SEASON_PENALTY = _NO_DUE_PENALTY + 1
+_MARK_BEFORE_RENEWAL_PENALTY = _UNOPENED_SEASON_PENALTY + 1
 
 
 class DuesMatcher:
@@ -81,11 +82,16 @@ class DuesMatcher:
 
         self._open: defaultdict[int, dict[int, MatchableDue]] = defaultdict(dict)  # by party id, then by due id
         self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
+        self._marks: defaultdict[int, list[MatchableDue]] = defaultdict(list)  # by party id; only these keep ``mark``
         for due in context.dues:
             if due.left > 0 and due.party_id in self._members:
+                owed = due._replace(mark=ZERO)
                 for party_id in (due.party_id, *due.covered_ids):
-                    self._open[party_id][due.id] = due
-                self._by_amount[due.left].append(due)
+                    self._open[party_id][due.id] = owed
+                self._by_amount[due.left].append(owed)
+            if due.mark and due.party_id in self._members:
+                for party_id in (due.party_id, *due.covered_ids):
+                    self._marks[party_id].append(due._replace(left=due.mark, parts=()))
 
         self._recorded: defaultdict[tuple[int, Decimal], list[MatchablePayment]] = defaultdict(list)
         for payment in context.payments:
@@ -210,9 +216,22 @@ class DuesMatcher:
             if is_payable or due in candidate.quoted or parsed.names_season(due.year, due.label):
                 timely.append(due)
 
-        if timely or self._list_uncalled(parsed, candidate.party_id):
+        if timely or self._list_uncalled(parsed, candidate.party_id) or self._list_marks(parsed, candidate.party_id):
             return timely
         return debts
+
+    def _list_marks(self, parsed: ParsedBankLine, party_id: int) -> list[MatchableDue]:
+        """List the marks « Réglé avant l'import » of the season that a line names, or that is not over on its date."""
+        marks = [due for due in self._marks.get(party_id, ()) if not parsed.names_other_season(due.year, due.label)]
+        day = parsed.line.booked_on
+        return [due for due in marks if day <= due.ends_on or parsed.names_season(due.year, due.label)]
+
+    def _may_renew(self, parsed: ParsedBankLine, party_id: int) -> bool:
+        """Return whether a line may pay a renewal, which comes before a mark whose season it does not name."""
+        if any(parsed.names_season(due.year, due.label) for due in self._marks.get(party_id, ())):
+            return False
+        day = parsed.line.booked_on
+        return any(due.starts_on - day <= EARLIEST_RENEWAL for due in self._list_uncalled(parsed, party_id))
 
     def _propose_for_member(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
         """Propose to enrol a member, or to pay what she owes. For the same amount, the line's season comes first."""
@@ -226,8 +245,14 @@ class DuesMatcher:
             return
         if debts and not candidate.quoted and all(parsed.names_other_season(due.year, due.label) for due in debts):
             yield from self._propose_for_other_year(parsed, candidate, renewals)
-        else:
-            yield from self._propose_single_member(parsed, candidate)
+            return
+
+        is_only_marked = not debts and bool(self._list_marks(parsed, candidate.party_id))
+        for proposal in self._propose_single_member(parsed, candidate):
+            if is_only_marked and self._may_renew(parsed, candidate.party_id):
+                yield proposal._replace(score=candidate.score - _MARK_BEFORE_RENEWAL_PENALTY, proof=None)
+            else:
+                yield proposal
 
     def _propose_renewals(
         self,
@@ -348,6 +373,8 @@ class DuesMatcher:
             self._list_debts(parsed, candidate),
             key=lambda due: (due.id not in quoted_ids, str(due.year) not in parsed.words),
         )
+        if parsed.line.amount > sum(due.left for due in dues):
+            dues += self._list_marks(parsed, candidate.party_id)
         exact = [due for due in dues if due.left == parsed.line.amount]
 
         # What the payer names comes before another debt that happens to equal the amount.
@@ -402,9 +429,12 @@ class DuesMatcher:
             shares.append(self._build_excess_share(rest, dues[0].party_id, parsed.hint))
             penalty = _HINT_PENALTY if parsed.hint else EXCESS_PENALTY
             clue = Clue(ClueTopic.AMOUNT, "open", N_("{rest} more than the amount owed"), {"rest": rest})
-        elif not shares[-1].left:
+        elif shares[-1].left == 0:
             penalty = 1
             clue = build_sum_clue(shares)
+        elif dues[-1].mark:
+            penalty = PARTIAL_PENALTY
+            clue = _build_mark_clue(dues[-1])._replace(verdict="open")
         elif amount in dues[0].parts:
             penalty = 1
             clue = Clue(ClueTopic.AMOUNT, "for", N_("equal to an instalment"))
@@ -458,7 +488,10 @@ class DuesMatcher:
         amount = parsed.line.amount
         payers = {}
         for candidate in candidates:
-            for due in self._open[candidate.party_id].values():
+            dues = list(self._open[candidate.party_id].values())
+            if not self._may_renew(parsed, candidate.party_id):
+                dues += self._list_marks(parsed, candidate.party_id)
+            for due in dues:
                 if due.left < amount and (due in candidate.quoted or _is_called_in_time(due, parsed.line)):
                     payers[self._build_due_share(due, due.left)] = candidate
             for renewal in self._list_uncalled(parsed, candidate.party_id)[:1]:
@@ -467,7 +500,8 @@ class DuesMatcher:
         return payers
 
     def _build_due_share(self, due: MatchableDue, amount: Decimal) -> BankLineShare:
-        return build_receivable_share(due, amount, self._members[due.party_id].name)
+        share = build_receivable_share(due, amount, self._members[due.party_id].name)
+        return share._replace(left=None) if due.mark and share.left else share  # the rest of a mark is not owed
 
 
 def _find_first_renewals(dues: Sequence[MatchableDue]) -> dict[int, date]:
@@ -500,7 +534,14 @@ def _is_year_compatible(parsed: ParsedBankLine, due: MatchableDue | UncalledDue)
     return not years or (str(due.year) in years and not parsed.names_other_season(due.year, due.label))
 
 
+def _build_mark_clue(due: MatchableDue) -> Clue:
+    message = N_("{amount} marked as settled before the import for {year}")
+    return Clue(ClueTopic.AMOUNT, "for", message, {"amount": due.mark, "year": format_year_label(due.year, due.label)})
+
+
 def _build_exact_amount_clue(due: MatchableDue) -> Clue:
+    if due.mark:
+        return _build_mark_clue(due)
     return Clue(
         ClueTopic.AMOUNT, "for", N_("equal to the balance for {year}"), {"year": format_year_label(due.year, due.label)}
     )
