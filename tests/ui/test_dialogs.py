@@ -27,7 +27,6 @@ from secretariat.features.dues.ui.new_season_dialog import NewSeasonDialog, open
 from secretariat.features.dues.ui.request_dues_dialogs import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog, ask_and_enrol
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
-from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
 from secretariat.features.dues.ui.shared.payment_edit_dialog import PaymentEditDialog, open_payment_edit_dialog
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
@@ -276,15 +275,12 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     UnmergeDialog: on_members(merge_then_open_unmerge_dialog),
     RequestAnnualDuesDialog: lambda window: window.go_to(NewCampaignRoute()),
     PaymentDialog: lambda window: open_payment_form(
-        window, window.context, party_id=window.context.opened.dues.debts()[0].party_id
+        window, window.context, party_ids=[window.context.opened.dues.debts()[0].party_id]
     ),
     PaymentEditDialog: on_members(
         lambda actions, _rows: open_payment_edit_dialog(
             actions.page, next(row.id for row in actions.page.context.opened.dues.payments() if row.is_received)
         )
-    ),
-    MarkPaidDialog: lambda window: ask_and_mark_paid(
-        window, window.context, [window.context.opened.dues.debts()[0].party_id]
     ),
     EnrolDialog: lambda window: ask_and_enrol(
         window,

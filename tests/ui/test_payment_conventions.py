@@ -116,7 +116,7 @@ def test_payment_submitted_twice_then_closed_is_recorded_once_and_leaves_no_draf
 
 def test_enter_tab_and_save_shortcuts_work_as_in_every_form(book: BookDriver) -> None:
     book.window.resize(1280, 640)
-    form = open_form(book, party_id=add_member(book, "Martin"), category=CategoryKey.GIFTS)
+    form = open_form(book, party_ids=[add_member(book, "Martin")], category=CategoryKey.GIFTS)
     dialog = form.window()
     sent: list[object] = []
     form.submitted.disconnect()
@@ -155,7 +155,7 @@ def test_enter_tab_and_save_shortcuts_work_as_in_every_form(book: BookDriver) ->
 
 
 def test_fields_read_cards_amounts_and_dates_as_in_every_form(book: BookDriver) -> None:
-    form = open_form(book, party_id=add_member(book, "Martin"))
+    form = open_form(book, party_ids=[add_member(book, "Martin")])
 
     # A scanned card leaves no text, moves no cursor and saves nothing.
     for field in (form.number, form.amount, form.name):

@@ -9,6 +9,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.dues.documents.reminder_letters import ReminderLetters
 from secretariat.features.dues.documents.renewal_letters import RenewalLetters
+from secretariat.features.dues.rows.payments import PaymentChoices
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.due_shares import LicenceClub
@@ -85,7 +86,7 @@ def test_a_renewal_letters_total_includes_what_an_enrolled_sister_still_owes(app
 
     text = read_letter_texts(app.dues_letters.prepare_renewals(2027), mia)[0]
 
-    assert app.dues.preview_mark_paid([mia], 2027).total == 620
+    assert app.dues.members_draft([mia], 2027, PaymentChoices()).expected == 620
     assert "Lou Marin Inscription restant à régler 270,00 € Total à payer 620,00 €" in text
 
 

@@ -114,7 +114,7 @@ def test_marking_as_paid_asks_about_an_income_of_the_member(app: Application, cl
         app.dues.mark_paid([club.anne], PaymentMethod.TRANSFER, PAID_ON)
 
     assert club.balances(club.anne) == {2026: 0}
-    assert app.dues.mark_paid([club.anne], PaymentMethod.TRANSFER, PAID_ON, is_another=True) == 1
+    assert app.dues.mark_paid([club.anne], PaymentMethod.TRANSFER, PAID_ON, confirmed_ids=[club.anne]) == 1
 
 
 def test_marking_as_paid_ignores_distant_incomes_and_those_of_others(app: Application, club: RenewingClub) -> None:

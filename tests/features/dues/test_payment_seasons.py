@@ -14,8 +14,9 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.commands import CancelPayment, EditPayment, RecordPayment
-from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
-from secretariat.features.dues.service.payment_checks import OverpaidError
+from secretariat.features.dues.rows.payments import PaymentChoices, PaymentScope
+from secretariat.features.dues.rules.settlement import ExpectedDueId
+from secretariat.features.dues.service.payment_checks import BalanceChangedError, OverpaidError
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from tests.helpers.club import CHOIR_RATES
 from tests.helpers.families import add_person
@@ -59,7 +60,7 @@ def test_the_next_season_is_paid_in_part_with_a_receipt_then_by_a_held_cheque(
 
     pay(app, club.anne, 25, year=2027, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 10, 1))
     assert [due.held for due in app.dues.payment_draft(club.anne, 2027).dues] == [25]
-    assert not app.dues.preview_mark_paid([club.anne], 2027).charges
+    assert app.dues.payment_draft(club.anne, 2027).expected == 0
 
 
 def test_the_running_season_is_paid_before_an_earlier_debt(app: Application, club: RenewingClub) -> None:
@@ -74,7 +75,9 @@ def test_the_running_season_is_paid_before_an_earlier_debt(app: Application, clu
 
 def test_paying_from_the_list_of_debts_enrols_nobody(app: Application, club: RenewingClub) -> None:
     club.go_to(date(2027, 9, 10))
-    app.dues.mark_paid([club.paul], PaymentMethod.CASH, app.today, choices=FullPaymentChoices(for_debts=True))
+    app.dues.mark_paid(
+        [club.paul], PaymentMethod.CASH, app.today, choices=PaymentChoices(scope=PaymentScope.CALLED_DUES)
+    )
     assert club.balances(club.paul) == {2026: 0}
 
 
@@ -84,7 +87,7 @@ def test_marking_as_paid_deducts_credit_and_one_undo_removes_every_enrolment(
 ) -> None:
     pay(app, club.anne, credit, keep_credit=True)
     party_ids = [club.anne, club.emma, club.paul]
-    assert app.dues.preview_mark_paid(party_ids, 2027).total == 80 - credit
+    assert app.dues.members_draft(party_ids, 2027, PaymentChoices()).expected == 80 - credit
 
     app.dues.mark_paid(party_ids, PaymentMethod.CHEQUE, app.today, 2027)
     assert all(app.dues.enrolment(party_id, 2027) for party_id in party_ids)
@@ -101,11 +104,16 @@ def test_marking_as_paid_deducts_credit_and_one_undo_removes_every_enrolment(
 
 def test_one_cheque_renews_the_ticked_housemates_who_have_their_own_rate(app: Application, club: RenewingClub) -> None:
     app.members.group_into_household([club.anne, club.paul, club.emma])
-    choices = FullPaymentChoices(with_housemates=True, left_out_ids=frozenset([club.emma]))
+    choices = PaymentChoices(with_family=True, ticks={ExpectedDueId.for_enrolment(club.paul, 2027): True})
     assert app.dues.mark_paid([club.anne], PaymentMethod.CHEQUE, app.today, 2027, choices) == 1
     assert app.dues.payments()[0].amount == 80
     assert club.balances(club.paul) == {2026: 40, 2027: 0}
     assert app.dues.enrolment(club.emma, 2027) is None
+
+
+def test_marking_as_paid_refuses_a_total_that_the_form_did_not_show(app: Application, club: RenewingClub) -> None:
+    with pytest.raises(BalanceChangedError):
+        app.dues.mark_paid([club.anne, club.paul], PaymentMethod.CASH, app.today, 2027, seen_total=Decimal(70))
 
 
 def test_a_member_with_a_free_rate_is_simply_enrolled(app: Application, club: RenewingClub) -> None:
@@ -118,7 +126,7 @@ def test_a_member_with_a_free_rate_is_simply_enrolled(app: Application, club: Re
 def test_undoing_the_payment_of_somebody_who_joined_her_households_due_leaves_no_debt(
     app: Application, club: RenewingClub
 ) -> None:
-    alone = FullPaymentChoices(left_out_ids=frozenset([club.annie]))
+    alone = PaymentChoices(with_family=True)
     app.dues.mark_paid([club.michel], PaymentMethod.CHEQUE, app.today, 2027, alone)
     pay(app, club.annie, 100, year=2027)
     assert club.balances(club.michel) == {2026: 0, 2027: 50}

@@ -1,5 +1,7 @@
 """Fill the payment form that a screen has opened."""
 
+from PySide6.QtWidgets import QCheckBox
+
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -38,3 +40,18 @@ def save_payment(window: MainWindow, amount: str = "", **texts: str) -> None:
     settle(window)
     assert not any(dialog.isVisible() for dialog in window.findChildren(PaymentDialog)), form.strip.text.text()
     window.activateWindow()
+
+
+def find_debt_boxes(form: PaymentForm) -> dict[str, QCheckBox]:
+    """Return the boxes of the listed debts by the text of their line, such as « Cotisation 2027 · Paul Fabre »."""
+    boxes = (box for box in form.debts.findChildren(QCheckBox) if not box.parentWidget().isHidden())
+    return {" ".join(box.accessibleName().split()[1:]): box for box in boxes}
+
+
+def list_ticked_debts(form: PaymentForm) -> list[str]:
+    return [text for text, box in find_debt_boxes(form).items() if box.isChecked()]
+
+
+def toggle_debts(form: PaymentForm, *texts: str) -> None:
+    for text in texts:
+        find_debt_boxes(form)[text].click()

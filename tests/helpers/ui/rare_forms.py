@@ -27,7 +27,6 @@ from secretariat.features.dues.ui.payment_side_forms import (
 )
 from secretariat.features.dues.ui.shared import payment_edit_dialog
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
-from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.dues.ui.side_forms import build_cancel_due_form, build_follow_up_form
 from secretariat.features.events.ui.change_date_form import open_change_date_form
 from secretariat.features.events.ui.refund_form import open_ticket_refund_form
@@ -94,10 +93,6 @@ def _make_due_opener(verb: str, *, is_invoiced: bool = False) -> WindowAction:
         ).trigger()
 
     return opener
-
-
-def _mark_a_debtor_paid(window: MainWindow) -> None:
-    ask_and_mark_paid(window, window.context, [window.context.opened.dues.debts()[0].party_id])
 
 
 def _date_a_deposit_slip(window: MainWindow) -> None:
@@ -177,7 +172,7 @@ def open_account_numbers(window: MainWindow) -> None:
 
 
 RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
-    "dues, paid": [(MarkPaidDialog._build_form, _mark_a_debtor_paid), (DepositSlipDialog, _date_a_deposit_slip)],
+    "dues, paid": [(DepositSlipDialog, _date_a_deposit_slip)],
     "dues, enrolment": [
         (EnrolmentDialog, _with_values(_make_due_opener("Modifier l’inscription"), amount=Decimal(5))),
     ],

@@ -433,7 +433,7 @@ class TransactionsList(BookList[BookLine]):
             self,
             self.context,
             is_income=True,
-            party_id=self.filter.party_id,
+            party_ids=[self.filter.party_id] if self.filter.party_id else [],
             category=self.filter.category_id,
             event_id=self.filter.event_id,
             account_id=self.filter.account_id,

@@ -1,10 +1,9 @@
 """Load the dues that do not exist yet, and that a payment would create by enrolling its member."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import has_rolling_seasons
@@ -12,7 +11,7 @@ from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan
 from secretariat.features.dues.queries.enrolments import load_later_joiner_ids
 from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaymentChoices, PlannedDue
+from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, PlannedDue
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, PaymentSeason, find_labelled_year
 from secretariat.features.dues.rules.settlement import Charge, ExpectedDueId
 from secretariat.features.ledger.models import Split
@@ -23,7 +22,6 @@ from secretariat.features.ledger.queries.allocations import (
 )
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.models import HouseholdMember
 
 
 def load_payment_season(
@@ -146,59 +144,12 @@ def load_expected_charges(
     return charges
 
 
-def propose_renewals(
-    session: Session, season: PaymentSeason, party_ids: Collection[int], choices: FullPaymentChoices
-) -> dict[int, list[ExpectedDue]]:
-    """Load by party id the expected dues that each chosen member would pay, for herself and for her housemates."""
-    if choices.for_debts:
-        return {}
-
-    chosen_ids = set(party_ids)
-    proposed: dict[int, list[ExpectedDue]] = {}
-    payer_ids: dict[int | None, int] = {}  # by household
-    for due in load_expected_dues(session, season, party_ids):
-        for member in due.plan.enrollees:
-            if member.party_id in chosen_ids:
-                proposed.setdefault(member.party_id, []).append(due)
-                if member.household_id is not None:
-                    payer_ids.setdefault(member.household_id, member.party_id)
-
-    if choices.with_housemates and payer_ids:
-        housemates = select(HouseholdMember.party_id).where(HouseholdMember.household_id.in_(payer_ids))
-        for due in load_expected_dues(session, season, session.scalars(housemates).all()):
-            payer_dues = proposed[payer_ids[due.plan.enrollees[0].household_id]]
-            if chosen_ids.isdisjoint(due.plan.party_ids) and due.plan.year == payer_dues[0].plan.year:
-                payer_dues.append(due)
-    return proposed
-
-
-def price_without(
-    session: Session, today: date, dues: Sequence[ExpectedDue], left_out_ids: frozenset[int]
-) -> Iterator[ExpectedDue]:
-    """Yield expected dues as they are priced without some members."""
-    for due in dues:
-        if left_out_ids.isdisjoint(due.plan.party_ids):
-            yield due
-        else:
-            terms = load_season_terms(session, today, due.plan.year)
-            plan = plan_enrolments(session, terms, set(due.plan.party_ids) - left_out_ids, with_household=False)
-            yield from price_expected_dues(session, today, plan.by_party.values())
-
-
-def load_offered_renewals(
-    session: Session, season: PaymentSeason, party_id: int, choices: FullPaymentChoices
-) -> list[ExpectedDue]:
-    """Load the expected dues of a payment form: the member's, then her housemates'.
-
-    A due whose members are all left out is still offered. A season with nothing to pay is not.
-    """
-    dues = load_expected_dues(session, season, [party_id], with_next=True)
-    if choices.with_housemates and any(due.plan.holder.household_id for due in dues):
-        proposed = propose_renewals(session, season, [party_id], choices).get(party_id, ())
-        dues += [due for due in proposed if party_id not in due.plan.party_ids]
-    offered = [next(price_without(session, season.today, [due], choices.left_out_ids), due) for due in dues]
-    years = {due.charge.year for due in offered if due.charge.balance > 0}
-    return [due for due in offered if due.charge.year in years]
+def price_for_members(session: Session, today: date, due: ExpectedDue, party_ids: Collection[int]) -> ExpectedDue:
+    """Price a household's expected due as it would be if only some of its members were enrolled."""
+    if set(party_ids) == set(due.plan.party_ids):
+        return due
+    plan = plan_enrolments(session, load_season_terms(session, today, due.plan.year), party_ids, with_household=False)
+    return next(iter(price_expected_dues(session, today, plan.by_party.values())), due)
 
 
 def _load_uncovered_balance(session: Session, due_id: int | None) -> Decimal:

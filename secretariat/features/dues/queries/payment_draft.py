@@ -1,33 +1,32 @@
-"""Load what the payment form starts from: a member's debts, with those to tick."""
+"""Load what the payment form starts from: the debts of its payers and their families, with those to tick."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Container, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from decimal import Decimal
+from itertools import chain
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_
-from secretariat.core.locale_formatting import format_list
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.due_schedules import load_instalment_plans
 from secretariat.features.dues.queries.expected_dues import (
-    load_offered_renewals,
-    load_payment_season,
+    load_expected_dues,
+    price_for_members,
 )
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.other_debts import build_charge, load_other_debts
-from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
-from secretariat.features.dues.rows.payments import OpenDue, PaymentDraft
-from secretariat.features.dues.rules.expected_payments import ScheduledInstalment, compute_expected_amounts
+from secretariat.features.dues.rows.enrolment_plans import ExpectedDue
+from secretariat.features.dues.rows.payments import OpenDue, PaymentChoices, PaymentDraft, PaymentScope
+from secretariat.features.dues.rules.expected_payments import compute_expected_amounts
 from secretariat.features.dues.rules.payment_season import PaymentSeason
-from secretariat.features.dues.rules.settlement import Charge, apply_allocations
+from secretariat.features.dues.rules.settlement import ExpectedDueId, apply_allocations
 from secretariat.features.ledger.models import (
     Receivable,
     Split,
@@ -40,150 +39,178 @@ from secretariat.features.ledger.rules.kinds import (
     LATEST,
     ZERO,
 )
-from secretariat.features.members.models import Membership, Party
-from secretariat.features.members.queries.households import load_housemates
+from secretariat.features.members.models import HouseholdMember, Membership, Party
+from secretariat.features.members.queries.households import select_deceased_ids
 
 
 def load_payment_draft(
-    session: Session,
-    party_id: int,
-    on: date,
-    year: int | None,
-    choices: FullPaymentChoices,
-    paid_on: date | None = None,
+    session: Session, season: PaymentSeason, party_ids: Sequence[int], choices: PaymentChoices
 ) -> PaymentDraft:
-    """Load the initial data of the payment form for a member. Raises ``NotFoundError`` if she no longer exists.
-
-    The dues of the season that starts in ``year``, or else of that of ``paid_on``, are proposed, unless ``choices`` say
-    otherwise.
-    """
-    party = session.get(Party, party_id)
-    if party is None:
+    """Load the debts of one or several payers, a shared one once. Raises ``NotFoundError`` if a payer is deleted."""
+    payer_ids = {party_id: party_id for party_id in party_ids}  # by debtor
+    if choices.with_family:
+        payer_ids |= _load_housemate_payers(session, party_ids)
+    names = dict(session.execute(select(Party.id, Party.name).where(Party.id.in_(payer_ids))).all())
+    if len(names) < len(payer_ids):
         raise NotFoundError(N_("This member has been deleted in the meantime."))
 
-    season = load_payment_season(session, on, year, paid_on)
-    member_dues = load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
-    dues = _load_offered_dues(session, party_id, member_dues, season, choices)
-    others = [
-        OpenDue(charge=build_charge(debt), reference=debt.reference, label=debt.label)
-        for debt in load_other_debts(session, LATEST, Receivable.party_id == party_id)
-    ]
+    first_id = party_ids[0]
+    has_one_payer = len(party_ids) == 1
+    renewals = load_expected_dues(session, season, list(payer_ids), with_next=True)
+    debts = _load_debts(session, payer_ids, renewals, choices)
+    proposed_ids = _propose_debts(debts, party_ids, season, choices)
 
-    offered = (*dues, *others)
-    held = load_held_amounts(
-        session, Split.receivable_id.in_([due.charge.id for due in offered if due.charge.is_stored])
-    )
-    remaining = apply_allocations([due.charge for due in offered], held)
+    lines: dict[int, OpenDue] = {}
+    line_payer_ids: dict[int, int] = {}
+    for debtor_id, payer_id in payer_ids.items():
+        debtor = "" if has_one_payer and debtor_id == first_id else names[debtor_id]
+        for debt in debts[debtor_id]:
+            debt_id = debt.charge.id
+            lines.setdefault(debt_id, replace(debt, debtor=debtor, is_proposed=debt_id in proposed_ids))
+            line_payer_ids.setdefault(debt_id, payer_id)
 
-    # The form ticks the proposed dues, and every debt that is not a due.
-    proposed_ids = {due.charge.id for due in dues if due.is_proposed}
-    ticked = [charge for charge in remaining if charge.id in proposed_ids or not charge.is_due]
-    expected = _compute_ticked_amounts(ticked, load_instalment_plans(session, LATEST, is_due_of([party_id])), on)
-    amounts = {charge.id: max(charge.balance, ZERO) for charge in remaining if charge not in ticked} | expected
+    lines = {line.charge.id: line for line in add_amounts_to_pay(session, list(lines.values()))}
+    for renewal in renewals:
+        lines |= _price_ticked_renewal(session, season.today, renewal, lines, choices)
+    if has_one_payer:
+        lines |= _expect_instalments(session, season.today, first_id, lines.values())
 
-    def add_amounts(due: OpenDue) -> OpenDue:
-        return replace(due, held=held.get(due.charge.id, ZERO), expected=amounts.get(due.charge.id, ZERO))
-
+    own_charges = [debt.charge for debt in debts[first_id]]
     return PaymentDraft(
-        party_id=party_id,
-        number=session.scalar(select(func.max(Membership.number)).where(Membership.party_id == party_id)) or "",
-        name=party.name,
-        dues=tuple(map(add_amounts, dues)),
-        credit=sum((credit.amount for credit in load_credits(session, [party_id]).get(party_id, ())), ZERO),
-        owed=sum((charge.balance for charge in member_dues), ZERO),
-        others=tuple(map(add_amounts, others)),
-        expected=sum(expected.values(), ZERO),
+        party_id=first_id,
+        number=session.scalar(select(func.max(Membership.number)).where(Membership.party_id == first_id)) or "",
+        name=names[first_id],
+        dues=tuple(line for line in lines.values() if line.charge.is_due),
+        others=tuple(line for line in lines.values() if not line.charge.is_due),
+        credit=sum((credit.amount for credit in load_credits(session, [first_id]).get(first_id, ())), ZERO),
+        owed=sum((charge.balance for charge in own_charges if charge.is_due and charge.is_stored), ZERO),
         currency=load_currency(session).code,
+        year=season.year,
+        payer_ids=line_payer_ids,
     )
 
 
-def _load_offered_dues(
-    session: Session, party_id: int, member_dues: Sequence[Charge], season: PaymentSeason, choices: FullPaymentChoices
-) -> list[OpenDue]:
-    """List a member's open dues, her renewals, then her housemates' debts, without held or expected amounts."""
-    housemate_debts: dict[Charge, str] = {}
-    if choices.with_housemates:
-        housemate_debts = _load_housemate_debts(session, party_id, season.today, member_dues)
-    references, season_labels = _load_due_names(session, [charge.id for charge in (*member_dues, *housemate_debts)])
-
-    renewals = load_offered_renewals(session, season, party_id, choices)
-    enrollees = {due.charge.id: {member.party_id: member.name for member in due.plan.enrollees} for due in renewals}
-    housemates = {charge.id: name for charge, name in housemate_debts.items()}
-    for charge_id, names in enrollees.items():
-        if party_id not in names:
-            housemates[charge_id] = format_list(list(names.values()))
-
-    proposable = [*member_dues, *(due.charge for due in renewals)]
-    proposed_ids = _load_proposed_ids(session, proposable, enrollees, season, choices)
-    return [
-        OpenDue(
-            charge=charge,
-            reference=references.get(charge.id, ""),
-            label=season_labels.get(charge.id, charge.label) or str(charge.year),
-            is_proposed=charge.id in proposed_ids,
-            enrollees=enrollees.get(charge.id, {}),
-            housemate=housemates.get(charge.id, ""),
-        )
-        for charge in (*proposable, *housemate_debts)
-    ]
+def add_amounts_to_pay(session: Session, debts: Sequence[OpenDue]) -> list[OpenDue]:
+    """Return debts with what held cheques cover, and with the rest as their expected amount."""
+    stored_ids = [debt.charge.id for debt in debts if debt.charge.is_stored]
+    held = load_held_amounts(session, Split.receivable_id.in_(stored_ids))
+    covered = [replace(debt, held=held.get(debt.charge.id, ZERO)) for debt in debts]
+    return [replace(debt, expected=debt.uncovered) for debt in covered]
 
 
-def _load_housemate_debts(
-    session: Session, party_id: int, on: date, member_dues: Container[Charge]
-) -> dict[Charge, str]:
-    """Load the open dues of a member's housemates, other than ``member_dues``, each with the name of its holder."""
-    names = {row.party_id: row.name for row in load_housemates(session, party_id, on)}
-    debts = load_open_charges(session, list(names)) if names else {}
+def _load_housemate_payers(session: Session, party_ids: Sequence[int]) -> dict[int, int]:
+    """Load the ids of the payers' living housemates, each with the id of the first payer of her household."""
+    households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(party_ids)).correlate(None)
+    query = select(HouseholdMember.party_id, HouseholdMember.household_id).where(
+        HouseholdMember.household_id.in_(households),
+        HouseholdMember.party_id.in_(party_ids) | HouseholdMember.party_id.not_in(select_deceased_ids()),
+    )
+    household_ids = dict(session.execute(query.order_by(HouseholdMember.party_id)).all())
 
-    holder_names: dict[Charge, str] = {}
-    for holder_id, name in names.items():
-        holder_names |= {charge: name for charge in debts.get(holder_id, ()) if charge not in member_dues}
-    return holder_names
+    payer_ids: dict[int, int] = {}  # by household
+    for party_id in party_ids:
+        if party_id in household_ids:
+            payer_ids.setdefault(household_ids.pop(party_id), party_id)
+    return {party_id: payer_ids[household_id] for party_id, household_id in household_ids.items()}
 
 
-def _load_due_names(session: Session, due_ids: Collection[int]) -> tuple[dict[int, str], dict[int, str]]:
-    """Load by due id the references of some dues, and the labels of their seasons."""
+def _load_debts(
+    session: Session, party_ids: Collection[int], renewals: Iterable[ExpectedDue], choices: PaymentChoices
+) -> dict[int, list[OpenDue]]:
+    """Load by party id the open dues, the renewals, then the places and sales. A shared due is under each member."""
+    open_charges = load_open_charges(session, party_ids, with_covered=True)
+    due_ids = [charge.id for charges in open_charges.values() for charge in charges]
     query = select(Due.id, Due.reference, Campaign.label).join(Campaign).where(Due.id.in_(due_ids))
-    rows = session.execute(query).all()
-    return {row.id: row.reference for row in rows}, {row.id: row.label for row in rows}
+    rows = {row.id: row for row in session.execute(query)}
+
+    debts: dict[int, list[OpenDue]] = {party_id: [] for party_id in party_ids}
+    for party_id in party_ids:
+        for charge in open_charges.get(party_id, ()):
+            row = rows[charge.id]
+            debts[party_id].append(OpenDue(charge=charge, reference=row.reference, label=row.label or str(charge.year)))
+
+    for renewal in renewals:
+        for party_id, line in _iter_renewal_lines(renewal, choices):
+            if party_id in debts:
+                debts[party_id].append(line)
+
+    for other in load_other_debts(session, LATEST, Receivable.party_id.in_(party_ids)):
+        debts[other.party_id].append(OpenDue(charge=build_charge(other), reference=other.reference, label=other.label))
+    return debts
 
 
-def _load_proposed_ids(
-    session: Session,
-    charges: Sequence[Charge],
-    enrollees: Mapping[int, Collection[int]],
-    season: PaymentSeason,
-    choices: FullPaymentChoices,
+def _iter_renewal_lines(renewal: ExpectedDue, choices: PaymentChoices) -> Iterator[tuple[int, OpenDue]]:
+    """Yield the party id and the line of each member of an expected due, at the price of them all."""
+    plan = renewal.plan
+    is_shared = len(plan.enrollees) > 1 or plan.due_id is not None
+    for party_id in plan.party_ids:
+        charge = renewal.charge
+        if choices.with_family:
+            charge = replace(charge, id=ExpectedDueId.for_enrolment(party_id, plan.year))
+        names = {member.party_id: member.name for member in plan.enrollees}
+        yield (
+            party_id,
+            OpenDue(charge=charge, reference="", label=charge.year_label, enrollees=names, is_shared=is_shared),
+        )
+
+
+def _propose_debts(
+    debts: Mapping[int, Sequence[OpenDue]], party_ids: Sequence[int], season: PaymentSeason, choices: PaymentChoices
 ) -> set[int]:
-    """Load the ids of the dues that the form ticks. ``enrollees`` gives the party ids of each expected due."""
-    proposed_ids = {charge.id for charge in _propose_dues(charges, season, choices)}
-    proposed_ids -= {id_ for id_, party_ids in enrollees.items() if choices.left_out_ids.issuperset(party_ids)}
+    """Return the ids of the debts that the form ticks at first."""
+    if choices.scope is PaymentScope.NOTHING:
+        return set()
 
-    kept_ids = choices.paid_housemate_ids
-    if choices.with_season and kept_ids:
-        years = {charge.year for charge in season.select_dues(charges)}
-        for kept_dues in load_open_charges(session, kept_ids).values():
-            proposed_ids.update(charge.id for charge in kept_dues if charge.year in years)
-    return proposed_ids
+    charges = [debt.charge for party_id in party_ids for debt in debts[party_id]]
+    stored_dues = [charge for charge in charges if charge.is_due and charge.is_stored]
+    if choices.scope is PaymentScope.CALLED_DUES:
+        return {due.id for due in stored_dues if due.called_on <= season.today}
+    if choices.scope is PaymentScope.EARLIER_SEASONS:
+        return {due.id for due in stored_dues if due.year < (season.year or season.running_year)}
 
-
-def _compute_ticked_amounts(
-    ticked: Sequence[Charge], instalments: Mapping[int, tuple[ScheduledInstalment, ...]], on: date
-) -> dict[int, Decimal]:
-    """Return by id what is expected now for the ticked debts."""
-    expected = compute_expected_amounts(ticked, instalments, on)
-
-    # A ticked season counts even if it is not payable yet and an older debt is.
-    for year in {charge.year for charge in ticked if charge.is_due}:
-        of_year = [charge for charge in ticked if charge.is_due and charge.year == year]
-        expected |= compute_expected_amounts(of_year, instalments, on)
-    return expected
+    by_member = [[debt.charge for debt in debts.get(party_id, ())] for party_id in (*party_ids, *choices.kept_ids)]
+    if not season.is_rolling:  # they all pay one season, so nobody is renewed early because she has paid this one
+        by_member = [list(chain.from_iterable(by_member))]
+    due_ids = {due.id for member_charges in by_member for due in season.select_dues(member_charges)}
+    if due_ids or len(party_ids) > 1:
+        return due_ids
+    return {charge.id for charge in charges if not charge.is_due}
 
 
-def _propose_dues(charges: Sequence[Charge], season: PaymentSeason, choices: FullPaymentChoices) -> list[Charge]:
-    if choices.for_debts:
-        return [charge for charge in charges if charge.is_stored and charge.called_on <= season.today]
-    debts = [charge for charge in charges if charge.is_stored and charge.year in choices.debt_years]
-    if debts and not choices.with_season:
-        return debts
-    return [*debts, *season.select_dues(charges)]
+def _price_ticked_renewal(
+    session: Session, today: date, renewal: ExpectedDue, lines: Mapping[int, OpenDue], choices: PaymentChoices
+) -> dict[int, OpenDue]:
+    """Return by id the lines that change when a household's due is renewed for its ticked members only.
+
+    The first ticked line bears the whole price, with what is left to pay on the due that they join.
+    """
+    party_ids = {line.charge.id: party_id for party_id, line in _iter_renewal_lines(renewal, choices)}
+    ticked_ids = [id_ for id_, line in lines.items() if id_ in party_ids and choices.ticks.get(id_, line.is_proposed)]
+    if not ticked_ids:
+        return {}
+    if choices.with_family:
+        renewal = price_for_members(session, today, renewal, [party_ids[id_] for id_ in ticked_ids])
+
+    first_id, *other_ids = ticked_ids
+    charge = replace(renewal.charge, id=first_id)
+    names = {member.party_id: member.name for member in renewal.plan.enrollees}
+    priced = {first_id: replace(lines[first_id], charge=charge, expected=charge.balance, enrollees=names)}
+
+    if (joined_id := renewal.plan.due_id) is not None and joined_id in lines:
+        other_ids.append(joined_id)
+    for line_id in other_ids:
+        empty = replace(lines[line_id].charge, amount=ZERO, paid=ZERO)
+        priced[line_id] = replace(lines[line_id], charge=empty, expected=ZERO, enrollees={}, is_included=True)
+    return priced
+
+
+def _expect_instalments(session: Session, today: date, party_id: int, lines: Iterable[OpenDue]) -> dict[int, OpenDue]:
+    """Return by id the proposed dues that have instalments, with what is payable now as their expected amount."""
+    plans = load_instalment_plans(session, LATEST, is_due_of([party_id]))
+    scheduled = {}
+    for line in lines:
+        if line.is_proposed and line.charge.id in plans:
+            uncovered = apply_allocations([line.charge], {line.charge.id: line.held})
+            expected = sum(compute_expected_amounts(uncovered, plans, today).values(), ZERO)
+            scheduled[line.charge.id] = replace(line, expected=expected)
+    return scheduled

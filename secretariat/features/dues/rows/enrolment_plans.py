@@ -1,6 +1,6 @@
-"""Define the terms of a season, and the plans of enrolments and of the payments that make them."""
+"""Define the terms of a season, and the plans of enrolments."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -141,58 +141,3 @@ class ExpectedDue:
 
     plan: PlannedDue
     charge: Charge
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class FullPaymentChoices:
-    """Hold the housemates whom the user unticked and the earlier seasons whose debts she ticked.
-
-    Those who share a household rate are renewed together; ``with_housemates`` adds those who have their own rate.
-    With ``for_debts``, all that is owed today is paid, whatever its season, and nobody is enrolled.
-    """
-
-    left_out_ids: frozenset[int] = frozenset()
-    kept_ids: frozenset[int] = frozenset()  # housemates whose open dues are paid too, unless they are left out
-    debt_years: frozenset[int] = frozenset()  # starting years
-    with_season: bool = True  # false to pay only earlier debts
-    with_housemates: bool = False
-    for_debts: bool = False
-
-    @property
-    def paid_housemate_ids(self) -> frozenset[int]:
-        """Return the housemates who are paid for if they are enrolled already."""
-        return self.kept_ids - self.left_out_ids
-
-
-SEASON_CHOICES = FullPaymentChoices(with_housemates=True)
-DEBT_CHOICES = FullPaymentChoices(for_debts=True)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class FullPaymentPlan:
-    """Hold the payments and enrolments to record, and what the user may tick or untick.
-
-    Seasons are given by their starting year.
-    """
-
-    charges: Mapping[int, Sequence[Charge]]  # by payer; a household's due is under one of its members
-    renewals: Sequence[ExpectedDue]
-    names: Mapping[int, str]  # of the chosen members who are concerned, by party id
-    housemates: Mapping[int, str]  # who can be renewed with them, ticked or not
-    owing_housemates: Mapping[int, str]  # who are enrolled and owe for the season, ticked or not
-    debts: Mapping[int, Decimal]  # by earlier season, ticked or not
-    season_years: Sequence[int]  # of what is to pay apart from those, ticked or not
-    labels: Mapping[int, str]  # of the seasons, by year
-    currency: str
-
-    @property
-    def total(self) -> Decimal:
-        return sum((charge.balance for charges in self.charges.values() for charge in charges), ZERO)
-
-    @property
-    def credit_used(self) -> Decimal:
-        return sum((due.charge.paid for due in self.renewals), ZERO)
-
-    @property
-    def years(self) -> list[int]:
-        return sorted({charge.year for charges in self.charges.values() for charge in charges})

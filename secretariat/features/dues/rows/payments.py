@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
 from secretariat.features.dues.rows.dues import DueRow
-from secretariat.features.dues.rules.settlement import Charge
+from secretariat.features.dues.rules.settlement import Charge, ExpectedDueId
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import MemberAddressee
 
@@ -111,7 +112,7 @@ class Payer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpenDue:
-    """Hold an unpaid due to which a payment can be allocated.
+    """Hold an unpaid due, place or sale to which a payment can be allocated.
 
     A due that paying would create has no reference yet, and an ``ExpectedDueId``.
     """
@@ -120,18 +121,48 @@ class OpenDue:
     reference: str
     label: str
     held: Decimal = ZERO  # the part of the balance that held cheques will pay
-    is_proposed: bool = True  # false for another season than the one being paid
+    is_proposed: bool = False  # ticked at first
     expected: Decimal = ZERO  # its part of the suggested amount, once it is ticked
     enrollees: Mapping[int, str] = field(default_factory=dict)  # the names of those whom paying it enrols, by party id
-    housemate: str = ""  # whose due it is, if not the payer's
+    debtor: str = ""  # whose debt it is; empty for that of the only payer
+    is_shared: bool = False  # a renewal on a household rate, whose price depends on who else is ticked
+    is_included: bool = False  # its amount is on the line of a relative's renewal
+
+    @property
+    def uncovered(self) -> Decimal:
+        """Return the balance that no held cheque covers."""
+        return max(self.charge.balance - self.held, ZERO)
+
+
+class PaymentScope(enum.Enum):
+    """List what the payment form may tick at first among its payers' debts."""
+
+    SEASON = enum.auto()
+    EARLIER_SEASONS = enum.auto()
+    CALLED_DUES = enum.auto()  # all that is owed today, whatever its season; nobody is renewed
+    NOTHING = enum.auto()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentChoices:
+    """Hold what a payment is for.
+
+    ``with_family`` lists the debts and renewals of each housemate, unticked. Without it, as on the command line, those
+    who share a household rate are renewed together.
+    """
+
+    scope: PaymentScope = PaymentScope.SEASON
+    with_family: bool = False
+    kept_ids: frozenset[int] = frozenset()  # housemates who were ticked before the date changed the season
+    ticks: Mapping[int, bool] = field(default_factory=dict)  # what the user ticked or unticked, by debt id
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentDraft:
     """Hold the initial data of the payment form: the payer and the open dues, oldest first.
 
-    ``expected`` is the suggested amount, as in batch entry. ``others`` are the open places and sales, which ``owed``
-    leaves out, like the dues that paying would create.
+    ``others`` are the open places and sales, which ``owed`` leaves out, like the dues that paying would create. With
+    several payers, the values other than the debts are those of the first.
     """
 
     party_id: int | None  # None for a debtor who is not in the directory
@@ -140,6 +171,36 @@ class PaymentDraft:
     dues: tuple[OpenDue, ...]
     credit: Decimal
     owed: Decimal
-    expected: Decimal
     currency: str
     others: tuple[OpenDue, ...] = ()
+    year: int | None = None  # the starting year of the season that was asked for
+    payer_ids: Mapping[int, int] = field(
+        default_factory=dict
+    )  # by debt id, the payer who owes it or whose relative does
+
+    @property
+    def expected(self) -> Decimal:
+        """Return the amount that is suggested at first."""
+        return sum((due.expected for due in self.list_ticked({})), ZERO)
+
+    def list_ticked(self, ticks: Mapping[int, bool]) -> list[OpenDue]:
+        """List the debts to pay, given the user's ticks by debt id.
+
+        Each season to renew was loaded with its member's whole credit deducted. Only the first ticked can use that
+        credit, so it is added back to the following ones.
+        """
+        dues = []
+        used_credits: dict[int, Decimal] = {}  # by party id
+        for due in (*self.dues, *self.others):
+            charge = due.charge
+            if not ticks.get(charge.id, due.is_proposed):
+                continue
+
+            added_back = ZERO
+            if isinstance(charge.id, ExpectedDueId):
+                used = used_credits.get(charge.id.party_id, ZERO)
+                added_back = min(used, charge.paid)
+                used_credits[charge.id.party_id] = used + charge.paid - added_back
+            charge = replace(charge, paid=charge.paid - added_back)
+            dues.append(replace(due, charge=charge, expected=due.expected + added_back))
+        return dues

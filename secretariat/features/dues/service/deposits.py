@@ -214,11 +214,17 @@ class DepositSlipActions(PaymentActions):
             (cheque,) = self._deposit_cheques(unit, (payment.id,), command.banked_on)
             _move_to_bank(unit, cheque, command.banked_on)
 
-    def mark_cheques_deposited(self, payment_ids: Collection[int]) -> None:
-        """Record that cheques were deposited today without a slip. Raises like :meth:`create_deposit_slip`."""
+    def mark_cheques_deposited(self, payment_ids: Collection[int], on: date | None = None) -> None:
+        """Record that cheques were deposited without a slip, by default today.
+
+        Raises like :meth:`mark_cheque_deposited`.
+        """
         with self._store.write(N_("Cheques marked as already deposited")) as unit:
-            for cheque in self._deposit_cheques(unit, payment_ids, self._today(unit)):
-                _move_to_bank(unit, cheque, self._today(unit))
+            on = on or self._today(unit)
+            for payment_id in payment_ids:
+                self._check_deposit_date(unit, unit.get(Payment, payment_id), on)
+            for cheque in self._deposit_cheques(unit, payment_ids, on):
+                _move_to_bank(unit, cheque, on)
 
     def _check_deposit_date(self, unit: WriteUnit, cheque: Payment, banked_on: date) -> None:
         """Raise ``ValidationError`` if a date is before the cheque may be deposited, in the future, or locked."""

@@ -1,4 +1,4 @@
-"""Ask for the date of a deposit slip, and for its bank if there are several."""
+"""Ask for the date on which cheques are deposited, and for the bank of their slip if there are several."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchLine
 from secretariat.features.dues.ui.payment_batch_summary import sum_batch_lines
@@ -38,7 +38,10 @@ def _get_depositable_date(cheque: PaymentBatchLine) -> date:
 
 
 class DepositSlipDialog(ModalDialog, FormFrame):
-    """Make a slip of those cheques that were in hand on the chosen date; ``created`` carries its row."""
+    """Make a slip of those cheques that were in hand on the chosen date; ``created`` carries its row.
+
+    Without ``with_slip``, they are only recorded as deposited on that date.
+    """
 
     help_page = "remise-cheques"
     created = Signal(object)
@@ -50,6 +53,8 @@ class DepositSlipDialog(ModalDialog, FormFrame):
         cheques: Sequence[PaymentBatchLine],
         banks: Sequence[tuple[int, str]],
         currency_code: str,
+        *,
+        with_slip: bool = True,
     ) -> None:
         super().__init__(parent, _("Cheque deposit"), size=QSize(520, 300))
         self._context = context
@@ -65,13 +70,14 @@ class DepositSlipDialog(ModalDialog, FormFrame):
             hint = _("The last cheque is dated {date}.", date=format_short_date(last_on))
 
         self.bank = ComboField(banks)
-        self.attach_form(FormWidget(), self._read, self._create)
+        self.attach_form(FormWidget(), self._read, self._create if with_slip else self._mark_deposited)
         self.summary = label(wrap=True)
         self.form.add("deposited_on", _("Date of the deposit"), self.deposited_on, 6, required=True, help=hint)
         if len(banks) > 1:
             self.form.add("account_id", _("Bank"), self.bank, 6)
         fill_layout(self.body, self.form, self.summary, self.problems, None)
-        self.save_button = self.add_form_buttons(_("Make the slip"), on=self.submit, is_default=True)
+        verb = _("Make the slip") if with_slip else pgettext("payment", "Record")
+        self.save_button = self.add_form_buttons(verb, on=self.submit, is_default=True)
 
         self.form.changed.connect(self._update_summary)
         self._update_summary()
@@ -100,6 +106,15 @@ class DepositSlipDialog(ModalDialog, FormFrame):
     def _create(self, request: _SlipRequest) -> None:
         dues = self._context.opened.dues
         self.execute_command(self._context, request, lambda chosen: dues.create_deposit_slip(*chosen), self._on_created)
+
+    def _mark_deposited(self, request: _SlipRequest) -> None:
+        dues = self._context.opened.dues
+        self.execute_command(
+            self._context,
+            request,
+            lambda chosen: dues.mark_cheques_deposited(chosen.payment_ids, chosen.deposited_on),
+            lambda _result: self.accept(),
+        )
 
     def _read(self, values: Mapping[str, Any]) -> _SlipRequest:
         if not (cheques := self._list_cheques()):

@@ -373,19 +373,19 @@ class PaymentBatchView(QWidget):
         act(self._context, lambda _progress: self._app.dues.undo_deposit_slip(deposit_slip.id), owner=self)
 
     @needs(Permission.MONEY)
-    def _mark_deposited(self, ids: Sequence[int]) -> None:
-        act(self._context, lambda _progress: self._app.dues.mark_cheques_deposited(ids), owner=self)
+    def _mark_deposited(self, cheques: Sequence[PaymentBatchLine]) -> None:
+        DepositSlipDialog(self, self._context, cheques, (), self.column_context.currency, with_slip=False).open()
 
     def build_line_menu(self, line: PaymentBatchLine) -> QMenu:
         """Build the context menu for a payment of the batch."""
         menu = PlainMenu(self)
-        ids = [payment.id for payment in self.lines() if payment.kept_until is None]
+        cheques = [payment for payment in self.lines() if payment.kept_until is None]
         menu.addAction(_("Correct this line"), partial(self._begin_correction, line))
         menu.addAction(_("Remove this line"), partial(self._remove_line, line))
-        if self.is_cheques and line.id in ids:
-            menu.addAction(_("This cheque is already deposited"), partial(self._mark_deposited, [line.id]))
-            if len(ids) > 1:
-                menu.addAction(_("All cheques are already deposited"), partial(self._mark_deposited, ids))
+        if self.is_cheques and line.kept_until is None:
+            menu.addAction(_("This cheque is already deposited"), partial(self._mark_deposited, [line]))
+            if len(cheques) > 1:
+                menu.addAction(_("All cheques are already deposited"), partial(self._mark_deposited, cheques))
         return menu
 
     def build_more_menu(self) -> QMenu:

@@ -27,6 +27,11 @@ class TickedDebts:
     first_ids: tuple[int, ...]
     owed: Decimal
 
+    @property
+    def is_free_renewal(self) -> bool:
+        """Return whether somebody is to be renewed with nothing to pay, as on a free rate or with enough credit."""
+        return any(due.enrollees for due in self.dues) and not any(due.uncovered for due in self.dues)
+
     def restrict(self, account: PayerAccount) -> PayerAccount:
         """Return a payer's account with these debts in place of its own."""
         return replace(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from datetime import date
 from decimal import Decimal
 from functools import partial
 from itertools import pairwise
@@ -87,6 +88,7 @@ class PaymentForm(CardPanel):
     """
 
     submitted = Signal(object, object)
+    free_renewal_submitted = Signal()  # there is no money, so no payment to submit
     changed = Signal()
     season_changed = Signal()
     list_requested = Signal()
@@ -130,7 +132,7 @@ class PaymentForm(CardPanel):
         self.bank = SelectOnFocusEdit()
         self.reference = SelectOnFocusEdit()
         self.fields: dict[QWidget, FieldRow] = {
-            self.name: FieldRow(_("Paid by"), self.name),
+            self.name: FieldRow(_("Member"), self.name),
             self.amount: FieldRow(pgettext("payment", "Amount"), self.amount),
             self.number: FieldRow(_("Cheque no."), self.number),
             self.bank: FieldRow(_("Bank"), self.bank),
@@ -154,10 +156,10 @@ class PaymentForm(CardPanel):
     def _create_optional_lines(self) -> None:
         """Create the lines and the notices under the fields, and the links that open or act on them."""
         self.others: list[OtherMemberLine] = []
-        self.later = DeferredDepositLine(self._today)
+        self.later = DeferredDepositLine(self._get_reception_date)
         self.income = OtherIncomeLine(self._context)
         self.debts = DebtChecklist()
-        self.cheques = ChequeList(self.cache, self._today)
+        self.cheques = ChequeList(self.cache, self._get_reception_date)
 
         self.strip = ResultStrip("bad")
         self.see_duplicate_link = button(
@@ -213,8 +215,7 @@ class PaymentForm(CardPanel):
         for choice in (self.income.category, self.income.event_choice, self.account):
             choice.activated.connect(self._on_edited)
         self.income.receipt.value_changed.connect(self._on_edited)
-        self.income.is_whole.clicked.connect(self._on_edited)
-        for other_control in (self.income.category, self.income.event_choice, self.income.is_whole, self.account):
+        for other_control in (self.income.category, self.income.event_choice, self.account):
             other_control.installEventFilter(self)
 
         for control in (*self.fields, self.payer_name, self.later.day, self.income.description, self.paid_on):
@@ -224,6 +225,7 @@ class PaymentForm(CardPanel):
         self.name.dropped.connect(self._on_payer_dropped)
         self.method.value_changed.connect(self._on_edited)
         self.paid_on.value_changed.connect(self._follow_date)
+        self.paid_on.value_changed.connect(self.cheques.follow_reception_date)
 
     def _start_queries(self) -> None:
         screen = self._screen
@@ -287,6 +289,9 @@ class PaymentForm(CardPanel):
             self._excluded_payment_id = payment_id
             self.accounts_query.reload()
 
+    def _get_reception_date(self) -> date:
+        return self.paid_on.value() or self._today()
+
     def _follow_date(self) -> None:
         """Load the debts again if the date may give the payment to another season."""
         paid_on = self.paid_on.value()
@@ -340,7 +345,7 @@ class PaymentForm(CardPanel):
 
     @property
     def is_blank(self) -> bool:
-        return not (self.name.text().strip() or self.income.is_whole.isChecked())
+        return not (self.name.text().strip() or self.income.is_whole)
 
     @property
     def has_typed_amount(self) -> bool:
@@ -367,7 +372,7 @@ class PaymentForm(CardPanel):
             reference=self.reference.text().strip(),
             kept_until=self.later.day.value(),
             category_id=None if self.income.isHidden() else self.income.category.value(),
-            is_whole=not self.income.isHidden() and self.income.is_whole.isChecked(),
+            is_whole=not self.income.isHidden() and self.income.is_whole,
             description=self.income.description.text(),
             receipt_path=Path(receipt_path) if receipt_path else None,
             event_id=self.income.event_choice.value(),
@@ -405,7 +410,7 @@ class PaymentForm(CardPanel):
         self.income.set_event(entry.event_id)
         self.income.description.setText(entry.description)
         self.income.receipt.set_value(str(entry.receipt_path or ""))
-        self.income.is_whole.setChecked(entry.is_whole)
+        self.income.is_whole = entry.is_whole
 
         self._update_accounts()
         if entry.account_id is not None and entry.method is PaymentMethod.VOUCHER:
@@ -447,14 +452,13 @@ class PaymentForm(CardPanel):
 
         self._update_other_lines(entry)
         self._update_offers(entry)
-        self._update_payer_field(entry)
+        self._update_name_fields(entry)
         self.debts.setVisible(entry.ticked is not None and not entry.is_whole)
         self.debts.show_split(split)
 
         self.income.field.set_state(*get_income_hint(entry, cache))
         # The book edits one transaction at a time, and neither dues nor held cheques.
         self.income.split_link.setVisible(entry.is_whole and not (entry.cheques or entry.kept_until))
-        self.income.is_whole.setVisible(bool(entry.get_account(cache).dues))
 
         self.fields[self.name].set_state(*get_payer_hint(entry, cache))
         self.fields[self.amount].set_state(*get_amount_hint(entry, cache))
@@ -471,7 +475,12 @@ class PaymentForm(CardPanel):
         self.record.setText(pgettext("payment", "Correct") if entry.corrected else pgettext("payment", "Record"))
         self.changed.emit()
 
-    def _update_payer_field(self, entry: PaymentEntry) -> None:
+    def _update_name_fields(self, entry: PaymentEntry) -> None:
+        may_be_outsider = entry.is_whole or (entry.payer is not None and (entry.payer.debt_ids or not entry.party_id))
+        title = _("Received from") if may_be_outsider else _("Member")
+        self.fields[self.name].title.setText(title)
+        self.name.setAccessibleName(title)
+
         guardian = self.cache.get_account(entry.payer).guardian
         is_useful = self._always_offers_payer or bool(guardian or entry.payer_name) or self.payer_name.hasFocus()
         self.payer_field.setVisible(entry.party_id is not None and is_useful)
@@ -480,9 +489,12 @@ class PaymentForm(CardPanel):
     def move_payer_field_out(self) -> QWidget:
         """Hand the field of the payer's name to a screen that has room to show it for every member."""
         self._always_offers_payer = True
-        if (layout := self.layout()) is not None:
-            layout.removeWidget(self.payer_field)
-        return self.payer_field
+        return self.hand_over(self.payer_field)
+
+    def hand_over(self, part: QWidget) -> QWidget:
+        """Take a part out of the form's layout, for the screen to place. The form still keeps it up to date."""
+        self.content.removeWidget(part)
+        return part
 
     def _update_method_fields(self) -> None:
         is_cheque = self.method.value() is PaymentMethod.CHEQUE
@@ -611,7 +623,12 @@ class PaymentForm(CardPanel):
             self.accounts_query.call_when_loaded(partial(self._submit_as_seen, self.amount.value()))
             return
 
-        if self.income.is_whole.isChecked():
+        ticked = self.debts.value()
+        if ticked is not None and ticked.is_free_renewal and not self.amount.text() and self.income.isHidden():
+            self.free_renewal_submitted.emit()
+            return
+
+        if self.income.is_whole:
             self.name.accept_text()
         awaits_confirmation = self._to_confirm is not None or self._is_excess_announced
         is_double_press = awaits_confirmation and self._double_enter_timer.isActive()
@@ -670,13 +687,19 @@ class PaymentForm(CardPanel):
                 checked_field.set_state("error", problem)
                 return False
 
-        if problem := get_field_error(self.paid_on, N_("Enter the date it was received.")):
-            self.show_error(ValidationError({"paid_on": UserError("{text}", text=problem)}))
+        if not self.validate_date():
             return False
         if entry.needs_excess_confirmed(self.cache) and not self._is_excess_announced:
             self._announce_excess(entry)
             return False
         return True
+
+    def validate_date(self) -> bool:
+        """Return whether the date of reception is valid, and show its problem if not."""
+        problem = get_field_error(self.paid_on, N_("Enter the date it was received."))
+        if problem:
+            self.show_error(ValidationError({"paid_on": UserError("{text}", text=problem)}))
+        return not problem
 
     def _iter_checks(self, entry: PaymentEntry) -> Iterator[FieldCheck]:
         """Check the fields in the order in which their problems are shown."""
@@ -693,7 +716,7 @@ class PaymentForm(CardPanel):
 
         yield from check_income_line(self.income, entry, split)
         if not self.later.isHidden():
-            yield from check_deposit_date(self.later, self._today())
+            yield from check_deposit_date(self.later, self._get_reception_date())
 
     def _announce_excess(self, entry: PaymentEntry) -> None:
         self.add_other_member()
@@ -788,7 +811,7 @@ class PaymentForm(CardPanel):
             part.day.set_value(None)
             part.hide()
         elif isinstance(part, OtherIncomeLine):
-            part.is_whole.setChecked(False)
+            part.is_whole = False
             part.description.clear()
             part.receipt.set_value("")
             part.hide()
@@ -835,7 +858,7 @@ class PaymentForm(CardPanel):
 
     def _on_enter(self, control: QObject, *, is_forced: bool) -> None:
         """Accept a suggestion, move to the next field to fill, or submit. ``is_forced`` skips the remaining fields."""
-        may_skip = is_forced or self.income.is_whole.isChecked()
+        may_skip = is_forced or self.income.is_whole
         if isinstance(control, PayerNameEdit) and control.choice is None and (control.text() or not may_skip):
             if not control.accept_suggestion():
                 control.update_suggestions()

@@ -34,7 +34,7 @@ def check_cheque_lines(lines: Sequence[ChequeLine]) -> Iterator[FieldCheck]:
         yield line.amount_field, get_field_error(line.amount, N_("Enter the amount."))
         yield line.number_field, get_cheque_number_error(line.number)
         if line.day.text().strip():
-            yield line.day_field, get_field_error(line.day, N_("Enter a future date."))
+            yield line.day_field, get_field_error(line.day, N_("Enter a date after the reception."))
 
 
 def check_other_members(
@@ -62,15 +62,18 @@ def check_income_line(line: OtherIncomeLine, entry: PaymentEntry, split: Payment
     if not line.isHidden() and entry.category_id is None and split.rest:
         yield line.field, _("Choose a category.")
     elif entry.category_id is not None and not split.rest:
-        yield line.field, _("Nothing is left over. Raise the amount, or tick “The whole amount”.")
+        if entry.ticked is None:
+            yield line.field, _("Nothing is left for this category. Raise the amount, or remove this line.")
+        else:
+            yield line.field, _("Nothing is left for this category. Raise the amount, or untick what is not paid.")
 
 
-def check_deposit_date(line: DeferredDepositLine, today: date) -> Iterator[FieldCheck]:
-    """Check that a held cheque has a date in the future."""
+def check_deposit_date(line: DeferredDepositLine, received_on: date) -> Iterator[FieldCheck]:
+    """Check that a held cheque has a date after its reception."""
     yield line.field, get_field_error(line.day, N_("Enter the agreed date, or remove this line."))
     kept_until = line.day.value()
-    if kept_until is not None and kept_until <= today:
-        yield line.field, _("Enter a future date.")
+    if kept_until is not None and kept_until <= received_on:
+        yield line.field, _("Enter a date after the reception.")
 
 
 def get_cheque_number_error(control: QLineEdit) -> str:

@@ -32,11 +32,11 @@ from secretariat.ui.widgets.value_edits import MoneyEdit, SelectOnFocusEdit
 class ChequeLine(QWidget):
     """Enter one of the cheques of a payment."""
 
-    def __init__(self, rank: int, currency: Currency, today: Callable[[], date]) -> None:
+    def __init__(self, rank: int, currency: Currency, received_on: Callable[[], date]) -> None:
         super().__init__()
         self.amount = MoneyEdit(currency=currency)
         self.number = SelectOnFocusEdit()
-        self.day = DateEdit(DateTense.COMING, today=today)
+        self.day = DateEdit(DateTense.COMING, today=received_on)
         self.day.setPlaceholderText(_("With the next slip"))
         self.is_day_proposed = False
         self.amount_field = FieldRow(_("Amount of cheque {rank}", rank=rank), self.amount)
@@ -53,10 +53,10 @@ class ChequeList(QWidget):
     line_added = Signal(object)
     remove_requested = Signal(int)
 
-    def __init__(self, cache: PayerCache, today: Callable[[], date]) -> None:
+    def __init__(self, cache: PayerCache, received_on: Callable[[], date]) -> None:
         super().__init__()
         self._cache = cache
-        self._today = today
+        self._received_on = received_on
         self.is_even = True
         self.lines: list[ChequeLine] = []
         self._column = column(spacing=6)
@@ -74,7 +74,7 @@ class ChequeList(QWidget):
         set_shown(self, bool(cheques))
 
     def add(self, cheque: Cheque) -> None:
-        line = ChequeLine(len(self.lines) + 1, get_currency(self._cache.currency), self._today)
+        line = ChequeLine(len(self.lines) + 1, get_currency(self._cache.currency), self._received_on)
         line.amount.set_value(cheque.amount or None)
         line.number.setText(cheque.number)
         line.day.set_value(cheque.deposit_from)
@@ -91,13 +91,18 @@ class ChequeList(QWidget):
 
     def add_next(self) -> None:
         """Add a cheque to be deposited a month after the last one."""
-        self.add(Cheque(ZERO, "", add_months(self.lines[-1].day.value() or self._today(), 1)))
+        self.add(Cheque(ZERO, "", add_months(self.lines[-1].day.value() or self._received_on(), 1)))
         self.lines[-1].is_day_proposed = True
+
+    def follow_reception_date(self) -> None:
+        """Count the proposed dates again from the reception, unless the first cheque has a date of its own."""
+        if self.lines and not self.lines[0].day.text():
+            self._move_later_dates(self.lines[0])
 
     def _move_later_dates(self, edited: ChequeLine) -> None:
         """Keep the cheques after an edited date a month apart, as far as one whose date the user chose."""
         edited.is_day_proposed = False
-        first_on = edited.day.value() or self._today()
+        first_on = edited.day.value() or self._received_on()
         for months, line in enumerate(self.lines[self.lines.index(edited) + 1 :], start=1):
             if not line.is_day_proposed:
                 break

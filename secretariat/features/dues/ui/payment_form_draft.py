@@ -27,7 +27,7 @@ def read_draft(form: PaymentForm) -> Draft:
         "cheques": [[line.amount.text(), line.number.text(), line.day.text()] for line in form.cheques.lines],
         "are_cheques_even": form.cheques.is_even,
         "has_income": not income.isHidden(),
-        "is_whole": income.is_whole.isChecked(),
+        "is_whole": income.is_whole,
         "category_id": income.category.value(),
         "event_id": income.event_choice.value(),
         "receipt": income.receipt.value(),
@@ -69,7 +69,7 @@ def _restore_lines(form: PaymentForm, draft: Draft) -> None:
     form.cheques.is_even = draft["are_cheques_even"]
 
     form.income.setVisible(draft["has_income"])
-    form.income.is_whole.setChecked(draft["is_whole"])
+    form.income.is_whole = draft["is_whole"]
     form.income.category.set_value(draft["category_id"])
     form.income.set_event(draft["event_id"])
     form.income.receipt.set_value(draft["receipt"])

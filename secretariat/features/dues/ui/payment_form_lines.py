@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from datetime import date
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, pgettext
@@ -71,9 +71,9 @@ class DeferredDepositLine(QWidget):
 
     closed = Signal()
 
-    def __init__(self, today: Callable[[], date]) -> None:
+    def __init__(self, received_on: Callable[[], date]) -> None:
         super().__init__()
-        self.day = DateEdit(DateTense.COMING, today=today)
+        self.day = DateEdit(DateTense.COMING, today=received_on)
         self.field = FieldRow(_("To be banked from"), self.day)
         self.field.setFixedWidth(280)
         self.remove = icon_button("x", _("Bank it with the others"), on=self.closed.emit)
@@ -90,7 +90,7 @@ class OtherIncomeLine(QWidget):
         self.category = CategoryComboBox()
         self.description = QLineEdit()
         self.receipt = FileButton(context, _("Attach a receipt"), "")
-        self.is_whole = QCheckBox(_("The whole amount (no dues paid)"))
+        self.is_whole = False  # the form was opened for an income, so no debt is paid
         self.field = FieldRow(_("Category"), self.category)
         self.field.setFixedWidth(340)
         self.remove = icon_button("x", _("Remove this line"), on=self.closed.emit)
@@ -112,7 +112,7 @@ class OtherIncomeLine(QWidget):
         links = row(self.new_category, self.split_link, None)
         self.options = wrap_layout(column(event_field, links, spacing=4))
 
-        self.setLayout(column(fields, self.is_whole, row(self.more, None), self.options, spacing=4))
+        self.setLayout(column(fields, row(self.more, None), self.options, spacing=4))
         self.more.hide()
         self.options.hide()
 

@@ -7,9 +7,8 @@ from decimal import Decimal
 from typing import Literal, NamedTuple
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_list, format_money, join_details
+from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.features.dues.rows.payment_entry import PayerAccount
-from secretariat.features.dues.rules.settlement import Charge
 from secretariat.features.dues.ui.payer_cache import (
     PayerCache,
     PayerChoice,
@@ -72,55 +71,13 @@ def _compute_left_to_pay(account: PayerAccount, parts: Mapping[int, Decimal]) ->
 
 
 def get_payer_hint(entry: PaymentEntry, cache: PayerCache) -> FieldHint:
-    """Return the hint naming what is paid or, for other income, a debt that it may really be the payment of."""
-    if entry.is_whole:
-        return _get_debt_warning(entry, cache)
-
+    """Return the hint naming what is paid, unless a list of debts already does."""
     parts = entry.split_own_amount(cache).parts
-    has_debt_list = entry.ticked is not None
-    has_held_cheque = entry.ticked is not None and any(due.held for due in entry.ticked.dues)
-    is_income_only = entry.category_id is not None and not parts
-    if is_income_only:
-        return _get_payer_name_hint(entry, cache)
-    if has_debt_list and not has_held_cheque:  # the list already names what is paid
-        return _get_payer_name_hint(entry, cache)
-    return get_member_hint(cache, entry.payer, parts)
-
-
-def _get_payer_name_hint(entry: PaymentEntry, cache: PayerCache) -> FieldHint:
-    """Name who pays for the member: the name entered, or else the guardian."""
-    name = entry.payer_name or cache.get_account(entry.payer).guardian
-    if not name:
+    is_income_only = entry.is_whole or (entry.category_id is not None and not parts)
+    is_listed = entry.ticked is not None and not any(due.held for due in entry.ticked.dues)
+    if is_income_only or is_listed:
         return _NO_HINT
-    return FieldHint(state="help", text=_("Payer: {name}", name=name))
-
-
-def _get_debt_warning(entry: PaymentEntry, cache: PayerCache) -> FieldHint:
-    """Warn of the first debt that an entry of other income may really be the payment of."""
-    if entry.payer:
-        accounts = [cache.get_account(entry.payer)]
-    else:
-        accounts = list((cache.accounts or {}).values())
-
-    for account in accounts:
-        for debt in account.dues:
-            if _may_be_payment_of(entry, debt):
-                amount = format_money(debt.balance, cache.currency)
-                name = join_details(format_account_debts(account, {debt.id}), account.name)
-                text = _("A payment of {amount} is expected: {name}", amount=amount, name=name)
-                if entry.payer:
-                    text = _("{debt}. If this is that payment, untick “The whole amount”.", debt=text)
-                return FieldHint(state="warning", text=text)
-    return _NO_HINT
-
-
-def _may_be_payment_of(entry: PaymentEntry, debt: Charge) -> bool:
-    """Match any existing debt of a named payer or, if none is named, a place or sale of the same amount."""
-    if not debt.is_stored:
-        return False
-    if entry.payer:
-        return True
-    return debt.balance == entry.amount and not debt.is_due
+    return get_member_hint(cache, entry.payer, parts)
 
 
 def get_income_hint(entry: PaymentEntry, cache: PayerCache) -> FieldHint:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import replace
 from decimal import Decimal
 from functools import partial
 from typing import TYPE_CHECKING
@@ -32,7 +31,7 @@ from secretariat.features.dues.routes import (
     SendRenewalLettersRoute,
 )
 from secretariat.features.dues.rows.dues import DueRow
-from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices
+from secretariat.features.dues.rows.payments import PaymentScope
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.ui.campaign_actions import CampaignController
@@ -50,7 +49,6 @@ from secretariat.features.dues.ui.season_columns import (
 from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol, ask_and_enrol_late
 from secretariat.features.dues.ui.shared.enrolment_dialog import open_enrolment_dialog
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
-from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.dues.ui.side_forms import (
     build_adjust_due_form,
@@ -158,7 +156,7 @@ class SeasonView(QWidget):
     def _connect_list(self) -> None:
         table = self.list.table
         table.current_changed.connect(self._follow_selection)
-        table.activated_row.connect(self._activate)
+        table.activated_row.connect(lambda _member: self.mark_selection_paid())
         table.edit_requested.connect(lambda _member: self.edit_record())
         table.remove_requested.connect(self._cancel_dues)
         table.menu_requested.connect(lambda position, members: self.build_row_menu(members).popup(position))
@@ -349,7 +347,7 @@ class SeasonView(QWidget):
                 self.live.call_when_loaded(lambda: self._select_member(party_id))
             case NewPaymentRoute(int(party_id)):
                 self.live.call_when_loaded(lambda: self._select_member(party_id))
-                open_payment_form(self, self._context, party_id=party_id)
+                open_payment_form(self, self._context, party_ids=[party_id])
             case NewCampaignRoute():
                 self.start_new_season()
             case CallMissingDuesRoute():
@@ -391,42 +389,11 @@ class SeasonView(QWidget):
         table = self.list.table
         return () if table.is_selection_unticked() else table.selected_rows()
 
-    def _activate(self, member: SeasonMemberRow) -> None:
-        if self._has_calls and len(self.list.table.selected_rows()) < 2:
-            self.enter_payment(member.id)
-        else:
-            self.mark_selection_paid()
-
     @needs(Permission.MONEY)
     def mark_selection_paid(self) -> None:
-        """Ask how and when the selected members paid for the season."""
+        """Open the payment form for the selected members."""
         if members := self._get_selection(_("Select the members who have paid first.")):
-            if all(member.was_settled and not (member.owed or member.owed_earlier) for member in members):
-                self._offer_reopening(members)
-                return
-
-            party_ids = [member.id for member in members]
-            ask_and_mark_paid(
-                self,
-                self._context,
-                party_ids,
-                self.season.year,
-                is_year_chosen=self._year is not None,
-                choices=self._get_payment_choices(),
-                on_saved=self.list.table.clear_ticks,
-            )
-
-    def _offer_reopening(self, members: Sequence[SeasonMemberRow]) -> None:
-        text = _("To record a payment or send a reminder, first mark the dues as still owed.")
-        if self._context.ask(self, _("Settled before the import"), text, verb=_("Mark as still owed"), is_final=False):
-            self._set_settled(members, is_settled=False)
-
-    def _get_payment_choices(self) -> FullPaymentChoices:
-        """Return what a payment is for at first: the season or, under their filter, the earlier debts alone."""
-        if self.list.chips.current() != EARLIER:
-            return SEASON_CHOICES
-        years = frozenset(year for year in self.season.labels if year < self.season.year)
-        return replace(SEASON_CHOICES, debt_years=years, with_season=False)
+            self.enter_payment(*(member.id for member in members))
 
     @needs(Permission.MONEY)
     def _remind(self, members: Sequence[SeasonMemberRow]) -> None:
@@ -516,16 +483,16 @@ class SeasonView(QWidget):
         open_new_season_dialog(self, self._context, earlier_year)
 
     @needs(Permission.MONEY)
-    def enter_payment(self, party_id: int) -> None:
-        """Open the payment form for a member and the season on screen."""
+    def enter_payment(self, *party_ids: int) -> None:
+        """Open the payment form for members and the season on screen or, under their filter, the earlier debts."""
         open_payment_form(
             self,
             self._context,
-            party_id=party_id,
+            party_ids=party_ids,
             year=self.season.year,
-            asks_date=self.is_ended_season_chosen,
-            choices=self._get_payment_choices(),
-            then=lambda _payment_id, _paid_on: self.list.table.clear_ticks(),
+            is_year_chosen=self._year is not None,
+            scope=PaymentScope.EARLIER_SEASONS if self.list.chips.current() == EARLIER else PaymentScope.SEASON,
+            on_saved=self.list.table.clear_ticks,
         )
 
     @needs(Permission.MONEY)
@@ -621,10 +588,10 @@ class SeasonView(QWidget):
         actions: list[DueMenuAction] = []
         if any(member.owed or member.owed_earlier or member.is_to_renew for member in members):
             actions.append((_("Has paid…"), self.mark_selection_paid))
+        elif len(members) == 1:
+            actions.append((_("Record a payment"), self.mark_selection_paid))
         if any(member.was_settled for member in members):
             actions.append((_("Mark as still owed"), partial(self._set_settled, members, is_settled=False)))
-        if len(members) == 1:
-            actions.append((_("Record a payment"), partial(self.enter_payment, members[0].id)))
         if any(member.can_be_reminded for member in members):
             actions.append((pgettext("dues", "Remind"), partial(self._remind, members)))
         return actions

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QMenu
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, document_language, ngettext, pgettext
 from secretariat.core.roles import Permission
-from secretariat.core.routes import NewPaymentRoute, Route, SavedListRoute
+from secretariat.core.routes import Route, SavedListRoute
 from secretariat.core.text_normalization import tidy_name_case
 from secretariat.features.dues.routes import SendDuesCertificatesRoute, SendRemindersRoute, SendRenewalLettersRoute
 from secretariat.features.dues.rules.settlement import DuesStatus
@@ -314,16 +314,12 @@ class MemberActions(QObject):
 
     @needs(Permission.MONEY)
     def mark_paid(self, rows: Sequence[MemberRow]) -> None:
-        """Ask for the method and the date, and record that each member paid what they owe."""
-        from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
+        """Open the payment form for the members and the season on screen."""
+        from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 
-        ask_and_mark_paid(
-            self.page,
-            self.page.context,
-            [row.id for row in rows],
-            year=self.page.year,
-            on_saved=self.page.view.clear_ticks,
-        )
+        page = self.page
+        if party_ids := [row.id for row in rows]:
+            open_payment_form(page, page.context, party_ids=party_ids, year=page.year, on_saved=page.view.clear_ticks)
 
     @needs(Permission.MONEY)
     def enrol(self, rows: Sequence[MemberRow]) -> None:
@@ -461,8 +457,8 @@ class MemberActions(QObject):
 
     @needs(Permission.MONEY)
     def record_payment(self) -> None:
-        """Go to the dues page to enter a payment for the current member."""
-        self._call_with_current_row(lambda row: self.page.context.go_to(NewPaymentRoute(row.id)))
+        """Open the payment form for the current member."""
+        self._call_with_current_row(lambda row: self.mark_paid([row]))
 
     @needs(Permission.COMMON)
     def import_file(self) -> None:

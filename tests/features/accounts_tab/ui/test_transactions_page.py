@@ -150,12 +150,13 @@ def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_needs_a_categ
     form.name.accept_text()
     form.update_hints()
 
-    # Her due is mentioned, but none of the money goes to it yet.
-    assert "40" in form.fields[form.name].message
+    # None of the money goes to her due yet.
     assert form.read_entry().split_own_amount(form.cache).parts == {}
 
-    # Once the due is chosen, the remaining 60 need a category.
-    form.income.is_whole.click()
+    # Without the line of the income, her due is paid first, and the remaining 60 can be given.
+    form.income.remove.click()
+    form.income_link.click()
+    form.income.category.set_value(None)
     assert form.income.field.message == "60,00\xa0€"
     form.submit()
     assert form.income.field.state == "error"

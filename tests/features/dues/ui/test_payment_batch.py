@@ -521,15 +521,12 @@ def test_the_rest_or_the_whole_of_a_cheque_is_a_gift(batch: PaymentBatchView, us
     enter(user, "", "Zoé Untel", "200")
     user.press("Alt+D")
 
-    # For a member who owes dues, giving the whole cheque must be confirmed.
+    # A cheque that only pays its member's dues leaves nothing to give.
     enter(user, "12", "bru")
     user.press("Alt+D")
     enter(user, "13")
     assert batch.row.income.field.state == "error"
-
-    batch.row.income.is_whole.click()
-    user.press("Ctrl+Return")
-    assert list_parts(batch) == [[("2027", 300), ("Don", 700)], [("Don", 200)], [("Don", 600)]]
+    assert list_parts(batch) == [[("2027", 300), ("Don", 700)], [("Don", 200)]]
 
 
 def test_collecting_a_sale_pays_that_sale_and_not_dues_of_the_same_amount(

@@ -1,4 +1,4 @@
-"""Test the season, the housemates and the earlier debts in « A payé » and in the payment form."""
+"""Test the season, the housemates and the earlier debts in the payment form."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -20,7 +20,6 @@ from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView
 from secretariat.features.dues.ui.payment_form import PaymentForm
-from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
 from secretariat.features.dues.ui.shared.payment_edit_dialog import PaymentEditDialog
 from secretariat.features.ledger.rows.book import TransactionFilter
@@ -32,6 +31,7 @@ from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.accounting_sample import pay
 from tests.helpers.services.other_debts import add_sale
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.money_received import find_debt_boxes, list_ticked_debts, toggle_debts
 
 pytestmark = pytest.mark.gate
 
@@ -59,10 +59,10 @@ class ClubWindow(RenewingClub):
         self.settle()
         return self.window.findChildren(PaymentDialog)[-1].form
 
-    def open_dialog(self, party_id: int) -> MarkPaidDialog:
-        ask_and_mark_paid(self.window, self.context, [party_id])
+    def record(self) -> None:
         self.settle()
-        return self.window.findChild(MarkPaidDialog)
+        self.window.findChildren(PaymentDialog)[-1].record.click()
+        self.settle()
 
 
 @pytest.fixture
@@ -72,59 +72,134 @@ def club(qtbot: QtBot, app_theme: Theme, app: Application) -> Iterator[ClubWindo
     club.context.runner.close()
 
 
-def get_title_amount(dialog: MarkPaidDialog) -> str:
-    """Return the amount to pay, which is the third word of the dialog's title."""
-    return dialog.title.text().split()[2]
+@pytest.mark.parametrize(("payer", "amount"), [("michel", 65), ("annie", 215)])
+def test_a_paid_up_member_is_proposed_the_next_season_without_those_who_share_her_rate(
+    club: ClubWindow, payer: str, amount: int
+) -> None:
+    party_id = getattr(club, payer)
+    (other_id,) = {club.michel, club.annie} - {party_id}
+    form = club.open_form(party_ids=[party_id])
+    assert (len(find_debt_boxes(form)), list_ticked_debts(form)) == (2, ["Inscription 2027-2028"])
+    assert form.amount.value() == amount
+
+    club.record()
+    assert (club.balances(party_id), club.balances(other_id)) == ({2026: 0, 2027: 0}, {2026: 0})
 
 
-def test_a_paid_up_household_is_proposed_the_next_season_and_a_housemate_can_be_unticked(club: ClubWindow) -> None:
-    dialog = club.open_dialog(club.michel)
-    assert dialog.season.current() == "2027"
-    assert get_title_amount(dialog) == "215,00"
+def test_a_household_rate_is_asked_once_and_follows_who_is_ticked(club: ClubWindow, app: Application) -> None:
+    form = club.open_form(party_ids=[club.michel])
+    for amount in (215, 65, 215):
+        toggle_debts(form, "Inscription 2027-2028 · Annie Duval")
+        club.settle()
+        assert form.amount.value() == amount
 
-    dialog.housemate_boxes[(club.annie,)].click()
+    club.record()
+    assert club.balances(club.michel) == club.balances(club.annie) == {2026: 0, 2027: 0}
+    assert app.dues.payments()[0].amount == 215
+
+
+def test_an_amount_that_a_tick_is_about_to_change_is_not_recorded(club: ClubWindow) -> None:
+    form = club.open_form(party_ids=[club.michel])
+    toggle_debts(form, "Inscription 2027-2028 · Annie Duval")
+    form.submit()
     club.settle()
-    assert get_title_amount(dialog) == "65,00"
+    assert (form.amount.value(), club.balances(club.michel)) == (215, {2026: 0})
+    form.window().reject()
 
-    dialog.save_button.click()
+
+@pytest.mark.parametrize(
+    ("payer", "line"),
+    [("michel", "Inscription 2027-2028 · Annie Duval"), ("annie", "Cotisation 2027-2028 · Michel Duval")],
+)
+def test_an_unpaid_household_due_that_a_relative_joins_is_asked_once(
+    club: ClubWindow, app: Application, payer: str, line: str
+) -> None:
+    app.dues.enrol([club.michel], 2027, with_household=False)
+    form = club.open_form(party_ids=[getattr(club, payer)])
+    toggle_debts(form, line)
+    club.record()
+
+    assert app.dues.payments()[0].amount == 215
+    assert club.balances(club.annie) == {2026: 0, 2027: 0}
+
+
+def test_the_places_of_the_whole_family_are_listed_and_only_the_chosen_debt_is_ticked(
+    club: ClubWindow, app: Application
+) -> None:
+    app.members.group_into_household([club.anne, club.paul])
+    add_sale(app, "Maillot", 15, party_id=club.anne)
+    outing_id = add_sale(app, "Sortie", 12, party_id=club.paul)
+    own = ["Cotisation 2026-2027", "Inscription 2027-2028", "Sortie"]
+    lines = [*own, "Inscription 2027-2028 · Anne Royer", "Maillot · Anne Royer"]
+
+    form = club.open_form(party_ids=[club.paul])
+    assert (list(find_debt_boxes(form)), list_ticked_debts(form)) == (lines, ["Cotisation 2026-2027"])
+    form.window().reject()
+
+    form = club.open_form(receivable_id=outing_id)
+    assert (list(find_debt_boxes(form)), list_ticked_debts(form)) == (lines, ["Sortie"])
+    toggle_debts(form, "Maillot · Anne Royer")
+    club.record()
+    assert (app.dues.payments()[0].amount, app.dues.other_debts()) == (12 + 15, ())
+
+
+def test_a_member_with_nothing_to_pay_is_renewed_without_a_payment(club: ClubWindow, app: Application) -> None:
+    payments = app.dues.payments()
+    club.open_form(party_ids=[club.emma], year=2027)
+    club.record()
+    assert app.dues.enrolment(club.emma, 2027)
+    assert app.dues.payments() == payments
+
+
+def test_several_members_pay_what_is_ticked_and_renew_no_relative(club: ClubWindow, app: Application) -> None:
+    form = club.open_form(party_ids=[club.paul, club.michel, club.emma], year=2027)
+    assert not any(control.isVisible() for control in (form.name, form.amount, form.number))
+    toggle_debts(form, "Cotisation 2026-2027 · Paul Fabre")
+    assert form.window().title.text().split() == ["Paiement", "de", "145,00", "€"]
+    assert_accessible(form.window())
+
+    club.record()
+    assert sorted(payment.amount for payment in app.dues.payments()[:2]) == [65, 80]
+    assert [bool(app.dues.enrolment(id_, 2027)) for id_ in (club.michel, club.emma, club.annie)] == [True, True, False]
+
+
+def test_among_several_members_one_who_has_paid_this_season_is_not_renewed_early(club: ClubWindow) -> None:
+    form = club.open_form(party_ids=[club.paul, club.anne])
+    assert list_ticked_debts(form) == ["Cotisation 2026-2027 · Paul Fabre"]
+    form.window().reject()
+
+
+def test_each_probable_duplicate_among_several_members_is_asked_about(club: ClubWindow, app: Application) -> None:
+    for party_id in (club.anne, club.paul):
+        sale_id = add_sale(app, "Maillot", 40, party_id=party_id)
+        pay(app, party_id, 40, method=PaymentMethod.CHEQUE, allocation={sale_id: Decimal(40)})
+    club.context.ask = Mock(return_value=True)
+
+    club.open_form(party_ids=[club.anne, club.paul], year=2027)
+    club.record()
     club.settle()
-    assert (club.balances(club.michel), club.balances(club.annie)) == ({2026: 0, 2027: 0}, {2026: 0})
-
-
-def test_an_earlier_debt_is_paid_only_once_ticked(club: ClubWindow) -> None:
-    dialog = club.open_dialog(club.paul)
-    assert dialog.season.current() == "2026"
-
-    dialog.season.choose("2027")
-    club.settle()
-    assert get_title_amount(dialog) == "40,00"
-
-    dialog.debt_boxes[2026].click()
-    club.settle()
-    dialog.save_button.click()
-    club.settle()
-    assert club.balances(club.paul) == {2026: 0, 2027: 0}
-
-
-def test_the_full_form_keeps_the_total_of_a_renewal_and_a_ticked_debt(club: ClubWindow) -> None:
-    dialog = club.open_dialog(club.paul)
-    dialog.season.choose("2027")
-    club.settle()
-    dialog.debt_boxes[2026].click()
     club.settle()
 
-    dialog.full_form_link.click()
-    club.settle()
-    club.window.findChild(PaymentDialog).form.submit()
-    club.settle()
+    assert club.context.ask.call_count == 2
+    assert club.balances(club.anne)[2027] == club.balances(club.paul)[2027] == 0
 
-    assert club.balances(club.paul) == {2026: 0, 2027: 0}
+
+def test_a_members_whole_payment_is_a_gift_once_her_dues_are_unticked(club: ClubWindow, app: Application) -> None:
+    form = club.open_form(party_ids=[club.paul])
+    QTest.keyClicks(form.amount, "30")
+    form.income_link.click()
+    form.submit()
+    assert "décochez" in form.income.field.message
+
+    toggle_debts(form, "Cotisation 2026-2027")
+    club.record()
+    assert (app.dues.payments()[0].gift, club.balances(club.paul)) == (30, {2026: 40})
 
 
 def test_the_form_pays_the_season_on_screen_and_its_amount_follows_the_ticks(
     club: ClubWindow, app: Application
 ) -> None:
-    form = club.open_form(party_id=club.paul, year=2027)
+    form = club.open_form(party_ids=[club.paul], year=2027)
     debt = next(box for box in form.findChildren(QCheckBox) if "2026-2027" in box.accessibleName())
     debt.click()
     assert form.amount.value() == 40 + 40
@@ -143,7 +218,7 @@ def test_the_form_deducts_a_credit_from_only_one_of_two_seasons_to_renew(
     club.go_to(date(2028, 6, 21))
     app.dues.enrol([club.paul], 2028)
 
-    form = club.open_form(party_id=club.anne)
+    form = club.open_form(party_ids=[club.anne])
     next(box for box in form.findChildren(QCheckBox) if "2028-2029" in box.accessibleName()).click()
     assert form.amount.value() == 2 * 40 - 10
 
@@ -154,7 +229,9 @@ def test_the_form_deducts_a_credit_from_only_one_of_two_seasons_to_renew(
 
 
 def test_three_cheques_renew_a_household_and_are_undone_together(club: ClubWindow, app: Application) -> None:
-    form = club.open_form(party_id=club.michel, year=2027)
+    form = club.open_form(party_ids=[club.michel], year=2027)
+    toggle_debts(form, "Inscription 2027-2028 · Annie Duval")
+    club.settle()
     form.cheques_link.click()
     form.cheques_link.click()
     club.settle()
@@ -174,7 +251,7 @@ def test_three_cheques_renew_a_household_and_are_undone_together(club: ClubWindo
 
 
 def test_later_cheques_follow_the_first_date_unless_theirs_was_typed(club: ClubWindow, qtbot: QtBot) -> None:
-    form = club.open_form(party_id=club.paul)
+    form = club.open_form(party_ids=[club.paul])
     for _cheque in range(3):
         form.cheques_link.click()
     days = [line.day for line in form.cheques.lines]
@@ -188,7 +265,7 @@ def test_later_cheques_follow_the_first_date_unless_theirs_was_typed(club: ClubW
 
 
 def test_the_form_refuses_cheques_with_the_same_number_then_with_a_wrong_total(club: ClubWindow, qtbot: QtBot) -> None:
-    form = club.open_form(party_id=club.paul)
+    form = club.open_form(party_ids=[club.paul])
     form.cheques_link.click()
     for line in form.cheques.lines:
         qtbot.keyClicks(line.number, "12")
@@ -228,7 +305,7 @@ def test_an_expense_refund_without_a_payer_keeps_its_receipt_and_needs_confirmat
 
 
 def test_a_gift_or_a_sale_leaves_the_dues_of_its_payer_unpaid(club: ClubWindow, app: Application) -> None:
-    form = club.open_form(party_id=club.paul, category=CategoryKey.GIFTS)
+    form = club.open_form(party_ids=[club.paul], category=CategoryKey.GIFTS)
     form.amount.set_value(Decimal(30))
     form.submit()
     club.settle()
@@ -250,23 +327,19 @@ def test_the_form_pays_the_season_of_a_past_date_even_if_submitted_at_once(
     club: ClubWindow, shown_year: int | None
 ) -> None:
     club.go_to(date(2028, 10, 10))
-    form = club.open_form(party_id=club.anne, year=shown_year)
+    form = club.open_form(party_ids=[club.anne], year=shown_year)
     type_march_2028(form.paid_on)
     form.submit()
     club.settle()
     assert club.balances(club.anne) == {2026: 0, 2027: 0}
 
 
-def test_the_mark_paid_dialog_pays_the_season_of_a_past_date(club: ClubWindow) -> None:
+def test_several_members_pay_the_season_of_a_past_date(club: ClubWindow) -> None:
     club.go_to(date(2028, 10, 10))
-    dialog = club.open_dialog(club.anne)
-    type_march_2028(dialog.paid_on)
-    club.settle()
-    assert "2027-2028" in dialog.summary.text()
-
-    dialog.save_button.click()
-    club.settle()
-    assert club.balances(club.anne) == {2026: 0, 2027: 0}
+    form = club.open_form(party_ids=[club.anne, club.michel])
+    type_march_2028(form.paid_on)
+    club.record()
+    assert club.balances(club.anne) == club.balances(club.michel) == {2026: 0, 2027: 0}
 
 
 def test_batch_entry_pays_the_season_of_a_past_date(club: ClubWindow, qtbot: QtBot) -> None:
@@ -303,7 +376,7 @@ def test_the_name_on_the_cheque_stays_the_payers_when_a_relative_is_chosen(
 def test_a_large_overpayment_fits_the_form_and_is_kept_once_confirmed(
     club: ClubWindow, app: Application, qtbot: QtBot
 ) -> None:
-    form = club.open_form(party_id=club.paul)
+    form = club.open_form(party_ids=[club.paul])
     dialog = club.window.findChild(PaymentDialog)
     QTest.keyClicks(form.amount, "270")
     dialog.record.click()
@@ -345,14 +418,12 @@ def test_a_deposited_cheque_is_edited_from_its_panel_after_a_preview(
     assert club.balances(club.paul) == {2026: 40 - 25}
 
 
-@pytest.mark.parametrize("is_full_form", [False, True])
-def test_a_ticked_child_stays_when_the_date_changes_the_season(
-    club: ClubWindow, app: Application, is_full_form: bool
-) -> None:
+def test_a_ticked_child_stays_when_the_date_changes_the_season(club: ClubWindow, app: Application) -> None:
     child = add_person(app, "Léo Royer", season_year=2027, housemate_id=club.anne)
     app.dues.enrol([club.anne], 2027)
     club.go_to(date(2028, 10, 10))
-    form = club.open_form(party_id=club.anne) if is_full_form else club.open_dialog(club.anne)
+    form = club.open_form(party_ids=[club.anne])
+    toggle_debts(form, "Inscription 2028-2029 · Léo Royer")
 
     type_march_2028(form.paid_on)
     club.settle()
@@ -375,9 +446,7 @@ def show_season(club: ClubWindow, year: int) -> DuesPage:
     return page
 
 
-def assert_pauls_payment_needs_a_full_date(
-    club: ClubWindow, app: Application, form: MarkPaidDialog | PaymentForm
-) -> None:
+def assert_pauls_payment_needs_a_full_date(club: ClubWindow, app: Application, form: PaymentForm) -> None:
     """Check that the form records nothing with an empty or partial date, and pays Paul's due with a full one."""
     for incomplete in ("", "15/10"):
         QTest.keyClicks(form.paid_on, incomplete)
@@ -395,26 +464,8 @@ def assert_pauls_payment_needs_a_full_date(
     assert [row.paid_on for row in app.dues.payments() if row.party_id == club.paul] == [date(2026, 10, 15)]
 
 
-def test_the_mark_paid_dialog_needs_a_date_for_a_chosen_ended_season(club: ClubWindow, app: Application) -> None:
-    show_season(club, 2026).season.mark_selection_paid()
-    club.settle()
-
-    assert_pauls_payment_needs_a_full_date(club, app, club.window.findChild(MarkPaidDialog))
-
-
-def test_the_form_linked_from_the_mark_paid_dialog_needs_a_date_for_a_chosen_ended_season(
-    club: ClubWindow, app: Application
-) -> None:
-    show_season(club, 2026).season.mark_selection_paid()
-    club.settle()
-    club.window.findChild(MarkPaidDialog).full_form_link.click()
-    club.settle()
-
-    assert_pauls_payment_needs_a_full_date(club, app, club.window.findChild(PaymentForm))
-
-
 def test_the_payment_form_needs_a_date_for_a_chosen_ended_season(club: ClubWindow, app: Application) -> None:
-    show_season(club, 2026).season.enter_payment(club.paul)
+    show_season(club, 2026).season.mark_selection_paid()
     club.settle()
 
     assert_pauls_payment_needs_a_full_date(club, app, club.window.findChild(PaymentForm))
@@ -462,39 +513,76 @@ def test_the_season_field_follows_a_corrected_date(club: ClubWindow, app: Applic
     assert club.balances(club.paul)[2026] == 40 - 30
 
 
-def open_dialog_with_an_owing_housemate(club: ClubWindow) -> MarkPaidDialog:
-    """Open « A payé » for Anne, who is to renew. Paul lives with her, is enrolled and owes 40."""
-    app = club.context.opened
+def test_an_enrolled_housemate_who_owes_is_paid_for_once_ticked(club: ClubWindow, app: Application) -> None:
     app.members.group_into_household([club.anne, club.paul])
     app.dues.enrol([club.paul], 2027, with_household=False)
-    return club.open_dialog(club.anne)
+    form = club.open_form(party_ids=[club.anne])
+    assert form.amount.value() == 40
 
-
-def test_an_enrolled_housemate_who_owes_is_offered_unticked(club: ClubWindow) -> None:
-    dialog = open_dialog_with_an_owing_housemate(club)
-
-    assert [box.isChecked() for box in dialog.findChildren(QCheckBox) if "Paul" in box.text()] == [False]
-    assert get_title_amount(dialog) == "40,00"
-    dialog.reject()
-
-
-def test_one_cheque_also_pays_for_a_ticked_housemate_who_is_enrolled(club: ClubWindow) -> None:
-    dialog = open_dialog_with_an_owing_housemate(club)
-
-    dialog.owing_boxes[(club.paul,)].click()
-    club.settle()
-    dialog.save_button.click()
-    club.settle()
-
-    assert club.context.opened.dues.payments()[0].amount == 80
+    toggle_debts(form, "Cotisation 2027-2028 · Paul Fabre")
+    club.record()
+    assert app.dues.payments()[0].amount == 80
     assert club.balances(club.paul) == {2026: 40, 2027: 0}
 
 
-def test_an_enrolled_housemate_can_be_unticked_again(club: ClubWindow) -> None:
-    dialog = open_dialog_with_an_owing_housemate(club)
+@pytest.mark.parametrize("is_date_first", [True, False])
+def test_the_dates_of_cheques_typed_late_count_from_their_reception(
+    club: ClubWindow, app: Application, is_date_first: bool
+) -> None:
+    club.go_to(date(2028, 1, 20))
+    form = club.open_form(party_ids=[club.anne])
+    if is_date_first:
+        form.paid_on.set_value(date(2027, 9, 15))
+    form.cheques_link.click()
+    form.cheques_link.click()
+    if not is_date_first:
+        form.paid_on.selectAll()
+        QTest.keyClicks(form.paid_on, "15/09/2027")
+    club.record()
 
-    for amount in ("80,00", "40,00", "80,00"):
-        dialog.owing_boxes[(club.paul,)].click()
-        club.settle()
-        assert get_title_amount(dialog) == amount
-    dialog.reject()
+    cheques = reversed(app.dues.payments()[:3])
+    assert [cheque.kept_until for cheque in cheques] == [None, date(2027, 10, 15), date(2027, 11, 15)]
+
+
+def test_a_cheque_typed_late_is_held_until_a_date_that_has_passed_since(club: ClubWindow, app: Application) -> None:
+    club.go_to(date(2028, 1, 20))
+    form = club.open_form(party_ids=[club.anne])
+    form.paid_on.set_value(date(2027, 9, 15))
+    form.defer_link.click()
+    QTest.keyClicks(form.later.day, "15/10")
+    club.record()
+    assert app.dues.payments()[0].kept_until == date(2027, 10, 15)
+
+
+def test_the_error_of_a_long_form_is_wholly_in_view(club: ClubWindow, app: Application, qtbot: QtBot) -> None:
+    for name in ("Léo", "Zoé", "Max"):
+        add_person(app, f"{name} Fabre", housemate_id=club.paul)
+    form = club.open_form(party_ids=[club.paul])
+    for _cheque in range(3):
+        form.cheques_link.click()
+    for line in form.cheques.lines:
+        qtbot.keyClicks(line.number, "12")
+
+    club.record()
+    club.settle()
+    assert form.strip.text.text() == "Deux chèques portent le même numéro."
+    assert form.strip.visibleRegion().boundingRect() == form.strip.rect()
+    form.window().reject()
+
+
+def test_a_cheque_that_is_already_deposited_needs_the_date_of_its_deposit(club: ClubWindow, app: Application) -> None:
+    pay(app, club.paul, 40, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 6, 23))
+    page = show_season(club, 2027)
+    page.go_to(NewDepositSlipRoute())
+    club.settle()
+    menu = page.batch.build_line_menu(page.batch.lines()[0])
+    next(action for action in menu.actions() if "déjà remis" in action.text()).trigger()
+
+    dialog = club.window.findChild(DepositSlipDialog)
+    QTest.keyClicks(dialog.deposited_on, "25/06/2027")
+    dialog.submit()
+    club.settle()
+
+    assert app.dues.deposit_slips() == ()
+    assert not app.dues.undeposited_cheques().ids
+    assert max(row.booked_on for row in app.ledger.transactions(TransactionFilter())) == date(2027, 6, 25)

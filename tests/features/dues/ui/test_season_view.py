@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QApplication, QCheckBox, QLabel, QPushButton
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
@@ -38,7 +38,6 @@ from secretariat.features.dues.ui.new_season_dialog import NewSeasonDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.season_columns import EARLIER, TO_RENEW
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog
-from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
@@ -57,6 +56,7 @@ from tests.helpers.setup_cache import cached_setup
 from tests.helpers.ui.dues_page import app  # noqa: F401
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.menus import list_entries
+from tests.helpers.ui.money_received import list_ticked_debts, toggle_debts
 
 pytestmark = pytest.mark.gate
 
@@ -160,10 +160,10 @@ def test_marking_everybody_as_paid_records_each_rate_and_a_household_once(club: 
     club.view.list.table.selectAll()
     club.view.paid_button.click()
     club.settle()
-    dialog = club.page.findChild(MarkPaidDialog)
+    dialog = club.page.findChild(PaymentDialog)
     assert dialog.title.text().split() == ["Paiement", "de", "130,00", "€"]
 
-    dialog.save_button.click()
+    dialog.record.click()
     club.settle()
     assert club.statuses() == dict.fromkeys(RATES, "Payé") | {"Emma": "Gratuit"}
     assert sorted(payment.amount for payment in club.app.dues.payments()) == [25, 40, 65]
@@ -247,7 +247,7 @@ def test_the_new_season_is_offered_from_june_and_leads_to_its_list(club: Club) -
 def test_a_june_payment_goes_to_the_season_on_screen_and_is_an_advance_in_the_current_one(club: Club) -> None:
     club.open_next_season()
     club.choose_action("Alice", "A payé…")
-    club.click(club.page.findChild(MarkPaidDialog).save_button)
+    club.click(club.page.findChild(PaymentDialog).record)
     assert club.statuses()["Alice"] == "Payé"
     assert club.view.season.totals.received == 40
     running = club.app.dues.season_totals()
@@ -404,9 +404,8 @@ def test_the_new_season_dialog_also_opens_from_the_rates_page(club: Club) -> Non
     club.page.findChild(NewSeasonDialog).reject()
 
 
-def open_form_from_dialog(club: Club) -> PaymentDialog:
-    club.settle()
-    club.click(club.page.findChild(MarkPaidDialog).full_form_link)
+def open_has_paid(club: Club, name: str) -> PaymentDialog:
+    club.choose_action(name, "A payé…")
     return club.page.findChild(PaymentDialog)
 
 
@@ -415,27 +414,16 @@ def test_the_list_of_earlier_debts_collects_the_debt_in_the_dialog_without_enrol
     club.view.list.select_filter(EARLIER)
 
     club.choose_action("Alice", "A payé…")
-    club.click(club.page.findChild(MarkPaidDialog).save_button)
-    assert [(due.year, due.balance) for due in club.app.dues.member_dues(club.ids["Alice"])] == [(2026, 0)]
-
-
-def test_the_list_of_earlier_debts_collects_the_debt_in_the_full_form_without_enrolling(club: Club) -> None:
-    club.move_to(date(2027, 9, 20))
-    club.view.list.select_filter(EARLIER)
-
-    club.choose_action("Alice", "A payé…")
-    club.click(open_form_from_dialog(club).record)
+    club.click(club.page.findChild(PaymentDialog).record)
     assert [(due.year, due.balance) for due in club.app.dues.member_dues(club.ids["Alice"])] == [(2026, 0)]
 
 
 def test_the_season_can_be_unticked_to_pay_only_an_earlier_debt(club: Club) -> None:
     club.move_to(date(2027, 9, 20))
-    club.choose_action("Alice", "A payé…")
+    dialog = open_has_paid(club, "Alice")
 
-    dialog = club.page.findChild(MarkPaidDialog)
-    dialog.season_box.click()
-    dialog.debt_boxes[2026].click()
-    club.click(open_form_from_dialog(club).record)
+    toggle_debts(dialog.form, "Inscription 2027-2028", "Cotisation 2026-2027")
+    club.click(dialog.record)
     assert [(due.year, due.balance) for due in club.app.dues.member_dues(club.ids["Alice"])] == [(2026, 0)]
 
 
@@ -444,8 +432,8 @@ def test_one_cheque_in_the_form_renews_the_family_in_one_undo_step_whose_notice_
 ) -> None:
     club.app.members.group_into_household([club.ids[name] for name in ("Alice", "Bruno", "Emma")])
     club.open_next_season()
-    club.choose_action("Alice", "A payé…")
-    payment = open_form_from_dialog(club)
+    payment = open_has_paid(club, "Alice")
+    toggle_debts(payment.form, "Inscription 2027-2028 · Bruno Martin", "Inscription 2027-2028 · Emma Martin")
     assert payment.form.amount.value() == 40 + 25
 
     changes: list[Changes] = []
@@ -458,15 +446,12 @@ def test_one_cheque_in_the_form_renews_the_family_in_one_undo_step_whose_notice_
     assert club.app.dues.season_totals(2027).expected.count == 5
 
 
-@pytest.mark.parametrize(
-    ("payer", "housemate"), [("Alice", "Bruno"), ("Denis", "Claire")], ids=["own rates", "household rate"]
-)
-def test_a_housemate_unticked_in_the_dialog_stays_so_in_the_form(club: Club, payer: str, housemate: str) -> None:
+@pytest.mark.parametrize("payer", ["Alice", "Denis"], ids=["own rates", "household rate"])
+def test_has_paid_renews_only_the_selected_member_of_a_household(club: Club, payer: str) -> None:
     club.app.members.group_into_household([club.ids["Alice"], club.ids["Bruno"]])
     club.open_next_season()
     club.choose_action(payer, "A payé…")
-    club.page.findChild(MarkPaidDialog).housemate_boxes[(club.ids[housemate],)].click()
-    club.click(open_form_from_dialog(club).record)
+    club.click(club.page.findChild(PaymentDialog).record)
     assert club.statuses() == dict.fromkeys(RATES, "À renouveler") | {payer: "Payé"}
 
 
@@ -527,14 +512,11 @@ def test_one_cheque_pays_the_earlier_debts_of_a_family_without_enrolling(club: C
     club.move_to(date(2027, 9, 20))
     club.view.list.select_filter(EARLIER)
 
-    club.choose_action("Alice", "A payé…")
-    payment = open_form_from_dialog(club)
-    boxes = {box.accessibleName().partition(" ")[2]: box for box in payment.form.debts.findChildren(QCheckBox)}
+    payment = open_has_paid(club, "Alice")
     assert payment.form.amount.value() == 40
-    assert not boxes["2027-2028 · Bruno Martin"].isChecked()
+    assert list_ticked_debts(payment.form) == ["Cotisation 2026-2027"]
 
-    boxes["2026-2027 · Bruno Martin"].click()
-    boxes["2026-2027 · Claire Martin"].click()
+    toggle_debts(payment.form, "Cotisation 2026-2027 · Bruno Martin", "Cotisation 2026-2027 · Claire Martin")
     assert payment.form.amount.value() == 130
 
     payment.form.number.setText("1234567")
@@ -548,7 +530,7 @@ def test_one_cheque_takes_three_clicks(club: Club) -> None:
         table.viewport(), Qt.MouseButton.LeftButton, pos=table.visualRect(table.model().index(0, 1)).center()
     )
     club.click(club.view.paid_button)
-    club.click(club.page.findChild(MarkPaidDialog).save_button)
+    club.click(club.page.findChild(PaymentDialog).record)
     (payment,) = club.app.dues.payments()
     assert (payment.name, payment.amount, payment.method) == ("Alice Martin", 40, PaymentMethod.CHEQUE)
 
@@ -567,7 +549,7 @@ def test_children_may_share_a_cheque_which_the_slip_lists_under_their_guardian(
     club.view.list.search.setText("chevalier")
     club.view.list.table.selectAll()
     club.click(club.view.paid_button)
-    club.click(club.page.findChild(MarkPaidDialog).save_button)
+    club.click(club.page.findChild(PaymentDialog).record)
 
     assert flat(club.context.choose.call_args.args[1].title) == "Un seul chèque ?"
     assert club.statuses() == {"Hugo": "Payé", "Léa": "Payé"}
@@ -625,16 +607,7 @@ def test_ticks_are_cleared_once_members_are_marked_as_paid(club: Club, names: tu
     tick(club, *names)
 
     club.click(club.view.paid_button)
-    club.click(club.page.findChild(MarkPaidDialog).save_button)
-    assert_ticks_were_cleared(club)
-
-
-def test_ticks_are_cleared_after_a_payment_in_the_full_form(club: Club) -> None:
-    club.open_next_season()
-    tick(club, "Alice")
-
-    club.click(club.view.paid_button)
-    club.click(open_form_from_dialog(club).record)
+    club.click(club.page.findChild(PaymentDialog).record)
     assert_ticks_were_cleared(club)
 
 
@@ -706,11 +679,11 @@ def test_marking_as_paid_asks_whether_an_income_is_the_same_money(club: Club, is
     club.context.ask = Mock(return_value=is_another)
 
     club.choose_action("Alice", "A payé…")
-    dialog = club.page.findChild(MarkPaidDialog)
-    club.click(dialog.save_button)
+    dialog = club.page.findChild(PaymentDialog)
+    club.click(dialog.record)
     club.settle()
     if not is_another:
         dialog.reject()
 
-    assert "Une recette de 40" in club.context.ask.call_args.args[2]
+    assert "est déjà enregistré le 01/06/2027 pour Alice Martin" in club.context.ask.call_args.args[2]
     assert club.statuses()["Alice"] == ("Payé" if is_another else "Pas payé")

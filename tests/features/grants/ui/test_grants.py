@@ -10,8 +10,6 @@ from PySide6.QtWidgets import QApplication
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.dues.ui.payment_hints import get_payer_hint
-from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.grants.ui.files_dialog import GrantFilesDialog
 from secretariat.features.ledger.rules.kinds import AccountingBasis
 from secretariat.startup.ui.main_window import MainWindow
@@ -19,7 +17,7 @@ from secretariat.ui.kit.list_page import ListPage
 from tests.helpers.services.grants import granted
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.grants import show_grants
-from tests.helpers.ui.money_received import fill_payment, save_payment
+from tests.helpers.ui.money_received import save_payment
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import open_on_blank_page, settle
 
@@ -90,22 +88,6 @@ def test_a_payment_is_proposed_for_the_first_year_and_may_pay_the_next(demo_wind
         choose_action(demo_window, page.grants, "Saisir un versement")
         save_payment(demo_window, amount)
         assert page.grants.list.table.current_row().received == received
-
-
-def test_income_from_a_funder_says_how_to_pay_its_grant(demo_window: MainWindow, user: SimulatedUser) -> None:
-    app = demo_window.context.opened
-    page = show_grants(demo_window, granted(app, 6000, funder="Ademe"))
-    open_payment_form(page, demo_window.context, is_income=True)
-    form = fill_payment(demo_window)
-    user.type("Ademe", into=form.name)
-    assert form.name.accept_suggestion()
-    fill_payment(demo_window, "6000")
-    assert "décochez" in get_payer_hint(form.read_entry(), form.cache).text
-
-    form.income.is_whole.click()
-    save_payment(demo_window, "6000")
-
-    assert page.grants.list.table.current_row().received == 6000
 
 
 def test_a_file_is_added_to_a_grant(demo_window: MainWindow, user: SimulatedUser, tmp_path: Path) -> None:

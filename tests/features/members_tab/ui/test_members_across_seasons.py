@@ -19,6 +19,7 @@ from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import UiContext
 from secretariat.ui.theme import Theme
 from tests.helpers.club import create_club
+from tests.helpers.ui.money_received import list_ticked_debts
 from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
 
 
@@ -181,3 +182,16 @@ def test_the_footer_keeps_earlier_debts_and_expected_renewals_out_of_what_is_owe
     club.page.footer_controller.update_counts()
     footer = " ".join(club.page.footer.left.text().split())
     assert footer == "4 adhérents · 25,00 € dus · 40,00 € d’anciens impayés · 65,00 € à renouveler"
+
+
+def test_the_payment_form_of_an_ended_season_pays_that_season_and_proposes_no_date(club: Club) -> None:
+    club.open_in_september(2027)
+    club.page.show_season(2026)
+    club.wait()
+    club.page.view.select_id(club.ids["Zoé"])
+    club.page.actions_.record_payment()
+    club.wait()
+
+    dialog = QApplication.activeModalWidget()
+    assert (dialog.form.paid_on.value(), list_ticked_debts(dialog.form)) == (None, ["Cotisation 2026-2027"])
+    dialog.reject()

@@ -1,4 +1,4 @@
-"""Open the payment form for one payment: dues, a place, an invoice, a grant, a gift or other income."""
+"""Open the payment form for money received: dues, a place, an invoice, a grant, a gift or other income."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from functools import partial
+from typing import cast
 
 from PySide6.QtCore import QEvent, QObject, QSize
 from PySide6.QtGui import QKeyEvent, QKeySequence
@@ -15,13 +16,12 @@ from PySide6.QtWidgets import QWidget
 from secretariat.application import Application
 from secretariat.core.draft_storage import Draft
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
-from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import join_details
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices
 from secretariat.features.dues.rows.payment_entry import PaymentDestinations
-from secretariat.features.dues.rows.payments import PaymentDraft
+from secretariat.features.dues.rows.payments import PaymentChoices, PaymentDraft, PaymentScope
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.service.payment_checks import build_balance_changed_error
 from secretariat.features.dues.ui.payer_cache import PayerChoice
@@ -29,7 +29,7 @@ from secretariat.features.dues.ui.payment_entry import PaymentEntry
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.payment_form_draft import read_draft, restore_draft
 from secretariat.features.dues.ui.payment_form_lines import ALIGN_TOP
-from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -59,9 +59,9 @@ def open_payment_form(
     parent: QWidget,
     context: UiContext,
     *,
-    party_id: int | None = None,
+    party_ids: Sequence[int] = (),
     year: int | None = None,
-    choices: FullPaymentChoices = SEASON_CHOICES,
+    scope: PaymentScope = PaymentScope.SEASON,
     receivable_id: int | None = None,
     amount: Decimal | None = None,
     category: CategoryKey | int | None = None,
@@ -70,32 +70,37 @@ def open_payment_form(
     method: PaymentMethod | None = None,
     account_id: int | None = None,
     paid_on: date | None = None,
-    asks_date: bool = False,
+    is_year_chosen: bool = True,
+    on_saved: Callable[[], object] | None = None,
     then: Callable[[int, date], object] | None = None,
     options: IncomeOptions | None = None,
 ) -> None:
     """Load what a payment is for, then open a ``PaymentDialog`` or say that there is nothing to pay.
 
     Args:
-        year: Starting year of the season on screen; ``choices`` say what else is ticked at first.
+        party_ids: Who paid. Several are asked one method and one date, and pay in full what is ticked.
+        year: Starting year of the season on screen; ``scope`` says which of their debts are ticked at first.
         receivable_id: Due, place, sale or grant to pay, with the rest of its invoice; it gives the payer.
         amount: Amount to propose instead of all that is owed.
         category: Category that takes the whole amount, such as that of gifts.
         is_income: Pay no debt, and let the user choose the category.
         event_id: Event for which other income counts, among those of ``options``.
-        asks_date: Without ``paid_on``, leave the date empty instead of proposing today.
+        is_year_chosen: Whether the user chose ``year``. If it has ended, she must then enter the date.
         then: Receives the id of the payment, or of the first cheque, and its date.
     """
     dues = context.opened.dues
     debt_ids = () if receivable_id is None else (receivable_id,)
     usual_method = PaymentMethod.TRANSFER if context.member_kind.has_organisations else PaymentMethod.CHEQUE
 
-    def load(_progress: object) -> tuple[PaymentDestinations, PaymentDraft | None]:
-        draft = _load_debts(context.opened, party_id, debt_ids, year, choices)
-        return dues.payment_destinations(), draft
+    choices = PaymentChoices(scope=scope, with_family=True)
+    several_ids = tuple(party_ids) if len(party_ids) > 1 else ()
 
-    def show(loaded: tuple[PaymentDestinations, PaymentDraft | None]) -> None:
-        destinations, draft = loaded
+    def load(_progress: object) -> tuple[PaymentDestinations, PaymentDraft | None, int]:
+        draft = _load_debts(context.opened, party_ids, debt_ids, year, choices)
+        return dues.payment_destinations(), draft, context.opened.association.period().year
+
+    def show(loaded: tuple[PaymentDestinations, PaymentDraft | None, int]) -> None:
+        destinations, draft, running_year = loaded
         payer = None
         if draft is not None:
             text = join_details(draft.name, draft.number)
@@ -112,8 +117,10 @@ def open_payment_form(
             account_id=account_id,
         )
 
-        dialog = PaymentDialog(parent, context, year, choices, then)
-        dialog.form.reset_date(asks_date=asks_date)
+        dialog = PaymentDialog(parent, context, several_ids, year, choices, then)
+        dialog.form.reset_date(asks_date=is_year_chosen and year is not None and year < running_year)
+        if on_saved is not None:
+            dialog.accepted.connect(on_saved)
         if is_income:
             dialog.set_title(_("New income"))
         if options is not None:
@@ -125,25 +132,25 @@ def open_payment_form(
 
 def _load_debts(
     app: Application,
-    party_id: int | None,
+    party_ids: Sequence[int],
     debt_ids: tuple[int, ...],
     year: int | None,
-    choices: FullPaymentChoices,
+    choices: PaymentChoices,
     late_on: date | None = None,
 ) -> PaymentDraft | None:
     if debt_ids:
-        return app.dues.receivable_draft(debt_ids)
-    if party_id is None:
+        return app.dues.receivable_draft(debt_ids, choices, late_on)
+    if not party_ids:
         return None
 
-    if late_on is not None:
+    if late_on is not None and (year is None or choices.scope is PaymentScope.SEASON):
         # A page opens on the running season by default, so that year does not bind a payment made long before it.
         running = app.association.period()
         if year is None or (year == running.year and late_on < running.starts_on - EARLY_PAYMENT):
-            dated = app.dues.payment_draft(party_id, None, choices, late_on)
+            dated = app.dues.members_draft(party_ids, None, choices, late_on)
             if year is None or any(due.is_proposed for due in dated.dues):
                 return dated
-    return app.dues.payment_draft(party_id, year, choices)
+    return app.dues.members_draft(party_ids, year, choices)
 
 
 def _build_draft_name(entry: PaymentEntry) -> str:
@@ -155,7 +162,7 @@ def _build_draft_name(entry: PaymentEntry) -> str:
 
 
 class PaymentDialog(ModalDialog):
-    """Show the payment form with the payer's debts to tick, and record one payment."""
+    """Show the payment form with the debts to tick, and record one payment, or one for each of ``several_ids``."""
 
     help_page = "paiement"
 
@@ -163,12 +170,14 @@ class PaymentDialog(ModalDialog):
         self,
         parent: QWidget,
         context: UiContext,
+        several_ids: tuple[int, ...],
         year: int | None,
-        choices: FullPaymentChoices,
+        choices: PaymentChoices,
         then: Callable[[int, date], object] | None,
     ) -> None:
         super().__init__(parent, _("Record a payment"), size=_SIZE)
         self._context = context
+        self._several_ids = several_ids
         self._year = year
         self._choices = choices
         self._then = then
@@ -178,6 +187,8 @@ class PaymentDialog(ModalDialog):
         self._split: Callable[[int], object] | None = None  # set only while the link that splits submits the form
         self._seen_balances: dict[int, Decimal] = {}  # of places, sales and grants, as first shown
         self._owed: Decimal | None = None  # the payer's dues as last shown
+        self._debts: PaymentDraft | None = None
+        self._is_repricing = False  # the amounts on screen wait for the debts to be loaded again
 
         self.form = PaymentForm(context, self)
         self.form.keeps_input = True
@@ -185,26 +196,48 @@ class PaymentDialog(ModalDialog):
         self.sending = FormSubmission(self.form)
         self._debts_query = LiveQuery(self, context)
 
-        means = FieldRow(pgettext("payment", "Method"), self.form.method)
-        day = FieldRow(_("Received on"), self.form.paid_on)
-        self._content = Panel("surface", margins=(0,))
-        payer = self.form.move_payer_field_out()
-        head = row((means, ALIGN_TOP), (day, ALIGN_TOP), (payer, ALIGN_TOP), None, spacing=12)
-        head.setStretchFactor(payer, 100)
-        self._content.add(head, self.form, None)
-        self._scroller = ScrollColumn(self._content)
-        self.body.addWidget(self._scroller, 1)
-
-        self.record = self.add_form_buttons(pgettext("payment", "Record"), on=self.form.submit)
-        self.form_footer.offer_discard(self._discard)
+        self._lay_out()
 
         self._content.installEventFilter(self)
         self.form.submitted.connect(self._on_submitted)
+        self.form.free_renewal_submitted.connect(self._submit_in_full)
+        self.form.debts.shared_renewal_ticked.connect(self._reprice)
         self.form.changed.connect(self._on_changed)
         self.form.season_changed.connect(self._follow_season)
         self.form.name.chosen.connect(self._follow_payer)
         self.form.name.chosen.connect(self._move_draft)
         self.form.name.dropped.connect(self._forget_payer)
+
+    def _lay_out(self) -> None:
+        form = self.form
+        means = FieldRow(pgettext("payment", "Method"), form.method)
+        day = FieldRow(_("Received on"), form.paid_on)
+        head = row((means, ALIGN_TOP), (day, ALIGN_TOP), spacing=12)
+        self._content = Panel("surface", margins=(0,))
+        self._content.add(head, form, None)
+
+        if self._several_ids:  # a name, an amount or a cheque number belongs to a single payment
+            form.hide()
+            form.paid_on.removeEventFilter(form)  # Enter records, since no field follows
+            self._content.content.insertWidget(1, form.hand_over(form.debts))
+        else:
+            head.addWidget(form.move_payer_field_out(), 100, ALIGN_TOP)
+        head.addStretch(1)
+
+        # A message stays in view, however long the form is.
+        self._scroller = ScrollColumn(self._content)
+        self.body.addWidget(self._scroller, 1)
+        self.body.addWidget(form.hand_over(form.strip))
+
+        verb = pgettext("payment", "Record")
+        self.record = self.add_form_buttons(verb, on=self.submit, is_default=bool(self._several_ids))
+        self.form_footer.offer_discard(self._discard)
+
+    def submit(self) -> None:
+        if self._several_ids:
+            self._submit_in_full()
+        else:
+            self.form.submit()
 
     def offer_options(self, options: IncomeOptions) -> None:
         income = self.form.income
@@ -230,11 +263,18 @@ class PaymentDialog(ModalDialog):
         form.show_destinations(destinations)
         form.show_entry(entry)
         self._show_debts(debts)
-        self._is_for_member = entry.payer is not None and not (entry.is_whole or entry.payer.debt_ids)
-        self._restore_input(_build_draft_name(entry))
+        if not self._several_ids:
+            self._is_for_member = entry.payer is not None and not (entry.is_whole or entry.payer.debt_ids)
+            self._restore_input(_build_draft_name(entry))
         self._follow_payer()
         self.open()
-        form.focus(form.name if form.name.choice is None else form.amount)
+
+        if form.paid_on.value() is None:
+            form.focus(form.paid_on)
+        elif self._several_ids:
+            self.record.setFocus()
+        else:
+            form.focus(form.name if form.name.choice is None else form.amount)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Grow with the lines of the form, as far as the window allows."""
@@ -247,7 +287,7 @@ class PaymentDialog(ModalDialog):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Submit the form on Ctrl+Enter or Ctrl+S, wherever the focus is."""
         if is_submit_key(event) or event.matches(QKeySequence.StandardKey.Save):
-            self.form.submit()
+            self.submit()
         else:
             super().keyPressEvent(event)
 
@@ -258,23 +298,42 @@ class PaymentDialog(ModalDialog):
 
     def _follow_season(self) -> None:
         """Load the debts for another date. The housemates who are ticked stay so, even if they are enrolled then."""
-        if (ticked := self.form.debts.value()) is not None:
-            kept_ids = self._choices.kept_ids.union(*(due.enrollees for due in ticked.dues if due.housemate))
+        payer = self.form.name.choice
+        if payer is not None and not payer.debt_ids and self._choices.scope is PaymentScope.SEASON:
+            kept_ids = self._choices.kept_ids | self.form.debts.take_renewed_relatives()
             self._choices = replace(self._choices, kept_ids=kept_ids)
+        self._reprice()
+
+    def _reprice(self) -> None:
+        self._is_repricing = self.form.name.choice is not None
         self._follow_payer()
 
     def _follow_payer(self) -> None:
+        payer = self.form.name.choice
+        if payer is None:
+            return
+
         late_on = self.form.cache.late_on
-        if (payer := self.form.name.choice) is not None:
-            self._debts_query.set_query(
-                lambda app: _load_debts(app, payer.party_id, payer.debt_ids, self._year, self._choices, late_on),
-                self._show_debts,
-                on_refused=self._show_error,
-            )
+        party_ids = self._get_party_ids()
+        choices = self._read_choices()
+        self._debts_query.set_query(
+            lambda app: _load_debts(app, party_ids, payer.debt_ids, self._year, choices, late_on),
+            self._show_debts,
+            on_refused=self._show_error,
+        )
+
+    def _get_party_ids(self) -> tuple[int, ...]:
+        party_id = self.form.name.party_id
+        return self._several_ids or (() if party_id is None else (party_id,))
+
+    def _read_choices(self) -> PaymentChoices:
+        return replace(self._choices, ticks=self.form.debts.get_choices())
 
     def _show_debts(self, debts: PaymentDraft | None) -> None:
+        self._debts = debts
+        self._is_repricing = False
         self.form.show_debts(debts)
-        if debts is None:
+        if debts is None or self._several_ids:
             return
 
         has_balance_changed = self._owed is not None and self._owed != debts.owed
@@ -286,6 +345,8 @@ class PaymentDialog(ModalDialog):
 
     def _forget_payer(self) -> None:
         self._debts_query.clear()
+        self._choices = replace(self._choices, kept_ids=frozenset())
+        self._is_repricing = False
         self._owed = None
 
     def _restore_input(self, name: str) -> None:
@@ -313,6 +374,10 @@ class PaymentDialog(ModalDialog):
 
     def _on_changed(self) -> None:
         self.record.setEnabled(not self.form.is_blank)
+        if self._several_ids:
+            total = format_money(self.form.amount.value() or ZERO, self.form.cache.currency)
+            self.title.setText(_("Payment of {amount}", amount=total))
+            self.set_subtitle(ngettext("{count} member", "{count} members", len(self._several_ids)))
         if not (self._draft_name and self.isVisible()):
             return
 
@@ -333,7 +398,56 @@ class PaymentDialog(ModalDialog):
         self.reject()
 
     def _on_submitted(self, _entry: PaymentEntry, command: RecordPayment) -> None:
-        self._record(replace(command, seen_balances=dict(self._seen_balances)), self._split)
+        if self._is_repricing:
+            self._submit_once_priced()
+        else:
+            self._record(replace(command, seen_balances=dict(self._seen_balances)), self._split)
+
+    def _submit_once_priced(self) -> None:
+        """Submit when the debts are loaded, unless that changes the amount, which the user must see first."""
+        amount = self.form.amount.value()
+
+        def submit_if_unchanged() -> None:
+            if self.form.amount.value() == amount and not self._is_repricing:
+                self.submit()
+
+        self._debts_query.call_when_loaded(submit_if_unchanged)
+
+    def _submit_in_full(self, confirmed_ids: tuple[int, ...] = ()) -> None:
+        """Pay all that is ticked; ``confirmed_ids`` are the payers whose probable duplicate the user accepted."""
+        if self._is_repricing:
+            self._submit_once_priced()
+            return
+        if not (self.isVisible() and self.form.validate_date()):
+            return
+
+        def on_refused(error: UserError) -> None:
+            if not isinstance(error, DuplicatePaymentError):
+                self._show_error(error)
+                self._debts_query.reload()
+            elif confirm_duplicate_payment(self._context, self, error):
+                self._submit_in_full((*confirmed_ids, cast("int", error.values["payer_id"])))
+
+        entry = self.form.read_entry()
+        assert entry.paid_on is not None
+        assert self._debts is not None
+        mark_paid = partial(
+            self._context.opened.dues.mark_paid,
+            year=self._debts.year,
+            choices=replace(self._choices, ticks=self.form.debts.get_ticks()),
+            account_id=self.form.method.account_id(),
+            seen_total=entry.amount or ZERO,
+            confirmed_ids=confirmed_ids,
+        )
+        submit_form_command(
+            self._context,
+            self,
+            (self._get_party_ids(), entry.method, entry.paid_on),
+            lambda request: mark_paid(*request),
+            on_done=lambda _count: self._close(),
+            on_refused=on_refused,
+            owner=self,
+        )
 
     def _record(self, command: RecordPayment, split: Callable[[int], object] | None) -> None:
         def on_refused(error: UserError) -> None:
@@ -361,9 +475,12 @@ class PaymentDialog(ModalDialog):
         else:
             self.form.strip.set_result("bad", str(error))
 
-    def _finish(self, paid_on: date, split: Callable[[int], object] | None, payment_ids: list[int]) -> None:
+    def _close(self) -> None:
         self._forget_input()
         self.accept()
+
+    def _finish(self, paid_on: date, split: Callable[[int], object] | None, payment_ids: list[int]) -> None:
+        self._close()
 
         first_id = payment_ids[0]  # several cheques make several payments
         if self._then is not None:
