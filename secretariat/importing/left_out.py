@@ -46,7 +46,7 @@ def format_left_out(amounts: Iterable[LeftOutAmount], currency: str, *, is_compl
 
 
 def _format_sum(amounts: Sequence[LeftOutAmount], currency: str) -> str:
-    total = sum((amount.amount or 0 for amount in amounts), Decimal(0))
+    total = sum((amount.amount for amount in amounts if amount.amount), Decimal(0))
     if not total:
         return ngettext("{count} payment is not imported:", "{count} payments are not imported:", len(amounts))
 

@@ -9,7 +9,9 @@ from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportPlan
-from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from tests.helpers.services.online_club import Club
 from tests.helpers.services.tickets_sample import HELLOASSO, build_list_import, plan_list_import, ticket
 
@@ -84,3 +86,15 @@ def test_payment_by_other_means_for_a_paid_place_is_named(outing: Outing) -> Non
     outing.import_lines(HEADER, "Anne Aubry;24;Espèces")
     assert outing.import_lines(HEADER, "Anne Aubry;24;Chèque") == [(2, 24)]
     assert outing.list_paid() == [24]
+
+
+def test_ticket_that_may_be_an_income_of_its_day_is_registered_without_its_payment(outing: Outing) -> None:
+    with outing.app.store.read() as unit:
+        splits = (SplitDraft(Decimal(24), category_id=load_category_id(unit.session, CategoryKey.GIFTS)),)
+    day = date(2026, 10, 2)
+    income = SaveTransaction(paid_on=day, splits=splits, party_id=outing.anne_id, method=PaymentMethod.CARD)
+    outing.app.ledger.save_transaction(income)
+
+    for _attempt in range(2):
+        assert outing.import_lines(HELLOASSO, ticket(1, "Anne Aubry", "", "24,00", day="02/10/2026")) == [(2, 24)]
+        assert outing.list_paid() == [0]

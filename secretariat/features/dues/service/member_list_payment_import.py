@@ -712,7 +712,7 @@ class DuesPaymentImporter:
                 warn_of_shared_payment(self.findings, claim)
 
         for claim in claims.repeated:
-            warning = _("Nothing tells this payment from that of an earlier line. If it is a second payment, enter it.")
+            warning = _("This payment may repeat that of an earlier line. If it is a second payment, enter it.")
             self.findings.warnings[claim.member.position].append(warning)
 
     def _report_recorded_part(self, account: ListedAccount, claim: ListedClaim, label: str, *, is_whole: bool) -> None:
