@@ -214,14 +214,14 @@ class PaymentDialog(ModalDialog):
         day = FieldRow(_("Received on"), form.paid_on)
         head = row((means, ALIGN_TOP), (day, ALIGN_TOP), spacing=12)
         self._content = Panel("surface", margins=(0,))
-        self._content.add(head, form, None)
 
         if self._several_ids:  # a name, an amount or a cheque number belongs to a single payment
+            self._content.add(head, form.hand_over(form.debts), form, None)
             form.hide()
             form.paid_on.removeEventFilter(form)  # Enter records, since no field follows
-            self._content.content.insertWidget(1, form.hand_over(form.debts))
         else:
             head.addWidget(form.move_payer_field_out(), 100, ALIGN_TOP)
+            self._content.add(head, form, None)
         head.addStretch(1)
 
         # A message stays in view, however long the form is.
