@@ -97,11 +97,9 @@ class DuesRoute(Route):
 
 @dataclass(frozen=True)
 class NewPaymentRoute(DuesRoute):
-    """Enter a member's payment or, without a member, a batch of payments."""
+    """Enter a batch of payments."""
 
     permission = Permission.MONEY
-
-    party_id: int | None = None
 
 
 @dataclass(frozen=True)

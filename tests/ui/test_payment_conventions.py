@@ -7,23 +7,27 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QPoint, Qt, QTimer
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QLineEdit, QPushButton
+from PySide6.QtWidgets import QApplication, QLineEdit, QPushButton
 
 from secretariat.core.errors import UserError
+from secretariat.core.routes import DuesRoute, MemberRoute, MembersRoute, Route
 from secretariat.db.store import Store
 from secretariat.features.dues.ui.payment_form import PaymentForm
-from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
-from secretariat.features.ledger.rules.kinds import CategoryKey
+from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui.dialogs.confirmation_dialog import ask_question
+from secretariat.ui.widgets.inspector_items import ListEntryButton
+from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.value_edits import MoneyEdit
 from tests.helpers.services.other_debts import add_sale
 from tests.helpers.ui.book_driver import TODAY, BookDriver
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
-from tests.helpers.ui.money_received import fill_payment
+from tests.helpers.ui.money_received import fill_payment, list_ticked_debts, save_payment
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
@@ -182,4 +186,65 @@ def test_fields_read_cards_amounts_and_dates_as_in_every_form(book: BookDriver) 
         assert (day.value() < TODAY) == (day is form.paid_on)
         day.setText("15/01/2062")
         assert day.value() is None
+    form.window().reject()
+
+
+@pytest.mark.gate
+@pytest.mark.parametrize("route", [DuesRoute(), MembersRoute()], ids=["dues", "members"])
+def test_one_cheque_takes_three_clicks(book: BookDriver, route: Route) -> None:
+    add_member(book, "Martin")
+    book.window.go_to(route)
+    book.user.wait(600)
+    page = book.window.current_page()
+    (table,) = (table for table in page.findChildren(RowTableView) if table.isVisible())
+
+    book.user.click(table.viewport(), table.visualRect(table.rows_model().index(0, 2)).center())
+    book.user.wait(600)
+    buttons = page.findChildren(QPushButton)
+    book.user.click(next(button for button in buttons if button.isVisible() and button.text() == "A payé"))
+    book.user.wait(600)
+    book.user.click(book.window.findChild(PaymentDialog).record)
+
+    (payment,) = book.app.dues.payments()
+    assert (payment.amount, payment.method, payment.paid_on) == (40, PaymentMethod.CHEQUE, TODAY)
+
+
+def test_enter_does_not_record_a_probable_duplicate(book: BookDriver) -> None:
+    party_id = add_member(book, "Martin")
+    open_form(book, party_ids=[party_id])
+    save_payment(book.window, "15", method="cash")
+    titles = []
+
+    def press_enter() -> None:
+        question = QApplication.activeModalWidget()
+        titles.append(question.title.text())
+        QTest.keyClick(question.focusWidget(), Qt.Key.Key_Return)
+
+    def ask(*arguments: Any, **options: Any) -> bool:
+        QTimer.singleShot(0, press_enter)
+        return ask_question(*arguments, **options)
+
+    book.window.context.ask = ask
+    open_form(book, party_ids=[party_id])
+    form = fill_payment(book.window, "15", method="cash")
+    form.submit()
+    settle(book.window)
+
+    assert (len(titles), len(book.app.dues.payments())) == (1, 1)
+    form.window().reject()
+
+
+def test_a_sale_on_a_members_record_opens_the_form_with_only_that_sale_ticked(book: BookDriver) -> None:
+    party_id = add_member(book, "Martin")
+    add_sale(book.app, "Stage", 80, party_id=party_id)
+    book.window.go_to(MemberRoute(party_id))
+    book.user.wait(600)
+
+    sections = book.window.current_page().inspector.feature_sections
+    entries = [entry for section in sections for entry in section.findChildren(ListEntryButton)]
+    next(entry for entry in entries if "Stage" in entry.accessibleName()).click()
+    book.user.wait(600)
+    form = fill_payment(book.window)
+
+    assert (list_ticked_debts(form), form.amount.value()) == (["Stage"], 80)
     form.window().reject()

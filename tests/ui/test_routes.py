@@ -14,7 +14,6 @@ from secretariat.core.routes import (
     EventRoute,
     HelpRoute,
     MemberRoute,
-    NewPaymentRoute,
     OtherDemonstrationRoute,
     PreviousPageRoute,
     ReopenFileRoute,
@@ -156,7 +155,6 @@ def test_route_to_a_deleted_meeting_does_not_act_on_the_meeting_shown(
     [
         MemberRoute(999_999),
         MemberDuesRoute(999_999),
-        NewPaymentRoute(999_999),
         EventRoute(999_999),
     ],
 )

@@ -345,9 +345,6 @@ class SeasonView(QWidget):
                 self.live.call_when_loaded(self._show_renewals)
             case MemberDuesRoute(party_id):
                 self.live.call_when_loaded(lambda: self._select_member(party_id))
-            case NewPaymentRoute(int(party_id)):
-                self.live.call_when_loaded(lambda: self._select_member(party_id))
-                open_payment_form(self, self._context, party_ids=[party_id])
             case NewCampaignRoute():
                 self.start_new_season()
             case CallMissingDuesRoute():

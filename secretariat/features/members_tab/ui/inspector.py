@@ -88,7 +88,6 @@ class MemberInspector(Inspector):
     email_requested = Signal()
     address_clicked = Signal()
     payment_requested = Signal()
-    paid_requested = Signal()
     enrolment_requested = Signal()
     relative_requested = Signal(object)  # a party id
     menu_requested = Signal(QPoint)
@@ -142,7 +141,7 @@ class MemberInspector(Inspector):
             _("Payment"), icon="euro", on=self.payment_requested.emit, compact=True, needs=Permission.MONEY
         )
         self.paid = button(
-            _("Has paid"), icon="euro", on=self.paid_requested.emit, compact=True, needs=Permission.MONEY
+            _("Has paid"), icon="euro", on=self.payment_requested.emit, compact=True, needs=Permission.MONEY
         )
         self.paid.hide()
         self.more = icon_button("more", _("More actions"), on=self._open_menu, kind="secondary", compact=True)

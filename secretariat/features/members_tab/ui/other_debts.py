@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
-from secretariat.core.routes import EventRoute, NewPaymentRoute, Route
+from secretariat.core.routes import EventRoute, Route
+from secretariat.features.dues.routes import CollectReceivableRoute
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows.book import ReceivableFilter
 from secretariat.features.ledger.rules.kinds import ReceivableKind
@@ -33,5 +34,5 @@ def load_other_debt_entries(app: Application, party_id: int) -> list[tuple[ListE
         if row.kind is ReceivableKind.TICKET and row.event_id is not None:
             entries.append((entry, EventRoute(row.event_id)))
         else:
-            entries.append((entry, NewPaymentRoute(party_id) if row.balance > 0 else TransactionsRoute()))
+            entries.append((entry, CollectReceivableRoute(row.id) if row.balance > 0 else TransactionsRoute()))
     return entries

@@ -245,7 +245,7 @@ def test_a_due_takes_a_promise_then_a_new_amount_from_the_panel_beside_the_list(
     assert row is not None
     menu = view.build_row_menu((row,))
     assert isinstance(menu, QMenu)
-    assert menu.actions()[1].text() == "Saisir un paiement"
+    assert [action.text() for action in menu.actions()[:2]] == ["A payé…", "Relancer"]
 
     next(action for action in list_entries(menu) if action.text().startswith("Promesse")).trigger()
     form = view._split.side.currentWidget()

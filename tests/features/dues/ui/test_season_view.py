@@ -181,7 +181,7 @@ def test_remind_writes_to_the_unpaid_and_once_to_a_couple(club: Club) -> None:
 
 
 def test_payment_form_proposes_the_household_rate_to_the_spouse_and_keeps_an_excess(club: Club) -> None:
-    club.page.go_to(NewPaymentRoute(club.ids["Denis"]))
+    club.view.enter_payment(club.ids["Denis"])
     club.settle()
     form = club.page.findChild(PaymentDialog).form
     assert form.amount.value() == 65
