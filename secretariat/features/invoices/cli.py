@@ -38,7 +38,7 @@ def add_commands(commands: Subparsers) -> None:
     issue_parser.add_argument(
         "--tax", choices=[taxation.value for taxation in Taxation], help=_("that of the last one by default")
     )
-    issue_parser.add_argument("--order", default="", metavar="TEXT", help=_("Order number"))
+    issue_parser.add_argument("--order", metavar="TEXT", help=_("Order number"))
 
     credit_parser = add_command(
         invoices, "credit", credit_invoice, _("cancel an invoice by a credit note"), has_json=True

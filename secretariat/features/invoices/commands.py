@@ -40,16 +40,18 @@ class IssueInvoices:
     """Invoice the receivables of ``due_ids``; ``order_reference`` is the debtor's own reference.
 
     A place brings its debtor's other places at that event onto its invoice. ``debtor`` applies to a single invoice.
+    If ``order_reference`` is None, an invoice that replaces a cancelled one keeps that one's.
     """
 
     due_ids: tuple[int, ...]
     taxation: Taxation
-    order_reference: str = ""
+    order_reference: str | None = None
     debtor: SaveDebtor | None = None
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        check.collapse_spaces("order_reference")
+        if self.order_reference is not None:
+            check.collapse_spaces("order_reference")
         check.parse_choice("taxation", Taxation)
         check.finish()
 

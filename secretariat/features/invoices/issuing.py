@@ -21,6 +21,7 @@ from secretariat.features.invoices.parties import build_party_lines, build_trade
 from secretariat.features.invoices.rows import InvoicedDebt
 from secretariat.features.invoices.rules import (
     combine_debts,
+    find_order_reference,
 )
 from secretariat.features.ledger.invoicing import (
     take_invoice_number,
@@ -30,6 +31,7 @@ from secretariat.features.ledger.models import (
     InvoiceItem,
     Receivable,
 )
+from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Party
@@ -117,6 +119,11 @@ def issue_invoice(
     if due:
         due_dates += [part.due_on for part in (*due.instalments, *due.list_payable_parts())]
 
+    order_reference = command.order_reference
+    if order_reference is None:
+        cancelled = load_invoice_rows(unit.session, receivable_ids=[part.id for part in debts])
+        order_reference = find_order_reference(debts, cancelled)
+
     invoice = unit.add(
         Invoice(
             number=take_invoice_number(unit, "FAC", today),
@@ -126,7 +133,7 @@ def issue_invoice(
             taxation=command.taxation,
             net=sum(nets, ZERO),
             tax=debt.amount - sum(nets),
-            order_reference=command.order_reference,
+            order_reference=order_reference,
             particulars=particulars,
         )
     )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from datetime import date
 
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
@@ -20,12 +21,14 @@ from secretariat.features.invoices.rules import (
     get_invoice_key,
 )
 from secretariat.features.ledger.models import (
+    Invoice,
     InvoiceItem,
     Receivable,
 )
 from secretariat.features.ledger.queries.invoices import load_invoice_rows, select_invoiced
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rows.invoices import InvoiceRow
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, ReceivableKind
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules.members import PartyKind
@@ -100,6 +103,21 @@ def load_debts_to_invoice(session: Session, receivable_ids: Collection[int]) -> 
     asked_ids = set(receivable_ids)
     keys = {get_invoice_key(debt) for debt in debts if debt.id in asked_ids}
     return [debt for debt in debts if debt.id in asked_ids or (debt.is_invoiceable and get_invoice_key(debt) in keys)]
+
+
+def load_credited_debts(session: Session, *, since: date) -> dict[Taxation, list[InvoicedDebt]]:
+    """Load the debts that a credit note has left without an invoice since a date, by the tax of that note."""
+    notes = select(InvoiceItem.receivable_id, Invoice.taxation).join_from(InvoiceItem, Invoice)
+    notes = notes.where(Invoice.cancels_id.is_not(None), Invoice.issued_on >= since).order_by(Invoice.id)
+    taxations = dict(session.execute(notes).all())
+    if not taxations:
+        return {}
+
+    debts: dict[Taxation, list[InvoicedDebt]] = {}
+    for debt in load_debts_to_invoice(session, taxations.keys()):
+        if debt.is_invoiceable and debt.id in taxations:
+            debts.setdefault(taxations[debt.id], []).append(debt)
+    return debts
 
 
 def load_debts_by_invoice(session: Session, rows: Collection[InvoiceRow]) -> dict[int, InvoicedDebt]:

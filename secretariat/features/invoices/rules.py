@@ -12,6 +12,7 @@ from secretariat.core.money import Currency, round_half_up
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.rules.settlement import compute_vat
 from secretariat.features.invoices.rows import InvoicedDebt
+from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO
 
@@ -44,6 +45,12 @@ def combine_debts(debts: Sequence[InvoicedDebt]) -> InvoicedDebt:
         last_paid_on=max((debt.last_paid_on for debt in debts if debt.last_paid_on), default=None),
         is_invoiceable=any(debt.is_invoiceable for debt in debts),
     )
+
+
+def find_order_reference(debts: Iterable[InvoicedDebt], invoices: Sequence[InvoiceRow]) -> str:
+    """Return the order number on the last of ``invoices`` that was for one of the debts; empty without one."""
+    debt_ids = {debt.id for debt in debts}
+    return next((row.order_reference for row in reversed(invoices) if debt_ids.intersection(row.receivable_ids)), "")
 
 
 class TaxMismatchError(UserError):

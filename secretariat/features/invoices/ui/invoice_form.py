@@ -12,7 +12,7 @@ from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.association.rules import Territory
 from secretariat.features.invoices.commands import IssueInvoices, SaveDebtor
 from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt
-from secretariat.features.invoices.rules import group_by_invoice
+from secretariat.features.invoices.rules import find_order_reference, group_by_invoice
 from secretariat.features.invoices.text import IBAN_MISSING, format_undeliverable_invoice_warning
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -55,6 +55,7 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, conte
     taxes = _add_tax_field(form, book, is_for_dues=debts[0].is_due)
     if count == 1:
         form.add_text("order_reference", _("Order number"), help=_("Optional"))
+        form.set_values({"order_reference": find_order_reference(debts, book.rows)})
     if non_member is not None:
         _add_debtor_fields(form, non_member, book.territory, is_new=debts[0].party_id is None)
 

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QPushButton
 from secretariat.core.routes import DuesRoute
 from secretariat.features.association.models import Association
 from secretariat.features.events.commands.events import RegisterParticipant
-from secretariat.features.invoices.commands import IssueInvoices
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.routes import InvoicesRoute
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui.page import InvoicesPage
@@ -54,6 +54,23 @@ def test_an_invoice_is_paid_and_cancelled_from_its_list(demo_window: MainWindow)
         -due.called,
         due.called,
     ]
+
+
+def test_the_form_proposes_the_order_number_of_the_cancelled_invoice(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
+    service = app.service(InvoicesService)
+    due = next(row for row in app.dues.campaign_detail().rows if row.balance > 1 and not row.is_cancelled)
+    command = IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE, order_reference="BC-12")
+    (invoice_id,) = service.issue_invoices(command)
+    service.credit_invoice(CreditInvoice(id=invoice_id, reason="Adresse"))
+
+    demo_window.go_to(InvoiceReceivablesRoute((due.id,)))
+    settle(demo_window)
+    demo_window.current_page().pane.form().submit()
+    settle(demo_window)
+
+    new_invoice = service.invoices().rows[-1]
+    assert (new_invoice.is_active, new_invoice.order_reference) == (True, "BC-12")
 
 
 @pytest.mark.parametrize("is_enabled", [True, False])
