@@ -9,6 +9,7 @@ import shutil
 import sqlite3
 from datetime import datetime
 from pathlib import Path
+from typing import NamedTuple
 
 from secretariat.core.atomic_write import build_write_error, replace_file
 from secretariat.core.encryption import EncryptionKey
@@ -20,6 +21,7 @@ from secretariat.db.backup import BACKUP_TIME_FORMAT, BEFORE_RESTORING, mark_bac
 from secretariat.db.errors import WrongFileError
 from secretariat.db.file_checks import check_database_file, check_file_not_earlier, check_file_not_open
 from secretariat.db.file_lineage_check import are_different_associations
+from secretariat.db.legal_numbers import SkippedNumbers, skip_issued_numbers
 from secretariat.db.private_copy import readable_file
 from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.seen_actions import accept_replacement
@@ -35,8 +37,15 @@ from secretariat.db.writer_note import check_no_other_writer
 logger = logging.getLogger(__name__)
 
 
-def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
-    """Replace a database with a backup; return the path where the old file is kept, or None.
+class RestoreResult(NamedTuple):
+    """Hold the path where the old file is kept, if there was one, and the legal numbers that were skipped."""
+
+    replaced: Path | None
+    skipped: SkippedNumbers
+
+
+def restore_backup(source: Path, target: Path, *, now: datetime) -> RestoreResult:
+    """Replace a database with a backup, which skips the legal numbers issued since.
 
     An interruption leaves either the old file or the restored one. A protected file keeps its key.
 
@@ -54,11 +63,12 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
     staged = register_temp_path(target.with_name(f"{target.stem}.restored.partial"))
     try:
         stage_backup(source, staged, read_file_key(target))
+        skipped = skip_issued_numbers(staged, target)
         replaced = swap_database_file(staged, target, BEFORE_RESTORING, now)
         update_link(target, is_restored=True, is_repaired=False)
         accept_replacement(target, replaced)
         logger.info("restored a backup: replaced_a_file=%s", replaced is not None)
-        return replaced
+        return RestoreResult(replaced, skipped)
     finally:
         with contextlib.suppress(OSError):
             staged.unlink(missing_ok=True)

@@ -23,6 +23,7 @@ from secretariat.db.engines import APPLICATION_ID, create_private_file
 from secretariat.db.errors import DamagedFileError, EarlierVersionError, WrongFileError
 from secretariat.db.file_checks import check_database_file, check_file_not_earlier
 from secretariat.db.file_lineage_check import has_journal_entry, read_last_entry_key
+from secretariat.db.legal_numbers import SkippedNumbers, skip_issued_numbers
 from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, is_encrypted, raw_connection, read_file_key
 from secretariat.db.seen_actions import accept_replacement
 from secretariat.db.sharing_links import update_link
@@ -54,6 +55,7 @@ class RepairResult:
     unsure: int
     copied_at: datetime | None
     kept: Path | None
+    skipped: SkippedNumbers
     lost: Mapping[str, int] = field(default_factory=dict)
     """Number of rows that each table may lack; 0 where the loss cannot be counted."""
 
@@ -107,6 +109,7 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
             copy_database_under_key(backup.path, repaired_path, read_file_key(file) or read_file_key(backup.path))
             salvager.count_as_restored(repaired_path)
 
+        skipped = skip_issued_numbers(repaired_path, file)
         update_link(file, is_repaired=True)
         damaged_path = swap_database_file(repaired_path, file, BEFORE_REPAIR, now)
         accept_replacement(file, damaged_path)
@@ -121,6 +124,7 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
         unsure=salvager.unsure,
         copied_at=backup.created_at if backup is not None and salvager.copied else None,
         kept=damaged_path,
+        skipped=skipped,
     )
 
 

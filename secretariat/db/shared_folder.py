@@ -50,6 +50,7 @@ from secretariat.db.kept_versions import (
     list_conflicted_copies,
 )
 from secretariat.db.key_history import remember_file_key, weakens_protection
+from secretariat.db.legal_numbers import skip_issued_numbers
 from secretariat.db.missing_actions import are_entered_again, read_lacking_actions
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.seen_actions import drop_backed_up_actions, rewrite_action_details
@@ -362,6 +363,8 @@ class SharedFolder:
         if self.link.is_restored and self.local_file.exists():
             self._adopt_newer_key(copy, can_replace=can_replace)
             keep_version(copy, self.local_file)  # it may have actions that she has never seen
+            if can_replace:
+                skip_issued_numbers(self.local_file, copy)
         elif self._is_copy_exposed and can_replace:
             self._ask_about_exposed_copy(copy, relation)
         else:

@@ -198,7 +198,7 @@ def test_backup_is_listed_opened_read_only_and_restored(file: Path) -> None:
     backup_store.close()
 
     # Restoring brings back the earlier state, and keeps the file that it replaces.
-    replaced = restore_backup(backup.path, file, now=datetime(2027, 6, 2))
+    replaced = restore_backup(backup.path, file, now=datetime(2027, 6, 2)).replaced
     store = Store.open(file)
     with store.read() as unit:
         assert [row.name for row in unit.session.query(Category)] == ["Entreprises"]

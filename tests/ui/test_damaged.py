@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.db.file_checks import passes_integrity_check
+from secretariat.db.legal_numbers import SkippedNumbers
 from secretariat.db.repair import RepairResult
 from secretariat.features.association.commands import SetTemplate
 from secretariat.startup.ui.database_recovery import AlteredFileBanner, format_repair_summary
@@ -71,7 +72,7 @@ def test_altered_file_shows_a_banner_whose_button_repairs_it(
     assert not window.findChildren(AlteredFileBanner)
 
 
-REPAIRED = RepairResult(read=3_004, copied=0, unsure=3_004, copied_at=None, kept=None)
+REPAIRED = RepairResult(read=3_004, copied=0, unsure=3_004, copied_at=None, kept=None, skipped=SkippedNumbers({}, True))
 
 
 def test_repair_summary_counts_unverified_rows() -> None:

@@ -338,7 +338,7 @@ def test_file_put_aside_by_a_restore_opens_in_a_viewer(
 ) -> None:
     """That file holds actions that the restored one lacks, and must still count as a copy."""
     file = another_association(demonstration, home / "amis.secretariat")
-    aside = restore_backup(demonstration, file, now=datetime(2027, 6, 1))
+    aside = restore_backup(demonstration, file, now=datetime(2027, 6, 1)).replaced
 
     for path in (file, aside):
         window.open_target(str(path))

@@ -41,6 +41,7 @@ from secretariat.ui.actions import act
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.db.backup_restore import RestoreResult
     from secretariat.startup.ui.cloud_backups import CloudBackupBanner
     from secretariat.startup.ui.database_recovery import AlteredFileBanner
     from secretariat.startup.ui.moved_file_banner import MovedFileBanner
@@ -422,7 +423,7 @@ class AssociationOpener(QObject):
         if not unlock_file(window, backup):
             return
 
-        def work(_progress: Progress) -> Path | SecretariatError:
+        def work(_progress: Progress) -> RestoreResult | SecretariatError:
             from secretariat.db.backup_restore import restore_backup, stage_backup
 
             extracted = register_temp_path(ensure_private_temp_folder("looks") / f"restore{ASSOCIATION_SUFFIX}")
@@ -436,18 +437,22 @@ class AssociationOpener(QObject):
                     # A damaged file gets no backup, but is kept.
                     with suppress_and_log("the association was not closed cleanly", InfrastructureError):
                         _close_and_tidy(app)
-                return restore_backup(extracted, file, now=window.context.to_local_time(app.clock.now())) or file
+                return restore_backup(extracted, file, now=window.context.to_local_time(app.clock.now()))
             except SecretariatError as error:
                 return error
             finally:
                 extracted.unlink(missing_ok=True)
 
-        def on_done(replaced: Path | SecretariatError) -> None:
+        def on_done(result: RestoreResult | SecretariatError) -> None:
             self.open_target(str(file))
-            if isinstance(replaced, SecretariatError):
-                window.context.notify(str(replaced), kind="warning")
-            else:
-                window.context.notify(_("Backup restored. The former file is kept as {name}", name=replaced.name))
+            if isinstance(result, SecretariatError):
+                window.context.notify(str(result), kind="warning")
+                return
+
+            kept = result.replaced or file
+            message = _("Backup restored. The former file is kept as {name}", name=kept.name)
+            notices = result.skipped.list_notices()
+            window.context.notify("\n".join([message, *notices]), kind="warning" if notices else "done")
 
         window.leave_association()
         act(window.context, work, on_done=on_done, title=_("Restoring"), owner=self)

@@ -12,6 +12,7 @@ from secretariat.core.progress import Progress
 from secretariat.ui.actions import act
 
 if TYPE_CHECKING:
+    from secretariat.db.legal_numbers import SkippedNumbers
     from secretariat.ui.background_jobs import Job
 
 
@@ -40,29 +41,34 @@ def adopt_backup(window: Any, source: Path) -> Job:
     An automatic backup is left untouched and restored to a new file in the documents folder.
     """
 
-    def work(_progress: Progress) -> Path:
+    def work(_progress: Progress) -> tuple[Path, SkippedNumbers]:
         from secretariat.db.backup import is_backup
         from secretariat.db.backup_mirror import resume_cloud_mirror
         from secretariat.db.backup_restore import stage_backup
+        from secretariat.db.legal_numbers import skip_issued_numbers
         from secretariat.db.seen_actions import accept_replacement
         from secretariat.startup.ui.unsafe_database_location_banner import get_default_database_folder
 
         if not is_backup(source):
+            skipped = skip_issued_numbers(source, None)
             accept_replacement(source)
-            return source
+            return source, skipped
 
         association_name, _dash, _rest = source.parent.name.rpartition("-")
         file = find_unused_path(get_default_database_folder() / f"{association_name}{source.suffix}")
         stage_backup(source, file)
+        skipped = skip_issued_numbers(file, None)
         accept_replacement(file)
         resume_cloud_mirror(file, source)
-        return file
+        return file, skipped
 
-    def on_done(file: Path) -> None:
+    def on_done(adopted: tuple[Path, SkippedNumbers]) -> None:
+        file, skipped = adopted
         window.settings.remember_file(str(file))
         message = _("You work in {file} from now on.", file=file)
         numbering_warning = _("Note that payment and member numbers assigned since this backup will be reused.")
-        notify = partial(window.context.notify, f"{message} {numbering_warning}", kind="warning")
+        text = " ".join([message, numbering_warning, *skipped.list_notices()])
+        notify = partial(window.context.notify, text, kind="warning")
         window.open_target(str(file)).finished.connect(lambda _opened: notify())
 
     return act(window.context, work, on_done=on_done, title=_("Restoring"), owner=window)

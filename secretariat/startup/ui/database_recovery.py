@@ -56,8 +56,9 @@ def offer_repair(window: Any, file: Path) -> None:
             message = str(repaired)
             is_certain = False
         else:
-            message = format_repair_summary(repaired)
-            is_certain = not (repaired.lost or repaired.unsure)
+            notices = repaired.skipped.list_notices()
+            message = " ".join([format_repair_summary(repaired), *notices])
+            is_certain = not (repaired.lost or repaired.unsure or notices)
 
         def notify_result() -> None:
             text = message

@@ -11,6 +11,7 @@ from secretariat.application import Application
 from secretariat.features.association.models import Association
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.gifts.commands import IssueTaxReceipt, SaveEntitlement
+from secretariat.features.gifts.models import TaxReceipt
 from secretariat.features.gifts.rules import BeneficiaryQuality
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
@@ -53,3 +54,11 @@ def issue(app: Application, transaction_id: int, on: date | None = None, **value
     values = {"name": DONOR, **ADDRESS} | values
     command = IssueTaxReceipt(gift_keys=((transaction_id, on or app.today),), **values)
     return app.service(GiftsService).issue_receipt(command)
+
+
+def issue_new_receipt(app: Application, amount: int = 100) -> str:
+    """Record a gift and issue its receipt, in any association; return the receipt's number."""
+    confirm_entitlement(app)
+    receipt_id = issue(app, give(app, str(amount)))
+    with app.store.read() as unit:
+        return unit.session.get_one(TaxReceipt, receipt_id).number

@@ -1,0 +1,154 @@
+"""Test that a legal number is never given again after the file went back to an earlier state."""
+
+import shutil
+import sqlite3
+from contextlib import closing
+from datetime import datetime
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import read_system_time
+from secretariat.db.backup_restore import restore_backup
+from secretariat.db.checksum import ChecksumStatus, verify_checksum
+from secretariat.db.repair import repair_file
+from secretariat.db.store import Store
+from secretariat.db.verified_copy import copy_database
+from secretariat.features.gifts.models import TaxReceipt
+from secretariat.features.invoices.commands import CreditInvoice
+from secretariat.features.invoices.service import InvoicesService
+from tests.helpers.cli.runner import Run
+from tests.helpers.encrypted_files import FILE_KINDS, copy_as
+from tests.helpers.services import gifts, invoices
+from tests.helpers.services.dues_letters_sample import create_debtors
+from tests.helpers.shared_association import Volunteer
+from tests.helpers.versions import create_small_association, open_as
+
+NOW = datetime(2027, 6, 1, 12)
+UNKNOWN_NUMBERS = "pas les mêmes numéros"
+
+
+def issue_papers(app: Application, party_id: int) -> list[str]:
+    """Issue an invoice, a credit note and a tax receipt, and return all the numbers of such papers."""
+    service = app.service(InvoicesService)
+    (invoice_id,) = invoices.issue(app, party_id)
+    service.credit_invoice(CreditInvoice(id=invoice_id, reason="Erreur"))
+    return [*(row.number for row in service.invoices().rows), gifts.issue_new_receipt(app)]
+
+
+def issue_and_close(file: Path, *amounts: int) -> list[str]:
+    with closing(open_as("Marie", file)) as app:
+        assert app.store.check_integrity() == "ok"
+        return [gifts.issue_new_receipt(app, amount) for amount in amounts]
+
+
+def zero_counters(file: Path) -> None:
+    with closing(sqlite3.connect(file)) as connection:
+        (size,) = connection.execute("PRAGMA page_size").fetchone()
+        (page,) = connection.execute("SELECT rootpage FROM sqlite_master WHERE name = 'counter'").fetchone()
+    content = bytearray(file.read_bytes())
+    content[(page - 1) * size : page * size] = bytes(size)
+    file.write_bytes(content)
+
+
+@pytest.fixture
+def file(run: Run, tmp_path: Path) -> Path:
+    return create_small_association(run, tmp_path / "drive")
+
+
+@pytest.mark.parametrize("kind", FILE_KINDS)
+def test_a_restore_skips_the_numbers_of_every_paper(app: Application, tmp_path: Path, kind: str) -> None:
+    members = create_debtors(app)
+    copy_database(app.store.file, tmp_path / "plain.secretariat")
+    file = copy_as(tmp_path / "plain.secretariat", tmp_path / "amis.secretariat", kind)
+    backup = tmp_path / "backup.secretariat"
+    with closing(Application(Store.open(file, clock=app.clock))) as first:
+        copy_database(file, backup)
+        lost_numbers = issue_papers(first, members["Awa"])
+
+    # The second restore replaces a file that only skipped them.
+    for _count in range(2):
+        restore_backup(backup, file, now=NOW)
+
+    with closing(Application(Store.open(file, clock=app.clock))) as second:
+        assert second.store.check_integrity() == "ok"
+        numbers = issue_papers(second, members["Yann"])
+        assert second.minute_book.verify() is None
+    assert lost_numbers == ["FAC-2027-0001", "AV-2027-0001", "RF-2027-0001"]
+    assert numbers == ["FAC-2027-0002", "AV-2027-0002", "RF-2027-0002"]
+
+
+def test_the_restore_command_names_the_skipped_numbers_and_the_file_passes_its_check(
+    file: Path, run: Run, tmp_path: Path
+) -> None:
+    issue_and_close(file, 1)
+    backup = shutil.copy(file, tmp_path / "backup.secretariat")
+    issue_and_close(file, 2, 3)
+
+    output = run("restore", backup, file).out
+    assert "RF-2026-0002 à RF-2026-0003" in output
+    assert UNKNOWN_NUMBERS not in output
+    assert verify_checksum(file) is ChecksumStatus.UNCHANGED
+    assert issue_and_close(file, 4) == ["RF-2026-0004"]
+
+
+def test_a_restore_that_skips_nothing_says_nothing_about_numbers(file: Path, run: Run, tmp_path: Path) -> None:
+    issue_and_close(file, 1)
+
+    result = run("restore", shutil.copy(file, tmp_path / "backup.secretariat"), file)
+    assert "numéros" not in result.out + result.err
+    assert issue_and_close(file, 2) == ["RF-2026-0002"]
+
+
+@pytest.mark.parametrize("is_backed_up", [True, False], ids=["in a backup", "only in the log"])
+@pytest.mark.parametrize("is_missing", [False, True], ids=["unreadable", "missing"])
+def test_without_the_replaced_file_a_restore_skips_what_this_computer_remembers_and_warns(
+    file: Path, run: Run, tmp_path: Path, is_missing: bool, is_backed_up: bool
+) -> None:
+    backup = shutil.copy(file, tmp_path / "backup.secretariat")
+    app = open_as("Marie", file)
+    gifts.issue_new_receipt(app)
+    if is_backed_up:
+        app.backup_now()
+    app.close_without_backup()
+    if is_missing:
+        file.unlink()
+    else:
+        file.write_bytes(bytes(file.stat().st_size))
+
+    output = run("restore", backup, file).out
+    assert "RF-2026-0001" in output
+    assert UNKNOWN_NUMBERS in output
+    assert issue_and_close(file, 2) == ["RF-2026-0002"]
+
+
+def test_a_restore_in_a_shared_folder_skips_the_numbers_of_a_colleagues_unseen_work(
+    marie: Volunteer, paul: Volunteer
+) -> None:
+    backup = marie.open().backup_now()
+    marie.close()
+    assert gifts.issue_new_receipt(paul.open()) == "RF-2026-0001"
+    paul.close()
+
+    marie.activate()
+    restore_backup(backup.path, marie.file, now=read_system_time().astimezone())
+    assert gifts.issue_new_receipt(marie.open()) == "RF-2026-0002"
+    assert marie.app.store.check_integrity() == "ok"
+
+
+def test_a_repair_that_takes_the_counters_from_a_backup_skips_the_numbers_in_the_file(file: Path) -> None:
+    with closing(open_as("Marie", file)) as app:
+        gifts.confirm_entitlement(app)
+        first_gift, second_gift = (gifts.give(app, amount) for amount in ("10", "20"))
+    app = open_as("Marie", file)
+    gifts.issue(app, first_gift)
+    app.close_without_backup()
+
+    zero_counters(file)
+    assert repair_file(file, now=read_system_time().astimezone()).skipped.ranks == {}
+
+    with closing(open_as("Marie", file)) as app:
+        receipt_id = gifts.issue(app, second_gift)
+        with app.store.read() as unit:
+            assert unit.session.get_one(TaxReceipt, receipt_id).number == "RF-2026-0002"
