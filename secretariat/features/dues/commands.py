@@ -98,10 +98,10 @@ class SaveEnrolment:
 
     Attributes:
         is_choice_only: Enrol nobody.
-        changed_on: By default today. It is required in a season that has ended.
+        changed_on: By default ``refunded_on``, or else today. A season that has ended requires one of the two.
         amount: The total of one member's due, or of her household's, instead of the proposed one.
         refund_method: How the excess that the change leaves was paid back. Without it, that stays as credit.
-        refunded_on: When it was paid back, by default today, whatever the date of the change.
+        refunded_on: When it was paid back, by default today.
         seen_amount: The new total that the user saw. A protected due takes no other.
         over: By party id, what the form started from, so that a colleague's later change is not overwritten.
     """

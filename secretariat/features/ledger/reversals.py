@@ -141,10 +141,14 @@ def refund_on_typed_date(unit: WriteUnit, payment_id: int, amount: Decimal, on: 
         raise ValidationError({"refunded_on": error})
 
     refund = refund_credit(unit, payment_id, amount, on, method)
-    if refund.paid_on != on:
-        message = N_("This credit dates from {date}. Enter a date between then and today.")
-        raise ValidationError({"refunded_on": UserError(message, date=format_short_date(refund.paid_on))})
-    return refund
+    if refund.paid_on == on:
+        return refund
+
+    if refund.paid_on == unit.get(Payment, payment_id).booked_on:
+        message = N_("This refund is before the payment, received on {date}. Check both dates.")
+    else:
+        message = N_("This refund is before the amount owed was lowered, on {date}. Check both dates.")
+    raise ValidationError({"refunded_on": UserError(message, date=format_short_date(refund.paid_on))})
 
 
 def add_refund(

@@ -21,7 +21,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.commands import AdjustDue, SaveEnrolment, SetDiscount
 from secretariat.features.dues.queries.due_shares import load_due_shares
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
-from secretariat.features.ledger.models import Refund
+from secretariat.features.ledger.models import ReceivableAdjustment, Refund
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.rules.discounts import Discount
@@ -97,10 +97,39 @@ def test_a_backdated_change_with_its_refund_can_be_quoted(app: Application, club
     assert app.dues.quote_enrolment(command).excess == 300
 
 
-@pytest.mark.parametrize(("day", "message"), [(date(2027, 1, 14), "15/01/2027"), (date(2027, 1, 16), "futur")])
-def test_an_impossible_refund_date_is_refused(club: DanceClub, day: date, message: str) -> None:
-    with pytest.raises(ValidationError, match=message):
-        club.change_bea(stop=club.jazz, refund_method=PaymentMethod.TRANSFER, refunded_on=day)
+@pytest.mark.parametrize("typed_on", [date(2027, 6, 26), YEARS_LATER], ids=["same season", "season over"])
+@pytest.mark.parametrize("method", [PaymentMethod.TRANSFER, PaymentMethod.CASH])
+def test_a_refund_entered_late_dates_the_change(
+    app: Application, club: DanceClub, typed_on: date, method: PaymentMethod
+) -> None:
+    refunded_on = date(2027, 1, 20)
+    club.go_to(typed_on)
+
+    club.change_bea(amount=Decimal(170), refund_method=method, refunded_on=refunded_on)
+
+    with app.store.read() as unit:
+        assert unit.session.execute(select(Refund.paid_on, Refund.amount)).all() == [(refunded_on, -200)]
+        lowered_on = select(ReceivableAdjustment.noted_on).where(ReceivableAdjustment.amount < 0)
+        assert set(unit.session.scalars(lowered_on)) == {refunded_on}
+
+
+@pytest.mark.parametrize(
+    ("changed_on", "refunded_on", "message"),
+    [
+        (None, date(2026, 8, 1), "précède le paiement"),
+        (None, date(2027, 1, 16), "futur"),
+        (JANUARY, date(2027, 1, 14), "précède la baisse"),
+    ],
+)
+def test_an_impossible_refund_date_is_refused(
+    club: DanceClub, changed_on: date | None, refunded_on: date, message: str
+) -> None:
+    with pytest.raises(ValidationError, match=message) as refusal:
+        club.change_bea(
+            stop=club.jazz, changed_on=changed_on, refund_method=PaymentMethod.TRANSFER, refunded_on=refunded_on
+        )
+
+    assert refusal.value.errors.keys() == {"refunded_on"}
     assert club.asked() == {2026: 370}
 
 

@@ -93,19 +93,22 @@ def _check_command(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) 
 
 
 def _check_change_date(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> date:
-    """Return the date of the change. Raises ``ValidationError`` if it is missing, locked or in the future."""
+    """Return the date of the change. Raises ``ValidationError`` on the field that gave an impossible one."""
     today = load_today(unit)
     open_on = load_first_unlocked_date(unit.session)
-    on = command.changed_on or today
-    if command.changed_on is None and offer.is_over:
+    typed_on = command.changed_on or command.refunded_on
+    on = typed_on or today
+    field = "changed_on" if typed_on == command.changed_on else "refunded_on"
+
+    if typed_on is None and offer.is_over:
         error = UserError(N_("The {year} season is over. Enter the date of this change."), year=offer.period.label)
     elif on > today:
         error = UserError(N_("This date is in the future. Enter today’s date at the latest."))
-    elif command.changed_on is not None and on < open_on:
+    elif typed_on is not None and on < open_on:
         error = UserError(N_("The accounts are locked. Enter {date} or a later date."), date=format_short_date(open_on))
     else:
         return on
-    raise ValidationError({"changed_on": error})
+    raise ValidationError({field: error})
 
 
 def _change_enrolments(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> None:
@@ -172,10 +175,11 @@ def _refund(unit: WriteUnit, excess: dict[int, Decimal], on: date, method: Payme
 def _pass_on_lasting_discounts(unit: WriteUnit, command: SaveEnrolment, former: dict[int, Discount]) -> None:
     """Let the unprotected dues of later seasons follow a discount for every season, unless they have their own."""
     lasting = {id_: discount for id_, discount in load_discounts(unit.session).items() if discount.year is None}
+    on = command.changed_on or command.refunded_on or load_today(unit)
     for year in list_open_years(unit.session, load_today(unit)):
         if year <= command.year:
             continue
-        repricing = Repricing(unit, year, command.party_ids, on=command.changed_on or load_today(unit))
+        repricing = Repricing(unit, year, command.party_ids, on=on)
         for party_id in repricing.members.keys() & command.party_ids:
             member = repricing.members[party_id]
             if member.discount == former.get(party_id):

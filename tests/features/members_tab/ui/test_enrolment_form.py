@@ -106,13 +106,25 @@ def test_a_refund_takes_the_date_typed_instead_of_today(club: DanceClub, screen:
     screen.click(dialog.refund)
     refunded_on = dialog.form.get_control("refunded_on", DateEdit)
     assert refunded_on.isVisible()
-    assert refunded_on.text() == "15/01/2027"
+    assert refunded_on.placeholderText() == "15/01/2027"
 
-    refunded_on.clear()
     screen.type(refunded_on, "10/01/2027")
     screen.click(dialog.record)
     refunds = [refund for payment in club.app.dues.payments() for refund in payment.refunds]
     assert [refund.refunded_on for refund in refunds] == [date(2027, 1, 10)]
+
+
+def test_the_date_of_a_refund_shows_as_that_of_the_change(club: DanceClub, screen: Screen) -> None:
+    dialog = screen.open_first_member()
+    screen.click(dialog.fields.activities.boxes[club.jazz])
+    screen.click(dialog.refund)
+
+    screen.type(dialog.form.get_control("refunded_on", DateEdit), "10/12/2026")
+    assert dialog.form.get_control("changed_on", DateEdit).placeholderText() == "10/12/2026"
+
+    screen.click(dialog.record)
+    refunds = [refund for payment in club.app.dues.payments() for refund in payment.refunds]
+    assert [refund.refunded_on for refund in refunds] == [date(2026, 12, 10)]
 
 
 def test_the_main_button_charges_an_added_class_this_season(club: DanceClub, screen: Screen) -> None:

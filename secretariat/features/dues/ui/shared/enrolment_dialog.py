@@ -56,7 +56,7 @@ class EnrolmentDialog(FormDialog):
 
         form = FormWidget(page.context)
         fields = EnrolmentFields(form, draft)
-        _add_fields(form, fields, get_category_title(page.context.member_kind), draft.today)
+        _add_fields(form, fields, get_category_title(page.context.member_kind))
         super().__init__(
             page,
             form,
@@ -79,6 +79,10 @@ class EnrolmentDialog(FormDialog):
         fields.updated.connect(self._show_what_applies)
         self.refund.toggled.connect(self._show_what_applies)
 
+        self._refunded_on = form.get_control("refunded_on", DateEdit)
+        self._refunded_on.setPlaceholderText(format_short_date(draft.today))
+        self._refunded_on.textChanged.connect(self._show_what_applies)
+
     def begin(self, values: dict[str, Any] | None = None) -> None:
         super().begin(values)
         self.fields.start(self._context, self._build_quoted_command)
@@ -94,16 +98,27 @@ class EnrolmentDialog(FormDialog):
         self.record.setText(_("Enrol") if enrols else _("Save"))
         self.save_choice.setVisible(enrols)
 
-        today = "" if offer.is_over else format_short_date(self._enrolment.today)
-        self.form.get_control("changed_on", DateEdit).setPlaceholderText(today)
-        self.form.fields["changed_on"].mark_required(offer.is_over)
+        default_on = self._get_default_change_date()
+        placeholder = format_short_date(default_on) if default_on else ""
+        self.form.get_control("changed_on", DateEdit).setPlaceholderText(placeholder)
+        self.form.fields["changed_on"].mark_required(default_on is None)
         self.form.fields["changed_on"].setVisible(enrols or bool(offer.enrolled_ids))
 
         excess = self.fields.quote.excess if self.fields.quote else ZERO
         self.refund.setText(_("Refund {amount}", amount=format_money(excess, self._enrolment.currency)))
         self.form.fields["is_refunded"].setVisible(excess > 0)
-        self.form.fields["refund_method"].setVisible(excess > 0 and self.refund.isChecked())
-        self.form.fields["refunded_on"].setVisible(excess > 0 and self.refund.isChecked())
+        self.form.fields["refund_method"].setVisible(self._is_refunded)
+        self.form.fields["refunded_on"].setVisible(self._is_refunded)
+
+    @property
+    def _is_refunded(self) -> bool:
+        return self.refund.isChecked() and not self.form.fields["is_refunded"].isHidden()
+
+    def _get_default_change_date(self) -> date | None:
+        """Return the date that the change takes if its field stays empty; None if the user must type one."""
+        if self._is_refunded and (refunded_on := self._refunded_on.value()):
+            return refunded_on
+        return None if self.fields.offer.is_over else self._enrolment.today
 
     def _submit_choice(self) -> None:
         self._is_choice_only = True
@@ -123,14 +138,14 @@ class EnrolmentDialog(FormDialog):
 
     def _build_command(self, values: dict[str, Any]) -> SaveEnrolment:
         command = replace(self._build_quoted_command(values["season_year"]), changed_on=values["changed_on"])
-        if values["is_refunded"]:
+        if self._is_refunded:
             command = replace(command, refund_method=values["refund_method"], refunded_on=values["refunded_on"])
         if self.fields.quote is not None and command.amount is None:
             command = replace(command, seen_amount=self.fields.quote.after)
         return command
 
 
-def _add_fields(form: FormWidget, fields: EnrolmentFields, rate_title: str, today: date) -> None:
+def _add_fields(form: FormWidget, fields: EnrolmentFields, rate_title: str) -> None:
     fields.add_season()
     fields.add_rate(rate_title, 6)
     form.add_date("changed_on", _("Date of the change"), tense=DateTense.PAST, span=6)
@@ -143,4 +158,4 @@ def _add_fields(form: FormWidget, fields: EnrolmentFields, rate_title: str, toda
     form.add_checkbox("is_refunded", _("Excess received"), text="", span=6, help=hint)
     methods = [(method, _(PAYMENT_METHOD_LABELS[method])) for method in _REFUND_METHODS]
     form.add_choice("refund_method", _("Refunded by"), PaymentMethod.TRANSFER, methods, span=3)
-    form.add_date("refunded_on", _("Refunded on"), today, tense=DateTense.PAST, span=3)
+    form.add_date("refunded_on", _("Refunded on"), tense=DateTense.PAST, span=3)
