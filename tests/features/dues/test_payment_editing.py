@@ -13,10 +13,12 @@ from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import EditPayment, RefundCredit
+from secretariat.features.dues.queries.deposits import load_slip_corrections
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.ledger.duplicates import DuplicateChequeError
+from secretariat.features.ledger.models import DepositSlip
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_default_account_id
-from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentMethod
 from tests.helpers.families import add_person
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.accounting_sample import match_bank_line, pay, statement
@@ -104,6 +106,54 @@ def test_changing_a_cheque_to_cash_removes_it_from_its_slip(app: Application, cl
     assert app.dues.deposit_slips()[0].cancelled_on is not None
     assert club.balances(club.paul) == {2026: 0}
     assert read_bank_and_cheques(app) == [0, 0]
+
+
+@pytest.mark.parametrize("is_credited", [False, True])
+def test_a_deposited_cheque_changed_to_cash_and_back_returns_to_its_slip(
+    app: Application, club: RenewingClub, is_credited: bool
+) -> None:
+    ids = [pay(app, club.paul, amount, PAID_ON, method=PaymentMethod.CHEQUE) for amount in (15, 25)]
+    app.dues.create_deposit_slip(ids, on=DEPOSITED_ON)
+    slip_id = app.dues.deposit_slips()[0].id
+    if is_credited:
+        match_bank_line(app, statement(app, (DEPOSITED_ON, "REM CHQ", 40)), MatchKind.SLIP, transaction_id=slip_id)
+    edit(app, ids[0], method=PaymentMethod.CASH)
+
+    with answering(lambda _question: True):
+        assert edit(app, ids[0], method=PaymentMethod.CHEQUE).slip_id == slip_id
+
+    assert [slip.total for slip in app.dues.deposit_slips()] == [40]
+    assert read_bank_and_cheques(app, DEPOSITED_ON) == [40, 0]
+    with app.store.read() as unit:
+        slip = unit.get(DepositSlip, slip_id)
+        assert slip.cheque_count == 2
+        assert load_slip_corrections(unit.session, slip) == []
+
+
+def test_a_payment_changed_back_to_a_cheque_says_how_to_deposit_it(app: Application, club: RenewingClub) -> None:
+    payment_id = deposit_cheque(app, club.paul)
+    edit(app, payment_id, method=PaymentMethod.CASH)
+
+    preview = app.dues.preview_payment_edit(EditPayment(id=payment_id, method=PaymentMethod.CHEQUE))
+    assert any("bordereau à la date du dépôt" in sentence for sentence in preview.consequences)
+
+    edit(app, payment_id, method=PaymentMethod.CHEQUE)
+    app.dues.create_deposit_slip([payment_id], on=DEPOSITED_ON)
+    assert read_bank_and_cheques(app, DEPOSITED_ON) == [40, 0]
+
+
+@pytest.mark.parametrize(("is_gift", "gift", "credit"), [(True, 60, 0), (False, 0, 60)])
+def test_an_amount_raised_again_asks_whether_its_excess_is_a_gift(
+    app: Application, club: RenewingClub, is_gift: bool, gift: int, credit: int
+) -> None:
+    payment_id = pay(app, club.paul, 100, PAID_ON, rest_category=CategoryKey.GIFTS)
+    edit(app, payment_id, amount=Decimal(10))
+
+    with answering(lambda _question: is_gift):
+        payment = edit(app, payment_id, amount=Decimal(100))
+
+    assert (payment.gift, payment.credit) == (gift, credit)
+    assert read_owed(app, PAID_ON) == []
 
 
 def test_a_corrected_payment_date_applies_but_cannot_follow_the_deposit(app: Application, club: RenewingClub) -> None:

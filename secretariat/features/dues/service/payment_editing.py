@@ -49,10 +49,11 @@ from secretariat.features.dues.service.payment_resplitting import (
     load_original_excess,
     load_original_splits,
     move_payment,
+    offer_excess_as_gift,
     resize_splits,
     spend_excess,
 )
-from secretariat.features.dues.service.slip_corrections import correct_slip
+from secretariat.features.dues.service.slip_corrections import correct_slip, offer_earlier_slip
 from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
 from secretariat.features.ledger.bank_matches import iter_released_line_notices, release_lines
 from secretariat.features.ledger.bank_models import BankMatch
@@ -147,6 +148,7 @@ class _PaymentEditor:
         unit = self._unit
         former_party_id = self._payment.party_id
         former_on = self._payment.paid_on
+        was_cheque = self._payment.method is PaymentMethod.CHEQUE
         increase = self._amount - self._payment.amount
         former_basis = self._get_split_basis()
         debt_ids = [split.receivable_id or NO_RECORD_ID for split in load_current_splits(unit, self._payment)]
@@ -165,6 +167,8 @@ class _PaymentEditor:
         self._update_member()
         self._update_payer(former_party_id)
         self._update_details()
+        if not was_cheque and self._payment.deposit_from == self._payment.paid_on:
+            offer_earlier_slip(unit, self._payment)
 
         end_unpaid_enrolments(unit)
         debtor_ids = unit.session.scalars(select(Due.party_id).where(Due.id.in_(debt_ids)))
@@ -172,7 +176,7 @@ class _PaymentEditor:
         replace_marks(unit, gives_back=False)
         if self._get_split_basis() != former_basis:
             resplit_payments(unit, party_ids, min(former_on, self._paid_on), self._payment)
-        self._offer_to_family(increase)
+        self._offer_increase(increase)
 
         replace_marks(unit, gives_back=True)
         redo_allocations(unit, party_ids)
@@ -271,8 +275,8 @@ class _PaymentEditor:
             )
             unit.notices.append(notice)
 
-    def _offer_to_family(self, increase: Decimal) -> None:
-        """Offer the relatives' dues what an increase would add to the payer's credit."""
+    def _offer_increase(self, increase: Decimal) -> None:
+        """Offer what an increase would add to the payer's credit to her relatives' dues, or else as a gift."""
         payment = self._payment
         if increase <= 0 or payment.party_id is None:
             return
@@ -280,6 +284,8 @@ class _PaymentEditor:
         excess = min(increase, load_original_excess(self._unit, payment))
         if dues := ask_family_dues(self._unit, payment.party_id, excess, payment.paid_on):
             spend_excess(self._unit, payment, split_payment(excess, dues).parts)
+        elif excess > 0:
+            offer_excess_as_gift(self._unit, payment, excess)
 
     def _replace_locked_payment(self) -> None:
         """Reverse a locked payment on the first open day, and go on with a copy of that day."""

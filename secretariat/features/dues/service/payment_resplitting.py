@@ -72,6 +72,22 @@ def spend_excess(unit: WriteUnit, payment: Payment, parts: Mapping[int, Decimal]
     unit.touch(payment)
 
 
+def offer_excess_as_gift(unit: WriteUnit, payment: Payment, amount: Decimal) -> None:
+    """Ask whether part of what an unlocked payment left as credit is a gift, and make it one from its day if so."""
+    question = ActionQuestion(
+        title=_("Is the excess a gift?"),
+        text=_(
+            "This payment exceeds what is owed by {amount}.", amount=format_money(amount, load_currency(unit.session))
+        ),
+        proposed=_("Keep the credit"),
+        alternative=_("Record it as a gift"),
+    )
+    if chooses_alternative(question):
+        gift = SplitDraft(amount, category_id=load_category_id(unit.session, CategoryKey.GIFTS))
+        rest = SplitDraft(load_original_excess(unit, payment) - amount)
+        replace_splits(unit, payment, [*load_original_splits(unit, payment), gift, rest])
+
+
 def resize_splits(unit: WriteUnit, payment: Payment, splits: Sequence[SplitDraft], amount: Decimal) -> list[SplitDraft]:
     """Spread another amount over a payment's destinations: its debts first, then a gift, or else its credit."""
     resized = []

@@ -2,17 +2,44 @@
 
 from decimal import Decimal
 
+from sqlalchemy import select
+
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.queries.deposits import load_slip_corrections
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.corrections import find_correction_date
-from secretariat.features.ledger.models import DepositSlip, Transaction
+from secretariat.features.ledger.models import DepositSlip, Payment, Transaction
 from secretariat.features.ledger.mutations import add_transaction, delete_transaction, replace_splits
 from secretariat.features.ledger.queries.accounts import load_default_account_id
 from secretariat.features.ledger.rules.kinds import AccountKind
+
+
+def offer_earlier_slip(unit: WriteUnit, payment: Payment) -> None:
+    """Ask whether a payment that has just become a cheque in hand was on the next slip, and add it there if so."""
+    since = max(payment.paid_on, load_first_unlocked_date(unit.session))
+    query = select(DepositSlip).where(DepositSlip.paid_on >= since, DepositSlip.cancelled_on.is_(None))
+    slip = unit.session.scalar(query.order_by(DepositSlip.paid_on, DepositSlip.id).limit(1))
+    if slip is None or not _ask_if_on_slip(slip):
+        unit.notices.append(_("This cheque is on no slip. If it is already at the bank, make a slip dated that day."))
+        return
+
+    payment.slip_id = slip.id
+    slip.cheque_count += 1
+    correct_slip(unit, slip, payment.amount)
+
+
+def _ask_if_on_slip(slip: DepositSlip) -> bool:
+    question = ActionQuestion(
+        title=_("Is this cheque already at the bank?"),
+        text=_("It may belong to slip {number} of {day}.", number=slip.number, day=format_short_date(slip.paid_on)),
+        proposed=_("Leave it to be banked"),
+        alternative=_("Add it to this slip"),
+    )
+    return chooses_alternative(question)
 
 
 def correct_slip(unit: WriteUnit, slip: DepositSlip, change: Decimal) -> None:
