@@ -16,6 +16,7 @@ NARROW = "\u202f"
 MINUS = "\u2212"
 NOTHING = "—"
 
+_MAX_LISTED_NAMES = 5
 _MONTHS = N_("January February March April May June July August September October November December")
 _SHORT_MONTHS = N_("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec")
 _WEEKDAYS = N_("Monday Tuesday Wednesday Thursday Friday Saturday Sunday")
@@ -178,6 +179,12 @@ def format_list(items: Sequence[str]) -> str:
     if len(items) < 2:
         return "".join(items)
     return _("{first} and {last}", first=", ".join(items[:-1]), last=items[-1])
+
+
+@retranslatable
+def format_first_few_names(names: Sequence[str]) -> str:
+    """Join up to five names into a phrase, ending with an ellipsis if there are more."""
+    return format_list(names) if len(names) <= _MAX_LISTED_NAMES else f"{', '.join(names[:_MAX_LISTED_NAMES])}…"
 
 
 def format_phone(e164: str) -> str:

@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, screen_language
-from secretariat.core.locale_formatting import format_list, format_money, format_short_date
+from secretariat.core.locale_formatting import format_first_few_names, format_list, format_money, format_short_date
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
@@ -65,7 +65,6 @@ from secretariat.features.member_import.imported_value_hashes import hash_draft_
 from secretariat.features.member_import.known_member_warnings import (
     flag_deleted_members,
     format_absent_members_note,
-    format_first_few_names,
     warn_about_existing_contacts,
 )
 from secretariat.features.member_import.line_prices import LinePriceReader

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session, aliased
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_list
+from secretariat.core.locale_formatting import format_first_few_names
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
 from secretariat.features.member_import.earlier_choices import SKIPPED_LINE, hash_draft, load_previous_matches
 from secretariat.features.member_import.exact_matching import MemberIdentity
@@ -23,7 +23,6 @@ from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.members import PartyKind, State
 
-_MAX_LISTED_NAMES = 5
 _FULL_LIST_RATIO = 0.8  # a list with a smaller share of the active members is a partial list
 
 
@@ -113,8 +112,3 @@ def format_absent_members_note(
         len(absent),
         names=format_first_few_names([row.name for row in existing if row.id in absent]),
     )
-
-
-def format_first_few_names(names: Sequence[str]) -> str:
-    """Join up to five names into a phrase, ending with an ellipsis if there are more."""
-    return format_list(names) if len(names) <= _MAX_LISTED_NAMES else f"{', '.join(names[:_MAX_LISTED_NAMES])}…"

@@ -38,7 +38,7 @@ class MemberStatus(enum.StrEnum):
 
 STATUS_LABELS: Mapping[MemberStatus, str] = {
     MemberStatus.UP_TO_DATE: N_("Up to date"),
-    MemberStatus.CHEQUES_HELD: N_("Cheques handed in"),
+    MemberStatus.CHEQUES_HELD: N_("Deferred cheques"),
     MemberStatus.PARTLY: N_("Partly paid"),
     MemberStatus.DUE: N_("To pay"),
     MemberStatus.LATE: N_("Late"),

@@ -72,7 +72,7 @@ def _iter_dues_lines(session: Session, party_id: int, today: date) -> Iterator[C
         amount = format_money(unpaid, currency)
         yield CallerBriefingLine("euro", "bad" if late else "warn", _("{amount} left to pay", amount=amount), when)
     elif any(due.held for due in dues):
-        yield CallerBriefingLine("euro", "ok", _("Cheques handed in"), dues[0].label)
+        yield CallerBriefingLine("euro", "ok", _("Deferred cheques"), dues[0].label)
     elif dues:
         yield CallerBriefingLine("euro", "ok", _("Dues paid"), dues[0].label)
 

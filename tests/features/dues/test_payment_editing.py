@@ -8,11 +8,12 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.questions import answering
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.commands import EditPayment, RefundCredit
+from secretariat.features.dues.commands import AdjustDue, EditPayment, RefundCredit
 from secretariat.features.dues.queries.deposits import load_slip_corrections
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.ledger.duplicates import DuplicateChequeError
@@ -80,6 +81,29 @@ def test_a_higher_amount_turns_a_later_payment_into_an_advance(app: Application,
     assert edit(app, payment_id, amount=Decimal(40)).credit == 0
     assert read_owed(app, PAID_ON) == []
     assert app.dues.payments(ids=[later_id])[0].credit == 15
+
+
+def test_the_preview_names_the_other_payment_that_a_correction_changes(app: Application, club: RenewingClub) -> None:
+    payment_id = pay(app, club.paul, 25, PAID_ON)
+    (later,) = app.dues.payments(ids=[pay(app, club.paul, 15)])
+
+    preview = app.dues.preview_payment_edit(EditPayment(id=payment_id, amount=Decimal(40)))
+
+    assert f"Cela change aussi ce que règle le paiement {later.number} ({later.name})." in preview.consequences
+
+
+def test_a_notice_says_whose_dues_an_advance_pays(app: Application, club: RenewingClub) -> None:
+    (payment,) = app.dues.payments(ids=[pay(app, club.paul, 40, PAID_ON)])
+    pay(app, club.paul, 15, date(2027, 1, 20), method=PaymentMethod.CASH, keep_credit=True)
+    (due,) = app.dues.member_dues(club.paul)
+    notices: list[str] = []
+    app.store.changes.subscribe(lambda changes: notices.extend(changes.notices))
+
+    app.dues.adjust_due(copy_fields(AdjustDue, due, amount=Decimal(50), reason="Licence", changed_on=app.today))
+
+    assert f"Une avance de 10,00 € sert à payer la cotisation de {payment.name}." in [
+        " ".join(notice.split()) for notice in notices
+    ]
 
 
 def test_the_banks_correction_of_a_credited_slip_is_proposed_and_is_not_an_expense(

@@ -102,7 +102,7 @@ def test_a_price_stays_never_reduced_until_marked_as_reducible(run: Run, tmp_pat
     run("new", club, "--name", "Club", "--members", "persons", "--rate", "Licence=20")
     for command in ("activities", "rates"):
         assert (
-            "Licence (jamais réduit)"
+            "Licence (exclu des réductions)"
             in run("--db", club, "dues", command, "Licence=50", "--never-reduced", "licence").out
         )
         assert run_json(run, club, "dues", command, "Licence=55")[0]["never_reduced"]

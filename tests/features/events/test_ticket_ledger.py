@@ -203,5 +203,5 @@ def test_held_cheques_are_not_asked_for_again(app: Application) -> None:
     assert "50,00\xa0€ à " in format_participant_subtitle(row, app.events.detail(event_id))
 
     row = pay(app, row, 50, "cheque", deposit_from=date(2027, 9, 1))
-    assert "Chèques remis" in format_participant_subtitle(row, app.events.detail(event_id))
+    assert "Chèques différés" in format_participant_subtitle(row, app.events.detail(event_id))
     assert (row.paid, row.uncovered) == (0, 0)

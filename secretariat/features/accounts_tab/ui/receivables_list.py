@@ -33,7 +33,7 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 def _format_label(row: ReceivableRow) -> str:
-    return join_details(row.label, _("Cheques handed in") if row.is_covered_by_cheques else "")
+    return join_details(row.label, _("Deferred cheques") if row.is_covered_by_cheques else "")
 
 
 class ReceivablesList(BookList[ReceivableRow]):
@@ -99,7 +99,7 @@ class ReceivablesList(BookList[ReceivableRow]):
             _("Owed by") if row.amount > 0 else _("Owed to"): row.name,
             _("Amount"): self.format_amount(abs(row.amount)),
             _("Paid already"): self.format_amount(abs(row.paid)) if row.paid else "",
-            _("Cheques handed in"): self.format_amount(row.held) if row.held else "",
+            _("Deferred cheques"): self.format_amount(row.held) if row.held else "",
             _("Category"): row.category,
             _("Supporting document"): row.receipt_name,
         }

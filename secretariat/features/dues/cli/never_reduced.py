@@ -26,5 +26,5 @@ def read_never_reduced(arguments: Namespace, known_names: Collection[str]) -> di
 
 def format_price_name(name: str, is_never_reduced: bool) -> str:
     """Format the name of a rate or an activity, such as « Licence (jamais réduit) »."""
-    mark = _("never reduced")
+    mark = _("no discount applies")
     return f"{name} ({mark})" if is_never_reduced else name

@@ -191,7 +191,7 @@ def format_due_status(row: DueRow) -> str:
         return pgettext("dues", "Cancelled")
     return {
         DuesStatus.UP_TO_DATE: pgettext("dues", "Paid"),
-        DuesStatus.CHEQUES_HELD: _("Cheques handed in"),
+        DuesStatus.CHEQUES_HELD: _("Deferred cheques"),
         DuesStatus.PARTLY: pgettext("dues", "Partly paid"),
         DuesStatus.DUE: pgettext("dues", "To come"),
         DuesStatus.LATE: pgettext("dues", "Late"),

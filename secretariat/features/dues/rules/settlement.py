@@ -291,7 +291,7 @@ def compute_dues_status(
 
     if held:
         year = max(due.year for due in called if due.id in held)
-        return build_result(DuesStatus.CHEQUES_HELD, (N_("cheques handed in"), {}), year)
+        return build_result(DuesStatus.CHEQUES_HELD, (N_("deferred cheques"), {}), year)
 
     # Nothing is owed from here on.
     if running:

@@ -8,7 +8,7 @@ from decimal import Decimal
 from sqlalchemy import select
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_first_few_names, format_money
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Due
@@ -25,6 +25,7 @@ from secretariat.features.ledger.queries.conditions import is_held
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.reallocations import move_amounts, reallocate
 from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.models import Party
 
 
 def redo_allocations(unit: WriteUnit, party_ids: Collection[int]) -> None:
@@ -48,8 +49,13 @@ def redo_allocations(unit: WriteUnit, party_ids: Collection[int]) -> None:
             _replace_moves(unit, day, payment_id, planned.get(key, {}))
 
     if used := _sum_newly_used(stored, planned):
-        amount = format_money(used, load_currency(unit.session))
-        unit.notices.append(_("An advance of {amount} went to unpaid dues.", amount=amount))
+        names = select(Party.name).where(Party.id.in_(select(Due.party_id).where(Due.id.in_(used))))
+        notice = _(
+            "An advance of {amount} goes to the dues of {names}.",
+            amount=format_money(sum(used.values(), ZERO), load_currency(unit.session)),
+            names=format_first_few_names(unit.session.scalars(names.order_by(Party.sort_key)).all()),
+        )
+        unit.notices.append(notice)
 
 
 def cover_with_held_surpluses(unit: WriteUnit, due_ids: Collection[int]) -> None:
@@ -135,10 +141,11 @@ def _replace_moves(unit: WriteUnit, day: date, payment_id: int, parts: Mapping[i
         add_transaction(unit, reallocation, [SplitDraft(-sum(parts.values(), ZERO)), *splits])
 
 
-def _sum_newly_used(stored: DailyMoves, planned: DailyMoves) -> Decimal:
+def _sum_newly_used(stored: DailyMoves, planned: DailyMoves) -> dict[int, Decimal]:
+    """Sum by due id what the planned moves pay beyond the stored ones."""
     gains = defaultdict[int, Decimal](Decimal)
     for moves, sign in ((stored, -1), (planned, 1)):
         for parts in moves.values():
             for due_id, amount in parts.items():
                 gains[due_id] += sign * amount
-    return sum((gain for gain in gains.values() if gain > 0), ZERO)
+    return {due_id: gain for due_id, gain in gains.items() if gain > 0}

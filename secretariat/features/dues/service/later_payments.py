@@ -4,10 +4,12 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from operator import attrgetter
 
 from sqlalchemy import func, select
 
 from secretariat.core.i18n import ngettext
+from secretariat.core.locale_formatting import format_first_few_names
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Due, Enrolment
@@ -30,6 +32,7 @@ from secretariat.features.dues.service.payment_resplitting import (
     load_original_splits,
 )
 from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import (
     Credit,
     InvoiceItem,
@@ -60,11 +63,14 @@ def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, e
     _follow_first_payments(unit, {_get_member_id(payment) for payment in payments})
     redo_allocations(unit, {_get_member_id(payment) for payment in changed})
 
-    if count := sum(payment is not edited for payment in changed):
+    others = sorted((payment for payment in changed if payment is not edited), key=attrgetter("id"))
+    if others:
+        names = format_first_few_names([f"{payment.number} ({get_payer_name(unit, payment)})" for payment in others])
         notice = ngettext(
-            "The allocation of {count} payment follows this correction.",
-            "The allocation of {count} payments follows this correction.",
-            count,
+            "This also changes what payment {names} pays.",
+            "This also changes what payments {names} pay.",
+            len(others),
+            names=names,
         )
         unit.notices.append(notice)
 

@@ -81,7 +81,8 @@ def format_held_cheque(cheque: HeldCheque, today: date, currency: str) -> str:
     text = text.format(amount=format_money(cheque.amount, currency), day=format_short_day_month(cheque.until, today))
     if not cheque.spare:
         return text
-    return f"{text} · " + _("{amount} of it no longer owed", amount=format_money(cheque.spare, currency))
+    spare = format_money(cheque.spare, currency)
+    return f"{text} · " + _("this cheque is {amount} more than what is left to pay", amount=spare)
 
 
 def format_payments_total(payments: Sequence[PaymentRow], currency: str) -> str:

@@ -45,7 +45,7 @@ def format_next_letter(row: DebtRow) -> str:
 def build_next_step_pill(row: DebtRow, today: date) -> PillSpec:
     """Build the badge showing a debtor's next reminder, or the reason why none is sent."""
     if not any(due.unpaid for due in row.dues):
-        return PillSpec(text=_("Cheques handed in"), tone="info", sign="done")
+        return PillSpec(text=_("Deferred cheques"), tone="info", sign="done")
     if row.collection_status is CollectionStatus.TO_COME:
         text = _("To pay before {day}", day=format_short_day_month(row.since, today))
         return PillSpec(text=text, tone="info", sign="wait")

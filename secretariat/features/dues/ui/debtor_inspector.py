@@ -276,7 +276,7 @@ def _format_deadline(debt: DebtRow, code: str) -> str:
 def _format_due_detail(due: DueRow, code: str) -> str:
     """Format a due's paid amount or bracket, and its next due date."""
     if due.held:
-        return _("Cheques handed in: {amount}", amount=format_money(due.held, code))
+        return _("Deferred cheques: {amount}", amount=format_money(due.held, code))
 
     parts = []
     if due.paid:

@@ -122,7 +122,7 @@ class SeasonCard(CardPanel):
 
 def _list_amounts_apart(totals: SeasonTotals) -> list[str]:
     amounts = (
-        (_("Cheques handed in: {amount}"), totals.figures.held),
+        (_("Deferred cheques: {amount}"), totals.figures.held),
         (_("Settled before the import: {amount}"), totals.settled),
         (_("Expected from renewals: {amount}"), totals.expected.amount),
         (_("Earlier debts: {amount}"), totals.earlier),

@@ -63,7 +63,7 @@ def build_season_filters(*, has_calls: bool) -> list[tuple[str, str, Filter]]:
     filters: list[tuple[str, str, Filter]] = [
         ("all", pgettext("debts", "All"), is_listed),
         (UNPAID, _("Not paid"), lambda member: member.owed > 0),
-        ("cheques_held", _("Cheques handed in"), lambda member: member.is_covered_by_cheques),
+        ("cheques_held", _("Deferred cheques"), lambda member: member.is_covered_by_cheques),
     ]
 
     if has_calls:

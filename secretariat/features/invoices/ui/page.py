@@ -160,7 +160,7 @@ def _get_status(row: ListedInvoice) -> PillSpec:
     if row.invoice.cancelled_by:
         return PillSpec(text=pgettext("invoice", "Cancelled"))
     if row.debt.held and not row.debt.unpaid:
-        return PillSpec(text=_("Cheques handed in"), tone="info", sign="done")
+        return PillSpec(text=_("Deferred cheques"), tone="info", sign="done")
     if row.debt.balance > 0:
         return PillSpec(text=pgettext("dues", "To collect"), tone="info", sign="wait")
     return PillSpec(text=pgettext("invoice", "Paid"), tone="ok", sign="done")

@@ -57,7 +57,7 @@ _EMPTY = DuesCellStyle("", "", "text")
 _PAID = DuesCellStyle("{amount}", "checkcircle", "text")
 _SETTLED = DuesCellStyle(N_("already settled"), "checkcircle", "text")
 _DUES: Mapping[MemberStatus, DuesCellStyle] = {
-    MemberStatus.CHEQUES_HELD: DuesCellStyle(N_("cheques handed in"), "clock", "text2"),
+    MemberStatus.CHEQUES_HELD: DuesCellStyle(N_("deferred cheques"), "clock", "text2"),
     MemberStatus.PARTLY: DuesCellStyle(N_("{amount} left"), "clock", "warn"),
     MemberStatus.DUE: DuesCellStyle(N_("{amount} to come"), "clock", "info"),
     MemberStatus.LATE: DuesCellStyle(N_("{amount} left"), "alert", "bad"),

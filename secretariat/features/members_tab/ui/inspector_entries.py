@@ -98,7 +98,7 @@ def _format_due_payment(due: DueRow, currency: str) -> str:
     if due.is_cancelled:
         return _("cancelled")
     if due.held:
-        return _("Cheques handed in: {amount}", amount=locale_formatting.format_money(due.held, currency))
+        return _("Deferred cheques: {amount}", amount=locale_formatting.format_money(due.held, currency))
     if due.settled and not due.called:
         return _("Settled before the import")
 

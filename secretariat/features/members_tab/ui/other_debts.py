@@ -24,7 +24,7 @@ def load_other_debt_entries(app: Application, party_id: int) -> list[tuple[ListE
     for row in app.ledger.receivables(receivable_filter):
         side = _("To be paid by the member") if row.balance > 0 else _("To be paid by the association")
         if row.is_covered_by_cheques:
-            side = _("Cheques handed in")
+            side = _("Deferred cheques")
         entry = ListEntry(
             title=row.description or row.category,
             detail=join_details(side, format_short_date(row.called_on)),

@@ -34,7 +34,7 @@ from secretariat.ui.widgets.value_edits import MoneyEdit
 
 def build_never_reduced_box() -> QCheckBox:
     """Build the tick that keeps a price whole."""
-    box = QCheckBox(_("never reduced"))
+    box = QCheckBox(_("no discount applies"))
     box.setToolTip(_("Discounts and late joining leave this price whole, as for a licence."))
     return box
 

@@ -205,7 +205,7 @@ def format_participant_subtitle(row: RegistrationRow, detail: EventDetail) -> st
         amount = locale_formatting.format_money(abs(row.uncovered), detail.currency)
         return f"{template.format(amount=amount)} · {where}"
     if row.held:
-        return f"{where} · " + _("Cheques handed in")
+        return f"{where} · " + _("Deferred cheques")
     if row.paid:
         return f"{where} · " + _("paid {amount}", amount=locale_formatting.format_money(row.paid, detail.currency))
     return f"{where} · {locale_formatting.format_money(row.price, detail.currency)}" if row.price else where
