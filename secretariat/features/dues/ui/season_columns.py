@@ -134,7 +134,7 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
             text=lambda member: get_status(member).text,
             tone=lambda member: get_status(member).tone,
             sign=lambda member: get_status(member).sign,
-            width=120 if has_calls else 140,
+            width=140,
             kind="pill",
         ),
         replace(build_amount_column("expected", pgettext("renewal", "Expected")), is_hidden=True),

@@ -158,4 +158,4 @@ def _add_fields(form: FormWidget, fields: EnrolmentFields, rate_title: str) -> N
     form.add_checkbox("is_refunded", _("Excess received"), text="", span=6, help=hint)
     methods = [(method, _(PAYMENT_METHOD_LABELS[method])) for method in _REFUND_METHODS]
     form.add_choice("refund_method", _("Refunded by"), PaymentMethod.TRANSFER, methods, span=3)
-    form.add_date("refunded_on", _("Refunded on"), tense=DateTense.PAST, span=3)
+    form.add_date("refunded_on", _("Refunded on"), tense=DateTense.PAST, span=6)
