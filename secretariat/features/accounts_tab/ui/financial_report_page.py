@@ -85,7 +85,6 @@ class FinancialReportPage(Page):
         self.years = with_accessible_name(ComboField(), _("Year"))
         self.years.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.dates = label("", "small")
-        self.basis_text = label("", "small", wrap=True)
         self.warnings = ClosingIssuesCard()
         self.comment = label("", wrap=True)
         self.comment_button = button("", "link", icon="edit", on=self.edit_comment, compact=True)
@@ -95,7 +94,7 @@ class FinancialReportPage(Page):
         self.results = ReportTablesCard(context)
         self.balances = ReportTablesCard(context)
         self.results.add(row(self.all_button, None), None)
-        self.balances.add(12, self.basis_text, 12, self.comment, row(self.comment_button, None), None)
+        self.balances.add(12, self.comment, row(self.comment_button, None), None)
 
         self.header = PageHeader(_("Financial report"), export=self.export_rows)
         self.header.add_filters(self.years)
@@ -155,13 +154,12 @@ class FinancialReportPage(Page):
         self.years.set_options([(year.key, year.title) for year in detail.years])
         self.years.set_value(report.year)
         self.dates.setText(format_report_dates(report))
-        self.basis_text.setText(describe_basis(report))
         self.warnings.show_warnings(detail.warnings, report.currency)
         self.comment.setText(report.comment)
         self.comment.setVisible(bool(report.comment))
         self.comment_button.setText(_("Edit the comment") if report.comment else _("Add a comment"))
 
-        self.results.show_tables(build_result_tables(report, self._shown_ids), report.currency)
+        self.results.show_tables(build_result_tables(report, self._shown_ids), report.currency, describe_basis(report))
         self.balances.show_tables(build_balance_tables(report), report.currency)
         has_more = any(
             not (category.is_used or category.is_hidden or category.id in self._shown_ids)

@@ -112,8 +112,10 @@ class ReportTablesCard(CardPanel):
         self.add(self._body)
         self.cells: dict[CellPosition, QPushButton | QLabel | BudgetEdit] = {}
         self._labels: dict[tuple[int, int], QLabel] = {}
+        self.note: QLabel  # built with the grid
 
-    def show_tables(self, tables: Sequence[ReportTable], currency: str) -> None:
+    def show_tables(self, tables: Sequence[ReportTable], currency: str, note: str = "") -> None:
+        """Show the tables, with ``note`` under the first one."""
         self._tables = list(tables)
         shape: list[object] = [
             (table.headers, [[cell.budget_key for cell in line.cells] for line in table.lines]) for table in tables
@@ -122,6 +124,8 @@ class ReportTablesCard(CardPanel):
             self._shape = shape
             self._build_grid()
 
+        self.note.setText(note)
+        self.note.setVisible(bool(note))
         for (table_index, line_index), name in self._labels.items():
             name.setText(tables[table_index].lines[line_index].label)
         for position, widget in self.cells.items():
@@ -149,6 +153,9 @@ class ReportTablesCard(CardPanel):
             if table_index:
                 grid.setRowMinimumHeight(grid.rowCount(), 12)
             self._add_table(grid, table_index, table, width)
+            if not table_index:
+                self.note = label("", "small", wrap=True)
+                grid.addWidget(self.note, grid.rowCount(), 0, 1, width + 1)
         self._replace_body(wrap_layout(grid))
 
         # Tab and Enter go down a column, as one types a budget.

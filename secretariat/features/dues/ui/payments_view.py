@@ -45,6 +45,7 @@ from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,
+    label,
     with_accessible_name,
 )
 from secretariat.ui.widgets.combo_field import ComboField
@@ -115,6 +116,9 @@ class PaymentsView(QWidget):
         empty_button = make_entry_button()
         empty.set_actions([empty_button])
         restrict(Permission.MONEY, self.entry_button, empty_button)
+
+        scope = _("This total counts the payments listed, even gifts and events, without refunds or deferred cheques.")
+        self.list.add(column(label(scope, "small", wrap=True), margins=(16, 0, 16, 8)))
 
         self.header = PageHeader(_("Payments"), export=self.export_requested.emit)
         self.header.add_filters(self.year)

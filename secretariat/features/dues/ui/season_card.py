@@ -10,7 +10,7 @@ from secretariat.core.roles import Permission
 from secretariat.features.dues.rows.campaigns import CampaignRow
 from secretariat.features.dues.rows.headcounts import HeadcountTally
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonTotals
-from secretariat.ui.widgets.basic_controls import Pill, button, icon_button, label, row
+from secretariat.ui.widgets.basic_controls import Pill, button, column, icon_button, label, row
 from secretariat.ui.widgets.card_figure import CardFigure
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.page_header import PageHeader
@@ -41,6 +41,8 @@ class SeasonCard(CardPanel):
         self.received = CardFigure(pgettext("dues", "Received"), "ok_fill")
         self.owed = CardFigure(_("Still to pay"), "info_fill" if has_calls else "bad_fill")
         self.late = CardFigure(_("Of which late"), "bad_fill")
+        scope = _("“Received” counts what was paid for these dues on any date, without gifts or deferred cheques.")
+        self.scope = label(scope, "small", wrap=True)
         self.apart = label("", "small", wrap=True)
         self._figures = (self.asked, self.received, self.owed, self.late)
 
@@ -51,7 +53,7 @@ class SeasonCard(CardPanel):
         self.add(
             row(*self._figures, None, self.renewal_letter, (self.headcounts, Qt.AlignmentFlag.AlignVCenter), spacing=32)
         )
-        self.add(row((self.apart, 1), self.missing))
+        self.add(row((column(self.scope, self.apart, spacing=2), 1), self.missing))
 
         self.late.setVisible(has_calls)
         for widget in (self.closed, self.seasons, self.headcounts, self.apart, *actions):

@@ -59,7 +59,7 @@ def test_switching_the_basis_changes_the_result_and_the_explanation(
     settle(window)
 
     assert find_cell(page, "Résultat (excédent) · 2025-2026").text().startswith("422,30")
-    assert "même impayées" in page.basis_text.text()
+    assert "même impayées" in page.results.note.text()
 
 
 def test_a_category_figure_filters_the_transactions_until_the_page_is_left(
