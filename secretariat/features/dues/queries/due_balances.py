@@ -15,7 +15,7 @@ from secretariat.core.text_normalization import name_key_from_normalized, normal
 from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
-from secretariat.features.dues.queries.due_schedules import load_due_schedules
+from secretariat.features.dues.queries.due_schedules import has_schedule, load_due_schedules
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
 from secretariat.features.dues.rows.dues import CoveredMember, DueChange, DueRow, sum_settled
 from secretariat.features.dues.rules.due_schedules import NO_SCHEDULE, DueSchedule, sum_overdue
@@ -88,6 +88,7 @@ class _DueRecord(NamedTuple):
     invoice: str | None
     origin: DuesOrigin
     is_shared: bool
+    has_schedule: bool
     is_changed: bool
 
 
@@ -149,7 +150,7 @@ def load_due_rows(
     changes = _load_adjustments(session, on, conditions) if any(due.is_changed for due in dues) else {}
     covered = load_covered_members(session, *conditions) if any(due.is_shared for due in dues) else {}
     mailed = load_invoice_mail_dates(session) if any(due.invoice for due in dues) else {}
-    schedules = load_due_schedules(session, on, [due.id for due in dues])
+    schedules = load_due_schedules(session, on, [due.id for due in dues if due.has_schedule])
 
     normalize_category = cache(normalize)
     return tuple(
@@ -204,6 +205,7 @@ def _select_due_records(ledger: DuesBalanceSql) -> Select[Any]:
         "invoice": _select_invoice_number(),
         "origin": Due.origin,
         "is_shared": is_shared_due(),
+        "has_schedule": has_schedule(),
         "is_changed": ledger.is_changed,
     }
     return (

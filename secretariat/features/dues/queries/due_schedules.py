@@ -4,15 +4,29 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
-from secretariat.features.dues.models import Due, DueRise
+from secretariat.db.statement_cache import alias, cache_statement
+from secretariat.features.dues.models import Due, DueRise, Enrolment, Instalment, OrderItem
 from secretariat.features.dues.queries.balance_sql import load_agreed_instalments
 from secretariat.features.dues.queries.online_instalments import load_online_instalments
 from secretariat.features.dues.rules.due_schedules import DueSchedule, Rise, ScheduledInstalment, list_standing_rises
 from secretariat.features.ledger.rows.book import ReceivableRow
+
+
+@cache_statement
+def has_schedule() -> ColumnElement[bool]:
+    """Build the SQL condition that a due has had instalments, a rise, or an online order paid in instalments."""
+    enrolment = alias(Enrolment, "ordered")
+    is_ordered = exists().where(
+        enrolment.due_id == Due.id,
+        OrderItem.party_id == enrolment.party_id,
+        OrderItem.year == enrolment.year,
+        OrderItem.awaited_until.is_not(None),
+    )
+    return exists().where(Instalment.due_id == Due.id) | exists().where(DueRise.due_id == Due.id) | is_ordered
 
 
 def load_due_schedules(session: Session, on: date, due_ids: Collection[int]) -> dict[int, DueSchedule]:
