@@ -49,6 +49,7 @@ class ClosingIssueKind(enum.StrEnum):
     UNSEEN_CHEQUES = "unseen_cheques"  # old cheques are not matched
     NEGATIVE_CASH = "negative_cash"
     NEGATIVE_ONLINE = "negative_online"
+    MARKS = "marks"  # dues were settled before the import, and have no payment
     UNINVOICED = "uninvoiced"  # dues have no invoice, while others are taxed
     CHEQUES = "cheques"  # cheques await their deposit
     KEPT = "kept"  # cheques are held until a later date
@@ -62,7 +63,7 @@ class ClosingIssue:
 
     Issues of one account have its name in ``account``, and may have ``days``. For bank lines and transactions,
     ``amount`` is the money received less ``spent``. ``pieces`` holds voucher numbers. ``transactions`` selects those in
-    which to look for the cause.
+    which to look for the cause, and ``season_year`` the season.
     """
 
     lack: ClosingIssueKind
@@ -73,6 +74,7 @@ class ClosingIssue:
     account: str = ""
     pieces: tuple[str, ...] = ()
     transactions: TransactionFilter | None = None
+    season_year: int | None = None
 
 
 class BookedParty(NamedTuple):

@@ -110,6 +110,13 @@ def format_closing_issue(issue: ClosingIssue, currency: str) -> tuple[str, str]:
         case ClosingIssueKind.NEGATIVE_ONLINE:
             title = _("“{account}” has paid out more than it received", account=issue.account)
             return title, _("Its balance is {amount}. Import or enter the missing payments.", amount=amount)
+        case ClosingIssueKind.MARKS:
+            title = ngettext(
+                "{count} due is marked “Settled before the import”",
+                "{count} dues are marked “Settled before the import”",
+                count,
+            )
+            return title, _("{amount}, not counted as income. Enter or import the payments.", amount=amount)
         case ClosingIssueKind.UNINVOICED:
             title = ngettext(
                 "{count} due has no invoice in this period", "{count} dues have no invoice in this period", count

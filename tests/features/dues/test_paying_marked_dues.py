@@ -7,6 +7,8 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
+from secretariat.features.accounts_tab.report_service import FinancialReportService
+from secretariat.features.closing.rows import ClosingIssueKind
 from secretariat.features.dues.commands import AdjustDue, EditPayment
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
@@ -235,6 +237,43 @@ def test_a_locked_payment_that_is_corrected_changes_the_mark_from_the_first_open
     club.cancel(copy_id)
     assert read_marks_by_year(club, carla) == {2026: (0, 80)}
     assert (read_income(club), read_income(club, 2027)) == (30, -30)
+
+
+def test_correcting_a_locked_payment_of_an_ordinary_due_does_not_renew_its_member(club: MarkedClub) -> None:
+    bruno = club.find("Bruno").id
+    payment_id = club.pay(bruno, 30, OCTOBER)
+    club.move_to(NEXT_SEPTEMBER)
+    club.app.closing.lock(date(2027, 8, 31))
+
+    club.app.dues.edit_payment(EditPayment(id=payment_id, amount=Decimal(50)))
+    assert read_marks_by_year(club, bruno) == {2026: (50, 0)}
+
+
+def test_the_report_warns_of_the_marks_that_remain_in_its_year(club: MarkedClub, carla: int) -> None:
+    def read_warnings(year: int) -> list[tuple[int, Decimal | None]]:
+        warnings = club.app.service(FinancialReportService).detail(year).warnings
+        return [(issue.count, issue.amount) for issue in warnings if issue.lack is ClosingIssueKind.MARKS]
+
+    assert (read_warnings(2026), read_warnings(2027)) == ([(2, 230 + 80)], [])
+    club.pay(carla, 80, OCTOBER)
+    club.pay(club.find("Alice").id, 200, OCTOBER)
+    assert read_warnings(2026) == [(1, 30)]
+    club.pay(club.find("Alice").id, 30, NOVEMBER)
+    assert read_warnings(2026) == []
+
+
+def test_the_form_proposes_a_renewal_before_a_mark_unless_the_marked_season_is_chosen(
+    club: MarkedClub, carla: int
+) -> None:
+    club.move_to(NEXT_SEPTEMBER)
+    for year, paid_on, expected in [(None, None, 2027), (2026, None, 2026), (None, OCTOBER, 2026)]:
+        draft = club.app.dues.payment_draft(carla, year, paid_on)
+        assert [(due.charge.year, due.expected) for due in draft.list_ticked({})] == [(expected, 80)]
+
+
+def test_a_held_cheque_leaves_the_rest_of_the_mark_to_propose(club: MarkedClub, carla: int) -> None:
+    club.pay(carla, 30, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 2, 1))
+    assert club.app.dues.payment_draft(carla).expected == 50
 
 
 def test_a_replaced_mark_gives_a_certificate(club: MarkedClub, carla: int) -> None:

@@ -22,7 +22,7 @@ from secretariat.features.closing.text import (
     format_closing_issue,
     format_lock_status,
 )
-from secretariat.features.dues.routes import LateDuesRoute, NewDepositSlipRoute
+from secretariat.features.dues.routes import CampaignYearRoute, LateDuesRoute, NewDepositSlipRoute
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rules.periods import DAY
 from secretariat.ui.design_tokens import LabelRole
@@ -72,6 +72,7 @@ def _get_remedy(kind: ClosingIssueKind) -> _Remedy:
         ClosingIssueKind.UNSEEN_CHEQUES: _Remedy("alert", see, BankLinesRoute()),
         ClosingIssueKind.NEGATIVE_CASH: _Remedy("alert", see, TransactionsRoute()),
         ClosingIssueKind.NEGATIVE_ONLINE: _Remedy("alert", see, TransactionsRoute()),
+        ClosingIssueKind.MARKS: _Remedy("euro", see, DuesRoute()),
         ClosingIssueKind.UNINVOICED: _Remedy("file", see, DuesRoute()),
         ClosingIssueKind.CHEQUES: _Remedy("cheque", _("Deposit"), NewDepositSlipRoute()),
         ClosingIssueKind.KEPT: _Remedy("clock", see, NewPaymentRoute()),
@@ -136,6 +137,8 @@ class ClosingIssuesCard(CardPanel):
     def _build_issue_row(self, issue: ClosingIssue, currency: str) -> QWidget:
         remedy = _get_remedy(issue.lack)
         route = remedy.route if issue.transactions is None else TransactionsRoute(issue.transactions)
+        if issue.season_year is not None:
+            route = CampaignYearRoute(issue.season_year)
 
         title, detail = format_closing_issue(issue, currency)
         text_column = column(_build_wrapped_label(title, "medium"), _build_wrapped_label(detail, "small"), spacing=0)

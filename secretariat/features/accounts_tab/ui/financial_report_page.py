@@ -20,6 +20,7 @@ from secretariat.features.accounts_tab.report_service import (
 )
 from secretariat.features.accounts_tab.ui.accountant_cards import ClosingIssuesCard
 from secretariat.features.accounts_tab.ui.report_tables_card import BudgetEdit, ReportTablesCard
+from secretariat.features.closing.text import format_closing_issue
 from secretariat.features.ledger.commands import SaveTreasurerComment
 from secretariat.features.ledger.report_tables import build_balance_tables, build_result_tables
 from secretariat.features.ledger.report_text import describe_basis, format_report_dates, format_report_title
@@ -207,7 +208,7 @@ class FinancialReportPage(Page):
         if assembly.is_up_to_date:
             self.context.go_to(MeetingRoute(assembly.id))
             return
-        if not self._confirm_attachment(report, assembly):
+        if not (self._confirm_attachment(report, assembly) and self._confirm_warnings(_("Attach anyway"))):
             return
 
         self._commit_typing()
@@ -236,9 +237,19 @@ class FinancialReportPage(Page):
             )
         return True
 
+    def _confirm_warnings(self, verb: str) -> bool:
+        """Ask before making the PDF of a report that has warnings, which the PDF does not show."""
+        if self.detail is None or not self.detail.warnings:
+            return True
+
+        issues = (format_closing_issue(issue, self.detail.report.currency) for issue in self.detail.warnings)
+        text = "\n".join(f"• {title}" for title, _effect in issues)
+        return self.context.ask(self, _("This report may be wrong"), text, verb=verb, is_final=False)
+
     def print_rows(self) -> None:
         """Open the print preview of the report."""
-        self._with_reloaded_report(self._preview)
+        if self._confirm_warnings(_("Open anyway")):
+            self._with_reloaded_report(self._preview)
 
     def export_rows(self) -> None:
         """Ask for a file, then write the report as a workbook."""

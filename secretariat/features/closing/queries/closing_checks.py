@@ -18,9 +18,10 @@ from secretariat.features.association.queries import (
 )
 from secretariat.features.closing.hookspecs import BALANCE_CHECKS
 from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
-from secretariat.features.dues.models import Due
+from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries import load_due_rows, load_unpaid_dues
 from secretariat.features.dues.queries.deposits import is_awaiting_deposit
+from secretariat.features.dues.queries.marked_dues import load_marks
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Payment
 from secretariat.features.ledger.queries.accounts import (
     iter_daily_movements,
@@ -43,6 +44,7 @@ def find_closing_issues(session: Session, accounts: PeriodAccounts) -> tuple[Clo
 def find_balance_issues(session: Session, span: AccountingPeriod, today: date) -> tuple[ClosingIssue, ...]:
     """Return the reasons to doubt the balances of a period, most serious first."""
     issues = list(_iter_account_issues(session, span))
+    issues += _find_marked_dues(session, span)
     issues += _find_uninvoiced_dues(session, span)
     for find_issues in BALANCE_CHECKS.enabled(load_enabled_features(session)):
         issues += find_issues(session, span, today)
@@ -61,6 +63,18 @@ def summarise_amounts(kind: ClosingIssueKind, amounts: Sequence[Decimal]) -> lis
         return []
     spent = -sum((amount for amount in amounts if amount < 0), ZERO)
     return [ClosingIssue(lack=kind, count=len(amounts), amount=sum(amounts, ZERO), spent=spent)]
+
+
+def _find_marked_dues(session: Session, span: AccountingPeriod) -> list[ClosingIssue]:
+    """Find what no payment has yet replaced of a period's dues that were settled before the import."""
+    marks = load_marks(session, Due.called_on.between(span.first_on, span.last_on))
+    if not marks:
+        return []
+
+    year = session.scalar(select(Campaign.year).join(Due).where(Due.id == min(marks)))
+    return [
+        ClosingIssue(lack=ClosingIssueKind.MARKS, count=len(marks), amount=sum(marks.values(), ZERO), season_year=year)
+    ]
 
 
 def _find_uninvoiced_dues(session: Session, span: AccountingPeriod) -> list[ClosingIssue]:

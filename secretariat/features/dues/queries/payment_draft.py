@@ -57,7 +57,7 @@ def load_payment_draft(
     first_id = party_ids[0]
     has_one_payer = len(party_ids) == 1
     renewals = load_expected_dues(session, season, list(payer_ids), with_next=True)
-    debts = _load_debts(session, payer_ids, renewals, choices)
+    debts = _load_debts(session, season, payer_ids, renewals, choices)
     proposed_ids = _propose_debts(debts, party_ids, season, choices)
 
     lines: dict[int, OpenDue] = {}
@@ -115,10 +115,14 @@ def _load_housemate_payers(session: Session, party_ids: Sequence[int]) -> dict[i
 
 
 def _load_debts(
-    session: Session, party_ids: Collection[int], renewals: Iterable[ExpectedDue], choices: PaymentChoices
+    session: Session,
+    season: PaymentSeason,
+    party_ids: Collection[int],
+    renewals: Iterable[ExpectedDue],
+    choices: PaymentChoices,
 ) -> dict[int, list[OpenDue]]:
-    """Load by party id the open dues, the renewals, then the places and sales. A shared due is under each member."""
-    open_charges = load_open_charges(session, party_ids, with_covered=True)
+    """Load by party id the open dues, renewals, places and sales, then the marks. A shared due is under each member."""
+    open_charges = load_open_charges(session, party_ids, with_covered=True, season=season)
     due_ids = [charge.id for charges in open_charges.values() for charge in charges]
     query = select(Due.id, Due.reference, Campaign.label).join(Campaign).where(Due.id.in_(due_ids))
     rows = {row.id: row for row in session.execute(query)}
@@ -136,7 +140,7 @@ def _load_debts(
 
     for other in load_other_debts(session, LATEST, Receivable.party_id.in_(party_ids)):
         debts[other.party_id].append(OpenDue(charge=build_charge(other), reference=other.reference, label=other.label))
-    return debts
+    return {party_id: sorted(lines, key=lambda line: line.charge.is_only_marked) for party_id, lines in debts.items()}
 
 
 def _iter_renewal_lines(renewal: ExpectedDue, choices: PaymentChoices) -> Iterator[tuple[int, OpenDue]]:
@@ -162,7 +166,10 @@ def _propose_debts(
         return set()
 
     charges = [debt.charge for party_id in party_ids for debt in debts[party_id]]
-    stored_dues = [charge for charge in charges if charge.is_due and charge.is_stored]
+    if charges and all(charge.is_only_marked for charge in charges):
+        return {charge.id for charge in charges}
+
+    stored_dues = [charge for charge in charges if charge.is_due and charge.is_stored and not charge.is_only_marked]
     if choices.scope is PaymentScope.CALLED_DUES:
         return {due.id for due in stored_dues if due.called_on <= season.today}
     if choices.scope is PaymentScope.EARLIER_SEASONS:

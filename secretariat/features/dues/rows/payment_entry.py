@@ -50,8 +50,8 @@ class PayerAccount:
 
     @property
     def remaining(self) -> Decimal:
-        """Return the balance not covered by any recorded payment or held cheque."""
-        return sum((due.balance for due in self.dues), ZERO)
+        """Return what can still be paid, beyond the recorded payments and the held cheques."""
+        return sum((due.payable for due in self.dues), ZERO)
 
     @property
     def expected_amount(self) -> Decimal:

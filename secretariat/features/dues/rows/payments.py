@@ -130,8 +130,8 @@ class OpenDue:
 
     @property
     def uncovered(self) -> Decimal:
-        """Return the balance that no held cheque covers."""
-        return max(self.charge.balance - self.held, ZERO)
+        """Return the balance that no held cheque covers or, if there is none, what was settled before the import."""
+        return max(self.charge.balance - self.held, ZERO) or self.charge.mark
 
 
 class PaymentScope(enum.Enum):

@@ -72,13 +72,13 @@ class PaymentSeason:
         all_dues = [charge for charge in charges if charge.is_due]
         dues = [due for due in all_dues if not due.is_only_marked]
         marked = [due for due in all_dues if due.is_only_marked and self.year in (None, due.year)]
-        are_far_ahead = bool(dues) and all(due.starts_on - self.paid_on > EARLIEST_RENEWAL for due in dues)
-        if marked and (are_far_ahead or not self.is_running):
+        of_named_season = [due for due in dues if due.year == self.year]
+        if not self.is_running:
+            return of_named_season or marked
+        if marked and dues and all(due.starts_on - self.paid_on > EARLIEST_RENEWAL for due in dues):
             return marked
-
-        is_season_named = self.year is not None
-        if not self.is_running or (is_season_named and not self.is_rolling):
-            return [due for due in dues if due.year == self.year]
+        if self.year is not None and not self.is_rolling:
+            return of_named_season
 
         coming = [due for due in dues if due.ends_on >= self.paid_on]
         coming = [due for due in coming if due.is_stored or not self.is_too_far_ahead(due)]

@@ -45,7 +45,7 @@ class _AllocationLine(QWidget):
             self.part_label.setText(_("Included in the household’s dues"))
             return
 
-        rest = balance - part
+        rest = max(balance - part, ZERO)  # the excess replaces what was settled before the import
         self.part_label.setText(format_money(part, currency) if part else "—")
         is_owed = part > 0 or self.due.charge.is_stored  # a season to renew is no debt until it is paid for
         self.rest_label.setText(format_money(rest, currency) if is_owed else "")
@@ -55,7 +55,11 @@ class _AllocationLine(QWidget):
 def _format_debt(due: OpenDue) -> str:
     if due.charge.is_expected:
         return _("Enrolment {year}", year=due.label)
-    return pgettext("column", "Dues {year}", year=due.label) if due.charge.is_due else due.label
+    if not due.charge.is_due:
+        return due.label
+
+    mark = _("Settled before the import") if due.charge.is_only_marked else ""
+    return join_details(pgettext("column", "Dues {year}", year=due.label), mark)
 
 
 def _build_hint(draft: PaymentDraft, ticked: TickedDebts) -> str:
@@ -149,7 +153,8 @@ class DebtChecklist(Panel):
             return None
         dues = self._draft.list_ticked(self.get_choices())
         # A season that leaves the credit to another is paid last, even if the amount is exactly its own.
-        first_ids = tuple(line.due.charge.id for line in self._lines if not line.due.debtor and line.due in dues)
+        own = [line.due.charge for line in self._lines if not line.due.debtor and line.due in dues]
+        first_ids = tuple(charge.id for charge in own if not charge.is_only_marked)
         return TickedDebts(dues=tuple(dues), first_ids=first_ids, owed=self._draft.owed)
 
     def show_split(self, split: PaymentSplit) -> None:

@@ -164,7 +164,7 @@ class PaymentEntry:
         parts = self.split_own_amount(cache).parts
         debts = self.get_account(cache).dues
         paid_years = {debt.year for debt in debts if debt.is_due and debt.id in parts}
-        unpaid = [debt for debt in debts if debt.id not in parts]
+        unpaid = [debt for debt in debts if debt.id not in parts and not debt.is_only_marked]
         return [debt for debt in unpaid if not debt.is_due or any(debt.year < year for year in paid_years)]
 
     def list_owing_housemates(self, cache: PayerCache) -> list[tuple[PayerChoice, Decimal]]:
@@ -176,7 +176,9 @@ class PaymentEntry:
         owing = []
         for party_id in payer_account.housemate_ids:
             account = (cache.accounts or {}).get(party_id)
-            if account is not None and account.expected_amount and seen_ids.isdisjoint(account.expected):
+            if account is None or all(due.is_only_marked for due in account.dues):
+                continue
+            if account.expected_amount and seen_ids.isdisjoint(account.expected):
                 seen_ids.update(account.expected)
                 owing.append((cache.build_choice(party_id, account.name), account.expected_amount))
         return owing

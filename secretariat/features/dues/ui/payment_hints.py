@@ -48,7 +48,7 @@ def get_amount_hint(entry: PaymentEntry, cache: PayerCache) -> FieldHint:
     is_expected_amount = entry.own_amount == account.expected_amount
     if left > 0 and not is_expected_amount:
         return FieldHint(state="warning", text=_("Left: {amount}", amount=format_money(left, cache.currency)))
-    if split.rest:
+    if split.rest or any(debt.mark for debt in account.dues if debt.id in split.parts):
         return FieldHint(state="ok", text="")
     return FieldHint(state="ok", text=_("What is owed"))
 
@@ -64,7 +64,7 @@ def _compute_left_to_pay(account: PayerAccount, parts: Mapping[int, Decimal]) ->
     left = ZERO
     for debt in account.dues:
         if debt.id in parts:
-            left += debt.balance - parts[debt.id]
+            left += max(debt.balance - parts[debt.id], ZERO)
         elif debt.is_due and concerns_all_dues:
             left += debt.balance
     return left
@@ -123,6 +123,9 @@ def get_member_hint(cache: PayerCache, member: PayerChoice | None, parts: Mappin
         return FieldHint(state="ok", text=_("{name}: {amount}", name=names, amount=amount))
 
     years = format_list(list(dict.fromkeys(account.labels[debt.id] for debt in debts_to_pay)))
+    if mark := sum((debt.mark for debt in debts_to_pay if debt.is_only_marked), ZERO):
+        text = _("Settled before the import: {amount}", amount=format_money(mark, cache.currency))
+        return FieldHint(state="ok", text=text)
     if sum(parts.values()) == owed:
         return FieldHint(state="ok", text=_("Dues {year}: will be settled", year=years))
     return FieldHint(state="ok", text=_("Dues {year}: {amount}", year=years, amount=amount))

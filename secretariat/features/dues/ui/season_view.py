@@ -583,7 +583,7 @@ class SeasonView(QWidget):
 
     def _list_payment_actions(self, members: Sequence[SeasonMemberRow]) -> list[DueMenuAction]:
         actions: list[DueMenuAction] = []
-        if any(member.owed or member.owed_earlier or member.is_to_renew for member in members):
+        if any(member.owed or member.owed_earlier or member.is_to_renew or member.was_settled for member in members):
             actions.append((_("Has paid…"), self.mark_selection_paid))
         elif len(members) == 1:
             actions.append((_("Record a payment"), self.mark_selection_paid))

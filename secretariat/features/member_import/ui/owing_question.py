@@ -48,7 +48,10 @@ class ImportOwingQuestion(Panel):
         self._grid.setVerticalSpacing(0)
         for index in range(_COLUMN_COUNT):
             self._grid.setColumnStretch(index, 1)
-        hint = _("Tick those who still owe. The others will be up to date, and no income is added to your accounts.")
+        hint = _(
+            "Tick those who still owe. The others will be up to date. "
+            "Their dues count as income once you enter or import their payments."
+        )
         self._list = wrap_layout(column(label(hint, wrap=True), self._grid, spacing=4))
         self.add(self.everybody, self._list)
         self.hide()

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -24,7 +24,8 @@ from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, Pa
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club_year import enter_club_year, record
-from tests.helpers.ui.windows import open_on_blank_page, settle
+from tests.helpers.ui.forms import close_dialogs
+from tests.helpers.ui.windows import open_on_blank_page, preview_shown, settle
 
 
 @pytest.fixture
@@ -146,7 +147,7 @@ def test_attaching_the_report_fills_the_assemblys_accounts_document_and_can_upda
     settle(window)
 
     digests = set()
-    for label in ("Joindre", "Mettre à jour"):
+    for label, expense in (("Joindre", "-10"), ("Mettre à jour", "-20")):
         assert page.attach_button.text().startswith(label)
         page.attach_button.click()
         settle(window)
@@ -157,9 +158,36 @@ def test_attaching_the_report_fills_the_assemblys_accounts_document_and_can_upda
         digests.add(accounts.digest)
 
         # A new expense makes the attached report out of date.
-        record(app, "-10", CategoryKey.RENT)
+        record(app, expense, CategoryKey.RENT)
         settle(window)
     assert len(digests) == 2
+
+
+def test_the_pdf_of_a_report_with_warnings_is_opened_or_attached_only_if_confirmed(
+    window: MainWindow, page: FinancialReportPage
+) -> None:
+    app = window.context.opened
+    meeting_id = app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today + timedelta(days=20))
+    )
+    record(app, "-5000", CategoryKey.SUPPLIES, method=PaymentMethod.CASH)
+    page.show_year(app.reports.reporting_year(meeting_id))
+    settle(window)
+
+    questions = []
+    window.context.ask = lambda _parent, _title, text, **_options: bool(questions.append(text))
+    page.print_rows()
+    page.attach_button.click()
+    settle(window)
+    assert ["Caisse" in text for text in questions] == [True, True]
+    assert QApplication.activeModalWidget() is None
+    assert not any(document.digest for document in app.meetings.detail(meeting_id).documents)
+
+    window.context.ask = lambda *_texts, **_options: True
+    page.print_rows()
+    settle(window)
+    assert preview_shown().preview.page_count
+    close_dialogs(window)
 
 
 def test_a_negative_cash_box_is_shown_above_the_report(window: MainWindow, page: FinancialReportPage) -> None:
