@@ -99,7 +99,10 @@ def _describe_debt(unit: WriteUnit, charge: Charge) -> str:
     debt = unit.get(Receivable, charge.id)
     debtor = debt.counterparty if debt.party_id is None else unit.get(Party, debt.party_id).name
     subject = _("Dues {year}", year=load_season(unit.session, charge.year).label) if charge.is_due else charge.label
-    return join_details(debtor, subject, format_money(charge.balance, load_currency(unit.session)))
+    amount = format_money(charge.balance or charge.mark, load_currency(unit.session))
+    if charge.is_only_marked:
+        amount = _("Settled before the import: {amount}", amount=amount)
+    return join_details(debtor, subject, amount)
 
 
 def _ask_to_pay(debts: Iterable[str]) -> bool:
@@ -126,8 +129,8 @@ def _find_debts_to_pay(unit: WriteUnit, income: Transaction, split: Split) -> li
     """List the debts that a split of an income may pay; none if it seems to be a separate income.
 
     Those of the payer and her family come first: the debts of the split's category and event, if they come to its
-    amount at least, or else one debt of that amount. For a payer without a record, it is then anybody's debt of that
-    category, event and amount, if there is only one.
+    amount at least, or else one debt of that amount, or else one due of that amount settled before the import. For a
+    payer without a record, it is then anybody's debt of that category, event and amount, if there is only one.
     """
     session = unit.session
     family_ids = set[int]()
@@ -141,7 +144,8 @@ def _find_debts_to_pay(unit: WriteUnit, income: Transaction, split: Split) -> li
     payer = get_payer_name(unit, income)
     may_be_owed = Receivable.party_id.in_(family_ids) | Receivable.party_id.is_(None) | is_alike
     others = load_other_debts(session, LATEST, may_be_owed, with_grants=True)
-    dues = dict.fromkeys(chain(*load_open_charges(session, family_ids, with_covered=True).values()))
+    season = load_payment_season(session, load_today(unit), paid_on=income.paid_on)
+    dues = dict.fromkeys(chain(*load_open_charges(session, family_ids, with_covered=True, season=season).values()))
     own_ids = {due.id for due in dues}
     own_ids.update(debt.id for debt in others if debt.party_id in family_ids or is_same_name(payer, debt.name))
 
@@ -156,7 +160,8 @@ def _find_debts_to_pay(unit: WriteUnit, income: Transaction, split: Split) -> li
         return own_alike
 
     equal = [debt for debt in debts if debt.balance == split.amount]
-    if own_equal := [debt for debt in equal if debt.id in own_ids]:
+    marked = [debt for debt in debts if debt.is_only_marked and debt.mark == split.amount]
+    if own_equal := [debt for debt in (*equal, *marked) if debt.id in own_ids]:
         return own_equal[:1]
 
     equal_alike = [debt for debt in equal if debt.id in alike_ids]
