@@ -13,11 +13,13 @@ from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 class MatchLine:
     """Match a bank line with ``shares`` that add up to its signed amount.
 
-    Raises ``ValidationError`` for incomplete shares.
+    ``is_another`` says that the line is not money which is already recorded. Raises ``ValidationError`` for incomplete
+    shares.
     """
 
     line_id: int
     shares: tuple[BankLineShare, ...]
+    is_another: bool = False
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -38,7 +40,7 @@ def _is_share_complete(share: BankLineShare) -> bool:
     if share.kind is MatchKind.CLASSED:
         return bool(share.counterpart)
     if share.kind is MatchKind.CREDIT:
-        return share.amount < 0 and bool(share.payment_id)
+        return share.amount < 0 and bool(share.payment_id or share.receivable_id)
     return bool(share.payment_id)
 
 

@@ -10,7 +10,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.routes import BankLinesRoute
 from secretariat.features.bank import FEATURE
 from secretariat.features.closing.hookspecs import BALANCE_CHECKS
-from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
+from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS, UNMATCHED_DEPOSITS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.database import UNDO_GUARDS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
@@ -42,6 +42,13 @@ def _load_probable_payments(session: Session) -> dict[int, date]:
     from secretariat.features.bank.queries.reconciliation_lines import load_probable_payment_dates
 
     return load_probable_payment_dates(session)
+
+
+@UNMATCHED_DEPOSITS.implement(FEATURE)
+def _load_deposit_dates(session: Session, since: date) -> list[date]:
+    from secretariat.features.bank.queries.reconciliation_lines import load_unmatched_deposit_dates
+
+    return load_unmatched_deposit_dates(session, since)
 
 
 @BALANCE_CHECKS.implement(FEATURE)

@@ -11,13 +11,14 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import select
 
-from secretariat.core.errors import NotFoundError, UserError, ValidationError
+from secretariat.core.errors import DuplicatePaymentError, NotFoundError, UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date
+from secretariat.features.bank.awaited_money import check_nothing_awaits_line
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.family_payers import FamilyPayer, find_family_payer
 from secretariat.features.bank.payouts import cover_payout
@@ -25,10 +26,13 @@ from secretariat.features.bank.queries.conditions import select_bank_movements
 from secretariat.features.bank.rules.line_text_parsing import DIRECT_DEBIT_PATTERN, extract_payer_name, is_cheque_line
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart
 from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import load_open_charges
 from secretariat.features.dues.queries.expected_dues import load_labelled_year, load_payment_season
 from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.dues.rules.settlement import Charge, split_payment
+from secretariat.features.dues.service.collection import refund_due
+from secretariat.features.dues.service.deposits import book_held_cheques
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.dues.service.promotion_codes import apply_promotion_codes
@@ -36,6 +40,7 @@ from secretariat.features.ledger.bank_dates import bring_forward, load_later_che
 from secretariat.features.ledger.bank_matches import load_transfer_splits, move_to_account, tick_transaction
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.duplicates import NewMoney, check_not_duplicate
 from secretariat.features.ledger.models import Account, Payment, Receivable, Reversal, Transaction
 from secretariat.features.ledger.mutations import add_account, add_transaction, reserve_credit
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
@@ -57,6 +62,12 @@ from secretariat.features.members.rules.members import PartyKind
 
 class AlreadyMatchedError(UserError):
     """Raised when another workstation has already matched the line or its target."""
+
+
+class RepeatedLineError(DuplicatePaymentError):
+    """Raised when the line ``line_id`` may record money that is already in the book."""
+
+    line_id: int
 
 
 class _Link(NamedTuple):
@@ -82,6 +93,10 @@ class BankMatchRecorder:
         self._open_on = load_first_unlocked_date(unit.session)
         self.has_taken_numbers = False
         self._claimed: set[tuple[int, int]] = set()  # (transaction id, account id), confirmed by this action
+        # These transactions belong to a line of this action, so no other line repeats them.
+        self._explained_ids = {
+            share.transaction_id for command in commands for share in command.shares if share.transaction_id
+        }
         self.lines = self._load_lines()
 
         lock_due_creation(unit)
@@ -140,13 +155,18 @@ class BankMatchRecorder:
         """Record the transactions and the matches, and return the ids of the matches.
 
         Raises ``ValidationError`` for shares that do not fit their line or their records, and ``AlreadyMatchedError``
-        for a transaction that another line confirms.
+        for a transaction that another line confirms. Raises ``RepeatedLineError`` unless the line ``is_another``.
         """
         rows: list[dict[str, Any]] = []
         for command in self._commands:
             line = self.lines[command.line_id]
             common = {"line_id": line.id, "matched_by": self._unit.actor, "matched_on": self._today}
-            links = self._iter_links(line, command.shares)
+            try:
+                links = list(self._iter_links(line, command))
+            except DuplicatePaymentError as error:
+                repeated = RepeatedLineError(error.message, **error.values)
+                repeated.line_id = line.id
+                raise repeated from error
             rows += (common | link._asdict() | {"rank": rank} for rank, link in enumerate(links))
 
         recorded = [row for row in rows if row["is_recorded"]]
@@ -167,8 +187,9 @@ class BankMatchRecorder:
                     online = self._unit.get(Account, self._find_or_add_account_id(share.counterpart))
                     cover_payout(self._unit, self.lines[command.line_id], online)
 
-    def _iter_links(self, line: BankMovement, shares: Sequence[BankLineShare]) -> Iterator[_Link]:
+    def _iter_links(self, line: BankMovement, command: MatchLine) -> Iterator[_Link]:
         """Record or confirm the transactions of a line's shares, and yield what links the line to each."""
+        shares = command.shares
         if rest := line.amount - sum(share.amount for share in shares):
             raise _build_shares_error(
                 N_("{rest} is left to allocate. The total must equal the amount of the line."), rest=self._format(rest)
@@ -181,10 +202,13 @@ class BankMatchRecorder:
                 N_("This account is in another currency and is not part of your books. Ignore the line.")
             )
 
+        if not command.is_another:
+            check_nothing_awaits_line(self._unit.session, line, shares, self._explained_ids, self._today)
+
         # All that comes from somebody, or settles what is owed, makes one transaction.
         personal = [share for share in shares if not share.transaction_id and _is_personal(share)]
         if personal:
-            yield _Link(self._record(line, personal).id)
+            yield _Link(self._record(line, personal, is_another=command.is_another).id)
 
         for share in shares:
             if share in personal:
@@ -192,8 +216,12 @@ class BankMatchRecorder:
             if share.transaction_id is not None:
                 yield from self._confirm(line, self._unit.get(Transaction, share.transaction_id), share.amount)
             elif share.kind is MatchKind.CLASSED:
-                transaction = self._refund_gift(line, share) or self._record(line, [share])
+                transaction = self._refund_gift(line, share) or self._record(
+                    line, [share], is_another=command.is_another
+                )
                 yield _Link(transaction.id)
+            elif share.is_due_refund:
+                yield from self._refund_due(line, share)
             elif share.kind is MatchKind.CREDIT:
                 yield _Link(self._refund_credit(line, share).id)
             else:
@@ -203,7 +231,7 @@ class BankMatchRecorder:
         """Return the line's date, or today if it is announced for later, or the first open date if it is locked."""
         return max(min(line.booked_on, self._today), self._open_on)
 
-    def _record(self, line: BankMovement, shares: Sequence[BankLineShare]) -> Transaction:
+    def _record(self, line: BankMovement, shares: Sequence[BankLineShare], *, is_another: bool) -> Transaction:
         """Record one transaction for some shares; money from somebody is a numbered payment."""
         amount = sum((share.amount for share in shares), ZERO)
         party_ids = {share.party_id for share in shares if share.party_id or share.kind is MatchKind.PAYMENT}
@@ -218,7 +246,6 @@ class BankMatchRecorder:
         transaction: Transaction
         if amount > 0 and is_personal and not is_grant:
             transaction = Payment(season_year=self._find_paid_season(settled))
-            self.has_taken_numbers = True
         else:
             transaction = Transaction()
 
@@ -246,9 +273,26 @@ class BankMatchRecorder:
             if share.is_credit and share.year is not None:
                 reserve_credit(transaction, transaction.paid_on, share.year)
 
+        explained_ids = self._explained_ids
         if amount > 0:
-            return receive_money(self._unit, transaction, splits, source=MoneySource.STATEMENT, is_another=True)
-        return add_transaction(self._unit, transaction, splits)
+            transaction = receive_money(
+                self._unit,
+                transaction,
+                splits,
+                source=MoneySource.STATEMENT,
+                is_another=is_another,
+                excluded_ids=explained_ids,
+            )
+        else:
+            money = NewMoney(transaction, splits)
+            check_not_duplicate(
+                self._unit, money, is_on_statement=True, is_another=is_another, excluded_ids=explained_ids
+            )
+            add_transaction(self._unit, transaction, splits)
+
+        explained_ids.add(transaction.id)
+        self.has_taken_numbers |= isinstance(transaction, Payment)
+        return transaction
 
     def _find_family_payer(
         self, line: BankMovement, shares: Sequence[BankLineShare], settled: Sequence[Receivable]
@@ -369,6 +413,15 @@ class BankMatchRecorder:
         bring_forward(self._unit, refund, day)
         return refund
 
+    def _refund_due(self, line: BankMovement, share: BankLineShare) -> Iterator[_Link]:
+        day = self._get_booking_date(line)
+        due = self._unit.get(Due, share.receivable_id)
+        for refund in refund_due(self._unit, due, -share.amount, day, _detect_method(line), line.account_id):
+            _check_paid_by(self._unit.get(Payment, refund.payment_id), day)
+            refund.is_cleared = True
+            bring_forward(self._unit, refund, day)
+            yield _Link(refund.id)
+
     def _reverse(self, line: BankMovement, share: BankLineShare) -> Iterator[_Link]:
         """Confirm that a payment went back if that was entered already, or else record it."""
         payment = self._unit.get(Payment, share.payment_id)
@@ -408,6 +461,7 @@ class BankMatchRecorder:
             raise AlreadyMatchedError(N_("{number} is already matched with another line. Check the list."), number=name)
         self._claimed.add((transaction.id, line.account_id))
 
+        held_dates = self._deposit_if_held(transaction, day)
         _check_is_booked(transaction)
         if original is not transaction:
             _check_paid_by(original, day)
@@ -421,11 +475,18 @@ class BankMatchRecorder:
             if transfer:
                 yield _Link(transfer.id)
 
-        cheque_dates = load_later_cheque_dates(unit, transaction, day)
+        cheque_dates = held_dates or load_later_cheque_dates(unit, transaction, day)
         typed_on = bring_forward(unit, transaction, day)
         if typed_on is None and not account_ids and self._takes_bank_date(line, transaction, day):
             typed_on = redate_transaction(unit, transaction, day)
         yield _Link(transaction.id, is_recorded=False, typed_on=typed_on, cheque_dates=cheque_dates or None)
+
+    def _deposit_if_held(self, cheque: Transaction, day: date) -> dict[str, dict[str, str]]:
+        """Make a held cheque count, and return what ``BankMatch.cheque_dates`` needs to hold it again."""
+        if not isinstance(cheque, Payment) or cheque.booked_on or cheque.cancelled_on or not cheque.deposit_from:
+            return {}
+        book_held_cheques(self._unit, [cheque], max(day, cheque.paid_on))
+        return {str(cheque.id): {"deposit_from": cheque.deposit_from.isoformat()}}
 
     def _load_confirming_account_ids(self, transaction_id: int) -> set[int]:
         """Load the accounts in which a line confirms a transaction, counting the lines of this action."""
@@ -477,7 +538,7 @@ def _check_paid_by(payment: Transaction, day: date) -> None:
 def _check_is_booked(transaction: Transaction) -> None:
     if transaction.booked_on is None and transaction.cancelled_on is None:
         raise _build_shares_error(
-            N_("Cheque {number} is deferred. Record its deposit first."), number=transaction.number
+            N_("Cheque {number} is deferred. Match the line of its deposit first."), number=transaction.number
         )
     if transaction.booked_on is None:
         raise _build_shares_error(N_("{number} has just been cancelled. Check the list."), number=transaction.number)

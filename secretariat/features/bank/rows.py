@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
+from secretariat.features.bank.rules.deposit_contents import DepositContents
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart
 from secretariat.features.bank.rules.proposals import BankLineShare, BankMatchProposal, MatchKind
 from secretariat.features.bank.rules.statement_checks import StatementFinding
@@ -122,7 +123,7 @@ class ReconciliationLineRow:
     """Describe an unmatched bank line with its ``proposals``, best first, or a matched one with its ``shares``.
 
     ``counts_on`` is the later accounting date of a line dated in a locked period. ``is_locked`` is true once the match
-    can no longer change.
+    can no longer change. ``deposit`` is empty unless the line is an unmatched deposit of cheques.
     """
 
     id: int
@@ -136,6 +137,7 @@ class ReconciliationLineRow:
     is_remembered: bool = True
     is_locked: bool = False
     counts_on: date | None = None
+    deposit: DepositContents = field(default_factory=DepositContents)
 
     @property
     def is_certain(self) -> bool:

@@ -18,7 +18,6 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.queries import load_currency, load_financial_years
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.duplicates import confirm_new_entry
 from secretariat.features.bank.import_errors import UnansweredImportQuestionError
 from secretariat.features.bank.importing import StatementImporter
 from secretariat.features.bank.opening_balances import give_opening_balance
@@ -38,7 +37,7 @@ from secretariat.features.bank.queries.statements import (
     load_layout_answers,
 )
 from secretariat.features.bank.reading.statement_file import open_statement, propose_statement_columns
-from secretariat.features.bank.recording import BankMatchRecorder
+from secretariat.features.bank.recording import BankMatchRecorder, RepeatedLineError
 from secretariat.features.bank.rows import AccountFinding, BankImportResult, BankOverview, ReconciliationLineRow
 from secretariat.features.bank.rules.proposals import BankMatchProposal
 from secretariat.features.bank.statement_removal import delete_statement
@@ -93,7 +92,7 @@ class ReconciliationActions(BaseService):
         """Match bank lines in one action, all or none, and return their total amount.
 
         Raises ``AlreadyMatchedError``, or ``ValidationError`` if shares do not add up to their line or do not agree
-        with their records. Classing one line asks first if its money seems to be entered already.
+        with their records. Raises ``RepeatedLineError`` if a line may record what is entered already.
         """
         with self._store.write(N_("{count} bank lines matched"), count=len(commands)) as unit:
             acquire_bank_lock(unit)
@@ -101,7 +100,6 @@ class ReconciliationActions(BaseService):
 
             if len(commands) == 1:
                 line = recorder.lines[commands[0].line_id]
-                confirm_new_entry(unit.session, line, commands[0], self._today(unit))
                 amount = format_money(line.amount, load_currency(unit.session))
                 unit.label(
                     N_("Bank line of {day} matched: {amount}"), day=format_short_date(line.booked_on), amount=amount
@@ -111,6 +109,21 @@ class ReconciliationActions(BaseService):
             if recorder.has_taken_numbers:
                 unit.set_undo_handler(UNMATCH_ACTION, first_id=ids[0], last_id=ids[-1])
             return sum((line.amount for line in recorder.lines.values()), Decimal(0))
+
+    def match_certain(self, commands: Sequence[MatchLine]) -> dict[int, str]:
+        """Match lines in one action, apart from those that may record what is entered already.
+
+        Returns why each of those was left out, by line id.
+        """
+        left_out: dict[int, str] = {}
+        while kept := [command for command in commands if command.line_id not in left_out]:
+            try:
+                self.match(kept)
+            except RepeatedLineError as error:
+                left_out[error.line_id] = str(error)
+            else:
+                break
+        return left_out
 
     def unmatch(self, line_id: int) -> None:
         """Remove a line's matches, cancelling payments that they created and restoring those they reversed.

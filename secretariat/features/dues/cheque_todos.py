@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date
-from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import (
     format_money,
     format_short_day_month,
 )
-from secretariat.core.routes import NewPaymentRoute
+from secretariat.core.routes import BankLinesRoute, NewPaymentRoute
 from secretariat.features.dues.routes import (
     NewDepositSlipRoute,
 )
@@ -22,16 +21,30 @@ from secretariat.hookspecs.dashboard import (
     Urgency,
 )
 
-if TYPE_CHECKING:
-    pass
-
 _CHEQUE_URGENT_DAYS = 7  # a cheque that has waited this long is to be deposited today
 _HELD_CHEQUE_NOTICE_DAYS = 7  # a held cheque is announced this long before its date
 
 
-def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[TodoItem]:
-    """Yield to-do items for the cheques to deposit and for those kept until a date that is near."""
-    if waiting.since is not None:
+def iter_cheque_todos(waiting: UndepositedCheques, deposit_on: date | None, today: date) -> Iterator[TodoItem]:
+    """Yield to-do items for the cheques to deposit and for those kept until a date that is near.
+
+    ``deposit_on`` is the date of an unmatched bank deposit, which may hold the cheques.
+    """
+    if deposit_on is not None:
+        yield TodoItem(
+            key="cheques",
+            urgency=Urgency.TODAY,
+            icon="cheque",
+            tone="warn",
+            title=ngettext(
+                "{count} cheque may be on your statement", "{count} cheques may be on your statement", len(waiting.ids)
+            ),
+            detail=_("Match its deposits before you make a slip"),
+            when=_("since {day}", day=format_short_day_month(deposit_on, today)),
+            verb=_("Reconcile"),
+            route=BankLinesRoute(),
+        )
+    elif waiting.since is not None:
         yield TodoItem(
             key="cheques",
             urgency=Urgency.TODAY if (today - waiting.since).days >= _CHEQUE_URGENT_DAYS else Urgency.WEEK,

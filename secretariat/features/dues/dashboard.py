@@ -10,6 +10,7 @@ from secretariat.features.dues import FEATURE
 from secretariat.features.dues.campaign_todos import iter_newcomer_call_todos, load_campaign_todos
 from secretariat.features.dues.cheque_todos import iter_cheque_todos
 from secretariat.features.dues.debt_todos import iter_debt_todos, iter_other_debt_todos
+from secretariat.features.dues.queries.deposits import find_unmatched_deposit_date
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
     TodoItem,
@@ -37,4 +38,7 @@ def _load_newcomer_todos(app: Application, _now: datetime) -> Iterable[TodoItem]
 
 @TODO_ITEMS.implement(FEATURE, order=23)
 def _load_cheque_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    return iter_cheque_todos(app.dues.undeposited_cheques(), now.date())
+    waiting = app.dues.undeposited_cheques()
+    with app.store.read() as unit:
+        deposit_on = find_unmatched_deposit_date(unit.session, waiting.since)
+    return iter_cheque_todos(waiting, deposit_on, now.date())

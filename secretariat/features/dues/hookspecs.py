@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -14,6 +14,9 @@ if TYPE_CHECKING:
 
 PROBABLE_PAYMENTS: Hook[Callable[[Session], Mapping[int, date]]] = Hook()
 """Return by party id the date of money that probably pays the member's dues, to hold back reminders."""
+
+UNMATCHED_DEPOSITS: Hook[Callable[[Session, date], Iterable[date]]] = Hook()
+"""Return the dates, from the given one on, of the cheque deposits that a statement shows and nothing explains yet."""
 
 NEXT_VOTES: Hook[Callable[[Session, date], date | None]] = Hook()
 """Return the first date after the given one on which only paid-up members may vote, for reminders to mention."""

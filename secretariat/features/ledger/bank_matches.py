@@ -29,7 +29,7 @@ from secretariat.features.ledger.queries.accounts import load_default_account_id
 from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.reallocations import move_amounts
+from secretariat.features.ledger.reallocations import hold_cheque_again, move_amounts
 from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
 
@@ -104,6 +104,8 @@ def revert_matches(unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
                 moved_to = redate_transaction(unit, transaction, typed_on)
                 if moved_to and cheque_dates:
                     restore_cheque_dates(unit, transaction, moved_to, cheque_dates)
+            if cheque_dates and isinstance(transaction, Payment):
+                _hold_until(unit, transaction, date.fromisoformat(cheque_dates[str(transaction.id)]["deposit_from"]))
 
 
 def _return_cheque_to_hand(unit: WriteUnit, payment: Transaction) -> None:
@@ -113,6 +115,14 @@ def _return_cheque_to_hand(unit: WriteUnit, payment: Transaction) -> None:
             payment.account_id = load_default_account_id(unit.session, AccountKind.CHEQUES)
         if unit.get(Account, payment.account_id).kind is AccountKind.CHEQUES:
             payment.deposit_from = payment.paid_on
+
+
+def _hold_until(unit: WriteUnit, cheque: Payment, day: date) -> None:
+    """Hold again a cheque that counted only because of its bank line, unless it has since bounced or been locked."""
+    is_open = (cheque.booked_on or date.min) >= load_first_unlocked_date(unit.session)
+    if is_open and cheque.deposit_from is not None and cheque.paid_on < day:
+        cheque.deposit_from = day
+        hold_cheque_again(unit, cheque)
 
 
 def _withdraw(unit: WriteUnit, transaction: Transaction) -> None:

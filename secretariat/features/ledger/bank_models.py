@@ -115,6 +115,7 @@ class BankMatch(Record):
     A line's transactions move its account by its amount. ``is_remembered`` lets the match inform later proposals.
     ``typed_on`` is the date originally entered, if the match replaced it with the bank's date.
     ``cheque_dates`` holds the former dates of the cheques that moved with their slip, by id and then by column.
+    For a held cheque that the line deposited, it holds that cheque's own ``deposit_from``.
     """
 
     __tablename__ = "bank_match"

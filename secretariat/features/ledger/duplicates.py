@@ -80,7 +80,12 @@ def check_new_cheques(unit: WriteUnit, cheques: Collection[tuple[str, str]], exc
 
 
 def check_not_duplicate(
-    unit: WriteUnit, money: NewMoney, *, is_on_statement: bool = False, is_another: bool = False
+    unit: WriteUnit,
+    money: NewMoney,
+    *,
+    is_on_statement: bool = False,
+    is_another: bool = False,
+    excluded_ids: Collection[int] = (),
 ) -> None:
     """Raise ``UserError`` if an income, an expense or a transfer repeats a recorded one.
 
@@ -93,7 +98,7 @@ def check_not_duplicate(
     if is_another:
         return
 
-    (duplicate,) = find_duplicates(unit.session, [money], is_on_statement=is_on_statement)
+    (duplicate,) = find_duplicates(unit.session, [money], is_on_statement=is_on_statement, excluded_ids=excluded_ids)
     if duplicate is not None:
         raise build_duplicate_error(unit, duplicate)
 

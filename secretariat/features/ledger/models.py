@@ -208,7 +208,7 @@ class ReceivableAdjustment(Record):
     is_automatic: Mapped[bool] = mapped_column(default=False, server_default=false())
     # The amount was really owed, and is given up.
     is_waiver: Mapped[bool] = mapped_column(default=False, server_default=false())
-    # The payment that brought a promotion code or replaces a settlement, and without which the line ends.
+    # The transaction without which the line ends: a refund, or a payment with a promotion code or for a settlement.
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
 
     @property

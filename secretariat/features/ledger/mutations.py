@@ -15,11 +15,15 @@ from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import (
     Account,
     Credit,
+    InvoiceItem,
     Receivable,
+    ReceivableAdjustment,
+    Refund,
     Split,
     Transaction,
 )
 from secretariat.features.ledger.queries.conditions import select_splits
+from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind
 from secretariat.features.ledger.rules.numbering import format_payment_series, format_serial_number
 
@@ -106,9 +110,21 @@ def replace_splits(unit: WriteUnit, transaction: Transaction, splits: Iterable[S
 
 
 def delete_transaction(unit: WriteUnit, transaction: Transaction) -> None:
-    """Delete a transaction that has no number, with its splits."""
+    """Delete a transaction that has no number, with its splits. A refund takes with it the reduction that it made."""
+    if isinstance(transaction, Refund):
+        _withdraw_reductions(unit, transaction)
     _touch_receivables(unit, _delete_splits(unit, transaction))
     unit.delete(transaction)
+
+
+def _withdraw_reductions(unit: WriteUnit, refund: Refund) -> None:
+    for reduction in unit.session.scalars(select(ReceivableAdjustment).filter_by(payment_id=refund.id)).all():
+        invoiced = select_invoiced(InvoiceItem.id).where(InvoiceItem.receivable_id == reduction.receivable_id)
+        if unit.session.scalar(invoiced) is not None:  # the invoice states the reduced amount
+            reduction.payment_id = None
+        else:
+            _touch_receivables(unit, [reduction.receivable_id])
+            unit.delete(reduction)
 
 
 def set_booking_date(unit: WriteUnit, transaction: Transaction, on: date | None) -> None:

@@ -16,8 +16,8 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.mutations import add_transaction, delete_transaction, replace_splits
-from secretariat.features.ledger.queries.allocations import Allocation
+from secretariat.features.ledger.mutations import add_transaction, delete_transaction, replace_splits, set_booking_date
+from secretariat.features.ledger.queries.allocations import Allocation, check_not_refunded, load_allocations
 from secretariat.features.ledger.queries.conditions import is_of_payments, select_splits
 from secretariat.features.ledger.rules.kinds import ZERO
 
@@ -61,6 +61,15 @@ def allocate_anew(unit: WriteUnit, payment: Payment, splits: Collection[SplitDra
         replace_splits(unit, payment, splits)
     else:
         move_amounts(unit, payment.id, [*load_net_splits(unit, payment, sign=-1), *splits], open_on)
+
+
+def hold_cheque_again(unit: WriteUnit, cheque: Payment) -> None:
+    """Return a cheque to the held state, as if it had never been deposited."""
+    check_not_refunded(unit.session, [cheque.id])
+    allocations = load_allocations(unit.session, is_of_payments([cheque.id]))
+    splits = [SplitDraft.from_allocation(allocation, allocation.amount) for allocation in allocations]
+    allocate_anew(unit, cheque, splits, date.min)
+    set_booking_date(unit, cheque, None)
 
 
 def delete_reallocations(unit: WriteUnit, payment: Transaction, since: date = date.min) -> None:

@@ -48,6 +48,7 @@ def receive_money(
     source: MoneySource = MoneySource.FORM,
     is_another: bool = False,
     is_online: bool = False,
+    excluded_ids: Collection[int] = (),
 ) -> Transaction:
     """Save money received, new or corrected, with its splits. A ``Payment`` gets a number if it has none.
 
@@ -57,7 +58,7 @@ def receive_money(
     The user may choose to pay a debt with a new income, which is then returned as another object, a ``Payment``.
 
     Raises ``DuplicateChequeError``, or ``DuplicatePaymentError`` for money that may be recorded already, unless
-    it ``is_another``.
+    it ``is_another``. The transactions of ``excluded_ids`` are known to be other money.
     """
     is_new = money.id is None
     with unit.session.no_autoflush:
@@ -72,7 +73,13 @@ def receive_money(
             setattr(money, column, value)
 
         is_on_statement = source is MoneySource.STATEMENT
-        check_not_duplicate(unit, NewMoney(money, splits), is_on_statement=is_on_statement, is_another=is_another)
+        check_not_duplicate(
+            unit,
+            NewMoney(money, splits),
+            is_on_statement=is_on_statement,
+            is_another=is_another,
+            excluded_ids=excluded_ids,
+        )
 
     replace_splits(unit, unit.add(money), splits)
     if is_new and any(split.category_id for split in splits):

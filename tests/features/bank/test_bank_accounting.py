@@ -11,6 +11,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.recording import AlreadyMatchedError
+from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text.matches import format_late_booking
@@ -265,6 +266,12 @@ def get_closing_issues(app: Application, span: AccountingPeriod = YEAR) -> dict[
     }
 
 
+def accept_reversal(app: Application, row: ReconciliationLineRow) -> None:
+    """Accept the first proposal that gives back a payment without lowering its due."""
+    shares = next(proposal.shares for proposal in row.proposals if not proposal.shares[0].is_due_refund)
+    app.service(BankService).match([MatchLine(line_id=row.id, shares=shares)])
+
+
 def cancel_first_payment(app: Application, ending: PaymentReversal | None = None, on: date | None = None) -> None:
     row = app.dues.payments()[0]
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Dit", ending=ending, ended_on=on))
@@ -286,7 +293,7 @@ def test_the_incoming_line_of_a_reversed_payment_matches_that_payment_without_ce
     if is_typed:
         cancel_first_payment(app, ending)
 
-    accept_first_proposals(app, import_bank_lines(app, DEBIT_LINE, REVERSAL_LINES[ending])[1])
+    accept_reversal(app, import_bank_lines(app, DEBIT_LINE, REVERSAL_LINES[ending])[1])
     (row,) = app.service(BankService).unmatched_lines()
     assert not row.is_certain
 
@@ -328,7 +335,7 @@ def test_a_refund_line_debits_the_bank_whatever_the_payment_method(
     if typed_on:
         cancel_first_payment(app, PaymentReversal.REFUNDED, date(2027, 5, typed_on))
 
-    accept_first_proposals(app, *import_bank_lines(app, REVERSAL_LINES[PaymentReversal.REFUNDED]))
+    accept_reversal(app, *import_bank_lines(app, REVERSAL_LINES[PaymentReversal.REFUNDED]))
     assert get_bank_and_owed(app, period_until_may(7))[0] == came_to_bank
     assert get_bank_and_owed(app, period_until_may(8)) == (came_to_bank - 600, 2100)
 
@@ -352,12 +359,6 @@ def test_a_payment_cancelled_as_a_mistake_counts_on_no_day_and_matches_no_line(
         match_bank_line(app, incoming.id, MatchKind.PAYMENT, transaction_id=payment_id)
     with pytest.raises(ValidationError, match="annulé"):
         match_bank_line(app, outgoing.id, MatchKind.REFUND, payment_id=payment_id)
-
-
-def test_a_held_cheque_cannot_be_matched_yet(app: Application, brume_due_id: int) -> None:
-    held_cheque_id = pay(app, brume_due_id, 600, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
-    with pytest.raises(ValidationError, match="est différé"):
-        match_bank_line(app, import_bank_lines(app, BRUME)[0].id, MatchKind.PAYMENT, transaction_id=held_cheque_id)
 
 
 def test_a_cheque_credited_by_the_bank_can_bounce_but_not_be_cancelled_as_a_mistake(
@@ -589,11 +590,9 @@ def test_a_deposit_line_matches_a_slip_plus_an_amount_not_yet_recorded(app: Appl
     before = get_balances_by_account(app)
 
     (row,) = import_bank_lines(app, f"{app.today:%d/%m/%Y};REMISE CHEQUES;;635,00")
-    slip_share, other_share = row.proposals[0].shares
-    assert slip_share.transaction_id
-    assert not other_share.transaction_id
+    shares = (row.deposit.close_slip.share, classed(app, 35, CategoryKey.OTHER_INCOME))
 
-    accept_first_proposals(app, row)
+    app.service(BankService).match([MatchLine(line_id=row.id, shares=shares)])
     assert get_balances_by_account(app) == {"Banque": 600 + 35}
 
     app.service(BankService).unmatch(row.id)

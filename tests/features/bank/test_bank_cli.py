@@ -63,7 +63,12 @@ def test_lines_are_accepted_matched_classed_and_ignored(run: Run, demo: Path, tm
     assert "Référence reconnue" in run("--db", demo, "bank", "waiting").out
 
     # Only the certain line is accepted; the others are matched one by one, if they have a proposal.
-    assert run_bank_json("accept") == {"accepted": [certain["id"]], "total": first["balance"], "waiting": 4}
+    assert run_bank_json("accept") == {
+        "accepted": [certain["id"]],
+        "total": first["balance"],
+        "waiting": 4,
+        "left_out": [],
+    }
     assert (
         run_bank_json("match", other["id"], "--dues", second["reference"])["shares"][0]["number"] == second["reference"]
     )

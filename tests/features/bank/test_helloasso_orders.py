@@ -106,7 +106,7 @@ def test_a_payment_of_another_type_than_membership_is_not_proposed_as_dues(
     app.service(BankService).import_file(build_payment_export(campaign_type))
     (row,) = app.service(BankService).unmatched_lines()
     assert [share.category_key for proposal in row.proposals for share in proposal.shares] == [category_key]
-    assert row.is_certain == (category_key is CategoryKey.GIFTS)
+    assert not row.is_certain  # even a gift, since its payer owes that amount
 
 
 @pytest.mark.parametrize(("extra_gift", "gift_shares"), [(0, []), (20, [(CategoryKey.GIFTS, 20)])])

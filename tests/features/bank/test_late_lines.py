@@ -1,5 +1,6 @@
 """Test statements, payments and lists that are entered long after their dates."""
 
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -7,7 +8,7 @@ import pytest
 from sqlalchemy import update
 
 from secretariat.application import Application
-from secretariat.core.errors import OperationCancelledError, ValidationError
+from secretariat.core.errors import DuplicatePaymentError, ValidationError
 from secretariat.core.questions import answering
 from secretariat.features.accounts_tab.report_service import FinancialReportService
 from secretariat.features.bank.commands import MatchLine
@@ -273,12 +274,11 @@ def test_classing_a_line_asks_if_its_money_was_typed_later(app: Application, clu
     bank = app.service(BankService)
     commands = [build_classing(app, row)]
 
-    with answering(lambda question: question.highlights_alternative), pytest.raises(OperationCancelledError):
+    with pytest.raises(DuplicatePaymentError):
         bank.match(commands)
     assert len(bank.unmatched_lines()) == 1
 
-    with answering(lambda _question: False):
-        bank.match(commands)
+    bank.match([replace(commands[0], is_another=True)])
     assert not bank.unmatched_lines()
 
 
@@ -292,7 +292,7 @@ def test_classing_a_cheque_deposit_asks_if_a_mistyped_cheque_may_be_in_it(
         app.dues.create_deposit_slip([cheque_id])
     (row,) = import_bank_lines(app, f"15/11/2027;REMISE CHEQUES;;{credited}")
 
-    with answering(lambda question: question.highlights_alternative), pytest.raises(OperationCancelledError):
+    with pytest.raises(DuplicatePaymentError):
         app.service(BankService).match([build_classing(app, row)])
 
 
@@ -306,8 +306,7 @@ def test_classing_a_cheque_deposit_ignores_cheques_received_later_or_seen_at_the
     bank.match([MatchLine(line_id=deposit.id, shares=deposit.proposals[0].shares)])
     (row,) = import_bank_lines(app, "15/11/2027;REMISE CHEQUES LOTO;;300,00")
 
-    with answering(lambda question: question.highlights_alternative):
-        bank.match([build_classing(app, row)])
+    bank.match([build_classing(app, row)])
 
     assert not bank.unmatched_lines()
 

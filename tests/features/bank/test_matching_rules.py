@@ -329,7 +329,7 @@ def test_a_purpose_word_in_the_name_of_the_member_leaves_its_reference_certain()
 
 @pytest.mark.parametrize(
     ("campaign_type", "proof"),
-    [("Adhésion", MatchProof.EMAIL), ("Billetterie", MatchProof.TICKET), ("Don", MatchProof.GIFT)],
+    [("Adhésion", MatchProof.EMAIL), ("Billetterie", MatchProof.TICKET)],
 )
 def test_the_campaign_type_decides_between_dues_and_a_ticket_of_the_same_price(
     campaign_type: str, proof: MatchProof
@@ -341,12 +341,20 @@ def test_the_campaign_type_decides_between_dues_and_a_ticket_of_the_same_price(
     assert proposal.is_certain
 
 
+@pytest.mark.parametrize(("amount", "is_certain"), [(50, True), (600, False)])
+def test_an_online_gift_is_certain_unless_its_payer_owes_that_amount(amount: int, is_certain: bool) -> None:
+    payment = build_line("Voile (type : Don)", amount, email="karim@ardoise.example", is_online=True)
+    proposal = get_best_proposal(payment)
+    assert proposal.shares[0].category_key is CategoryKey.GIFTS
+    assert proposal.is_certain is is_certain
+
+
 @pytest.mark.parametrize(
     ("text", "is_gift"),
     [("VIR ARDOISE CLOUD DON", True), ("VIR ARDOISE CLOUD COTISATION ET DON", False), ("VIR DON BOSCO", False)],
 )
 def test_a_transfer_labelled_only_as_a_gift_is_first_proposed_as_a_gift(text: str, is_gift: bool) -> None:
-    proposal = get_best_proposal(build_line(text), members=(MEMBERS[0], MatchableMember(2, "Don Bosco")))
+    proposal = get_best_proposal(build_line(text, 700), members=(MEMBERS[0], MatchableMember(2, "Don Bosco")))
     assert (proposal.shares[0].category_key is CategoryKey.GIFTS) is is_gift
 
 
@@ -354,10 +362,10 @@ def test_a_transfer_labelled_only_as_a_gift_is_first_proposed_as_a_gift(text: st
     ("word", "key"),
     [("DON", CategoryKey.GIFTS), ("SPONSORING", CategoryKey.SPONSORING), ("FORMATION", CategoryKey.SERVICES)],
 )
-def test_a_purpose_word_proposes_its_category_for_the_payer_even_at_the_amount_of_the_dues(
+def test_a_purpose_word_proposes_its_category_for_the_payer_who_owes_another_amount(
     word: str, key: CategoryKey
 ) -> None:
-    (share,) = get_best_proposal(build_line(f"VIR ORME CONSEIL {word}")).shares
+    (share,) = get_best_proposal(build_line(f"VIR ORME CONSEIL {word}", 700)).shares
     assert (share.category_key, share.party_id) == (key, 3)
 
 

@@ -8,8 +8,7 @@ from decimal import Decimal
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.errors import OperationCancelledError
-from secretariat.core.questions import answering
+from secretariat.core.errors import DuplicatePaymentError
 from secretariat.db.change_feed import Changes
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.rules.proposals import needs_explicit_choice
@@ -101,7 +100,7 @@ def test_classing_a_line_asks_if_it_may_hold_a_recorded_refund(app: Application,
     add_refunded_member(app, "Paul Martin")
     (row,) = import_bank_lines(app, line)
 
-    with answering(lambda question: question.highlights_alternative), pytest.raises(OperationCancelledError):
+    with pytest.raises(DuplicatePaymentError):
         class_line(app, row, CategoryKey.OTHER_EXPENSES)
 
 
@@ -109,8 +108,7 @@ def test_classing_an_unrelated_expense_asks_nothing_about_refunds(app: Applicati
     add_refunded_member(app, "Claire Martin")
     (row,) = import_bank_lines(app, "15/11/2027;PRLV MAIF;130,00;")
 
-    with answering(lambda question: question.highlights_alternative):
-        class_line(app, row, CategoryKey.OTHER_EXPENSES)
+    class_line(app, row, CategoryKey.OTHER_EXPENSES)
 
     assert not app.service(BankService).unmatched_lines()
 

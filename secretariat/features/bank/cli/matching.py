@@ -32,6 +32,7 @@ from secretariat.features.bank.text.matches import (
     format_match_confirmation,
     format_match_proof,
     format_shares_summary,
+    format_slip_gap,
 )
 from secretariat.features.dues.cli.dues import find_due_by_reference
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
@@ -66,6 +67,9 @@ def add_matching_commands(bank: Subparsers) -> None:
     reopen_parser = add_command(bank, "reopen", reopen_bank_line, _("unmatch a line"), has_json=True)
     for parser in (match_parser, class_parser, ignore_parser, reopen_parser):
         parser.add_argument("line", type=parse_positive_int, metavar="N")
+
+    for parser in (match_parser, class_parser):
+        parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
 
     exclusive_group = match_parser.add_mutually_exclusive_group()
     exclusive_group.add_argument(
@@ -108,22 +112,27 @@ def list_unmatched_lines(context: CommandContext, arguments: Namespace) -> None:
         for rank, proposal in enumerate(row.proposals, 1):
             reason = format_match_proof(proposal) if proposal.is_certain else " ; ".join(_format_clues(proposal, row))
             echo(f"    {rank}. {format_shares_summary(proposal.shares)} — {reason}")
+        if slip := row.deposit.close_slip:
+            echo(f"    {format_slip_gap(row, slip)} ({slip.share.number})")
     echo(_format_unmatched_count(len(rows)))
 
 
 def accept_certain_matches(context: CommandContext, arguments: Namespace) -> None:
-    """Match all bank lines that have a certain proposal, in one undoable step."""
+    """Match the bank lines that have a certain proposal in one undoable step, and name those that are left out."""
     app = context.app
-    rows = get_bank_service(app).unmatched_lines()
-    certain = [(row, row.proposals[0].shares) for row in rows if row.is_certain]
-    total = get_bank_service(app).match([MatchLine(line_id=row.id, shares=shares) for row, shares in certain])
+    bank = get_bank_service(app)
+    rows = [row for row in bank.unmatched_lines() if row.is_certain]
+    left_out = bank.match_certain([MatchLine(line_id=row.id, shares=row.proposals[0].shares) for row in rows])
 
-    unmatched_count = get_bank_service(app).detail().waiting_count
+    accepted = [row for row in rows if row.id not in left_out]
+    unmatched_count = bank.detail().waiting_count
     if arguments.json:
-        echo_json({"accepted": [row.id for row, _shares in certain], "total": total, "waiting": unmatched_count})
+        total = sum((row.line.amount for row in accepted), Decimal(0))
+        accepted_ids = [row.id for row in accepted]
+        echo_json({"accepted": accepted_ids, "total": total, "waiting": unmatched_count, "left_out": list(left_out)})
     else:
-        accepted = format_accepted_lines(len(certain), total, app.association.detail().currency)
-        echo(f"{accepted}.{format_late_booking(certain)} {_format_unmatched_count(unmatched_count)}")
+        summary = format_accepted_lines(rows, left_out, app.association.detail().currency)
+        echo(f"{summary} {_format_unmatched_count(unmatched_count)}")
 
 
 def match_bank_line(context: CommandContext, arguments: Namespace) -> None:
@@ -284,7 +293,8 @@ def _find_unmatched_line(app: Application, line_id: int) -> ReconciliationLineRo
 def _record_match(
     context: CommandContext, arguments: Namespace, row: ReconciliationLineRow, *shares: BankLineShare
 ) -> None:
-    get_bank_service(context.app).match([MatchLine(line_id=row.id, shares=shares)])
+    command = MatchLine(line_id=row.id, shares=shares, is_another=getattr(arguments, "again", False))
+    get_bank_service(context.app).match([command])
     if arguments.json:
         echo_json(_serialize_line(row) | {"shares": _serialize_shares(shares)})
     else:

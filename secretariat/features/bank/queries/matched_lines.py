@@ -123,6 +123,7 @@ def _iter_shares(
         transaction_id=transaction.id,
         name=name or original.payer,
         number=original.number or "",
+        cheque_number=original.cheque_number,
     )
     label = "" if transaction.description == line.text else transaction.description
     classed = whole._replace(kind=MatchKind.CLASSED, label=label)

@@ -27,7 +27,6 @@ from secretariat.features.bank.rules.matching_types import (
     MatchableMember,
     MatchablePayment,
     MatchingContext,
-    MemberHeldCheque,
     PastMatch,
     RecordedRefund,
     StatedPayout,
@@ -37,7 +36,6 @@ from secretariat.features.bank.rules.matching_types import (
 )
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
-from secretariat.features.dues.queries.deposits import load_held_cheques
 from secretariat.features.dues.queries.due_schedules import load_instalment_plans
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.marked_dues import load_marks
@@ -126,11 +124,6 @@ def load_matching_context(
         uncalled=list(iter_uncalled_dues(session, since, today, lines)) if today else (),
         credits=list(_iter_credits(session)),
         refunds=load_recorded_refunds(session),
-        held_cheques=[
-            MemberHeldCheque(party_id, cheque.amount, cheque.until)
-            for cheque in load_held_cheques(session)
-            for party_id in cheque.party_ids
-        ],
     )
 
 
@@ -316,6 +309,7 @@ def _iter_dues(
             year=year,
             called_on=called_on,
             left=amount - paid,
+            paid=paid,
             invoice=invoices.get(due_id, ""),
             parts=tuple(part.amount for part in instalment_plans.get(due_id, ())),
             label=label,
@@ -330,31 +324,35 @@ def _iter_dues(
 def _iter_payments(
     session: Session, since: date, covered_ids_by_due: Mapping[int, list[int]], categories: Mapping[int, Counterpart]
 ) -> Iterator[MatchablePayment]:
-    """Yield the payments actually received since a date.
+    """Yield the payments received since a date, and all the cheques that are held or wait for their slip.
 
     A payment and its reversal each have their own bank line, and may be matched in either order.
     """
     is_recent = Transaction.booked_on >= since
-    parts_by_payment = _load_paid_parts(session, is_recent)
+    is_in_hand = (
+        Transaction.deposit_from.is_not(None) & Transaction.slip_id.is_(None) & Transaction.cancelled_on.is_(None)
+    )
+    parts_by_payment = _load_paid_parts(session, is_recent | is_in_hand)
     reversals = select(Reversal.payment_id, Reversal.booked_on, is_unmatched()).where(is_recent)
     reversals_by_payment = {payment_id: (day, not is_open) for payment_id, day, is_open in session.execute(reversals)}
     refunded = dict(session.execute(select(Refund.payment_id, func.sum(Refund.amount)).group_by("payment_id")).all())
     default_ids = {load_default_account_id(session, kind) for kind in AccountKind if kind is not AccountKind.SAVINGS}
 
     named = select(Payment, Party.name, is_unmatched()).outerjoin(Party, Party.id == Payment.party_id)
-    for payment, name, is_open in session.execute(named.where(is_recent).order_by(Payment.id)):
+    for payment, name, is_open in session.execute(named.where(is_recent | is_in_hand).order_by(Payment.id)):
         parts = parts_by_payment[payment.id]
         party_ids = {payment.party_id, *(part.party_id for part in parts)}
         due_ids = tuple(part.receivable_id for part in parts if part.receivable_id)
         for due_id in due_ids:
             party_ids.update(covered_ids_by_due.get(due_id, ()))
 
+        is_held = payment.booked_on is None
         ended_on, is_reversal_matched = reversals_by_payment.get(payment.id, (None, False))
         yield MatchablePayment(
             id=payment.id,
             number=payment.number,
             name=name or payment.payer,
-            paid_on=payment.paid_on,
+            paid_on=payment.deposit_from if is_held else payment.paid_on,
             amount=payment.amount,
             party_ids=tuple(filter(None, party_ids)),
             due_ids=due_ids,
@@ -371,6 +369,8 @@ def _iter_payments(
             account_id=None if payment.account_id in default_ids else payment.account_id,
             reference=payment.reference,
             is_from_order=payment.method is PaymentMethod.CARD and bool(payment.reference),
+            is_held=is_held,
+            slip_id=payment.slip_id,
             purposes=tuple(categories[part.category_id].key for part in parts),
         )
 

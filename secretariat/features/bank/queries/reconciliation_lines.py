@@ -15,6 +15,7 @@ from secretariat.features.bank.queries.matching_context import load_matching_con
 from secretariat.features.bank.rows import (
     ReconciliationLineRow,
 )
+from secretariat.features.bank.rules.deposit_contents import is_cheque_deposit, iter_deposit_contents
 from secretariat.features.bank.rules.matching_engine import propose_matches, propose_member_matches
 from secretariat.features.bank.rules.matching_types import BankMovement, MatchingContext
 from secretariat.features.bank.rules.proposals import NAMED_SCORE, BankLineShare, BankMatchProposal
@@ -40,13 +41,25 @@ def load_proposals(session: Session, today: date | None) -> tuple[tuple[Reconcil
         return (), MatchingContext()
     own_currency = load_currency(session).code
     context = load_matching_context(session, rows[0].line.booked_on, today, [row.line for row in rows])
-    proposals = propose_matches((row.line for row in rows if row.currency == own_currency), context)
-    return tuple(replace(row, proposals=proposals.get(row.id, ())) for row in rows), context
+    lines = [row.line for row in rows if row.currency == own_currency]
+    proposals = propose_matches(lines, context)
+    deposits = dict(iter_deposit_contents(lines, proposals, context))
+
+    proposed = (
+        replace(row, proposals=proposals.get(row.id, ()), deposit=deposits.get(row.id, row.deposit)) for row in rows
+    )
+    return tuple(proposed), context
 
 
 def load_unmatched_dates(session: Session) -> tuple[date, ...]:
     """Load the date of each unmatched bank line, oldest first, without computing proposals."""
     return tuple(session.scalars(select(BankLine.booked_on).where(build_unmatched_filter()).order_by("booked_on")))
+
+
+def load_unmatched_deposit_dates(session: Session, since: date) -> list[date]:
+    """Load the dates of the unmatched lines that say that they are deposits of cheques, from a date on."""
+    rows = load_line_rows(session, build_unmatched_filter(), BankLine.amount > ZERO, BankLine.booked_on >= since)
+    return [row.line.booked_on for row in rows if is_cheque_deposit(row.line)]
 
 
 def load_member_proposals(session: Session, today: date, line_id: int, party_id: int) -> tuple[BankMatchProposal, ...]:

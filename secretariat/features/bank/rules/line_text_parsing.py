@@ -224,6 +224,14 @@ class ParsedBankLine:
         return next((key for key, pattern in _CAMPAIGN_CATEGORIES if pattern.search(folded)), CategoryKey.OTHER_INCOME)
 
     @property
+    def may_be_deposit(self) -> bool:
+        """Return whether the line may be a deposit of cheques: it says so, or names no other means."""
+        if self.line.amount <= 0 or self.line.is_online:
+            return False
+        other_means = (_TRANSFER_OR_DEBIT, CASH_PATTERN, PAYOUT_PATTERN)
+        return is_cheque_line(self.folded) or not any(pattern.search(self.folded) for pattern in other_means)
+
+    @property
     def has_other_purpose(self) -> bool:
         """Return whether a word of the line names something else than dues; a club's « inscription » may be either."""
         return self.hint is not None and not self.campaign_type and not self.hint.word.startswith("inscription")

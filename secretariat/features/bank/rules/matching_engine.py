@@ -6,7 +6,7 @@ A proposal is certain if it has a proof and no alternative scores nearly as well
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from decimal import Decimal
 from operator import attrgetter
 
@@ -100,6 +100,7 @@ class _Matcher:
         self._claimed: set[object] = set()  # probably matched by an earlier line
         self._taken: set[object] = set()  # certainly matched by an earlier line
 
+        self._debts = {(owed.party_id, owed.left) for owed in (*context.dues, *context.receivables)}
         self._purposes = {payment.id: payment.purposes for payment in context.payments}
         self._by_order: defaultdict[str, list[MatchablePayment]] = defaultdict(list)
         for payment in sort_by_date(context.payments):
@@ -132,7 +133,7 @@ class _Matcher:
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> tuple[BankMatchProposal, ...]:
         """Return a line's best proposals, and reserve the records of the first against later lines."""
-        proposals = self._iter_proposals(parsed, candidates)
+        proposals = self._apply_precedence(list(self._iter_proposals(parsed, candidates)), candidates)
         best: dict[tuple[BankLineShare, ...], BankMatchProposal] = {}
         for proposal in sorted(proposals, key=lambda item: (-item.score, item.proof is None)):
             if self._taken.isdisjoint(_build_claim_keys(proposal)):
@@ -154,7 +155,31 @@ class _Matcher:
 
         if first.score >= _RIVAL_SCORE:
             self._claimed.update(claims)
+        self._deposits.reserve(first)
         return tuple(ranked)
+
+    def _apply_precedence(
+        self, proposals: Sequence[BankMatchProposal], candidates: Sequence[MemberCandidate]
+    ) -> list[BankMatchProposal]:
+        """Rank recorded cheques before any new money, and a payer's debt of the line's amount before any income.
+
+        An income is only brought level with the debt, and put after it, so that the user has to choose.
+        """
+        payer_ids = {candidate.party_id for candidate in candidates if candidate.is_payer}
+        cheque_score = max((proposal.score for proposal in proposals if proposal.is_deposit), default=None)
+        debt_score = max((proposal.score for proposal in proposals if _pays_debt(proposal, payer_ids)), default=None)
+
+        ranked = []
+        for proposal in sorted(proposals, key=_is_new_income):
+            share = proposal.shares[0]
+            if _is_new_income(proposal) and (share.party_id, share.amount) in self._debts:
+                proposal = proposal._replace(proof=None)
+            if _is_new_income(proposal) and debt_score is not None:
+                proposal = proposal._replace(score=min(proposal.score, debt_score), proof=None)
+            if cheque_score is not None and not share.transaction_id:
+                proposal = proposal._replace(score=min(proposal.score, cheque_score - 1), proof=None)
+            ranked.append(proposal)
+        return ranked
 
     def rank_member_proposals(self, line: BankMovement, party_id: int) -> tuple[BankMatchProposal, ...]:
         """Return a line's best proposals for the member chosen by the user."""
@@ -176,6 +201,7 @@ class _Matcher:
         else:
             proposals += self._reversals.propose(parsed, [candidate])
 
+        proposals = self._apply_precedence(proposals, [candidate])
         usual = tuple(sorted(proposals, key=lambda proposal: -proposal.score))
         ranked = self._postdated.add_to(usual, parsed, [candidate])
         return tuple(proposal for proposal in ranked if proposal.clues[0] == candidate.clues[0])[:MAX_PROPOSALS]
@@ -347,6 +373,17 @@ class _Matcher:
         share = self._build_income(amount, last.counterpart, candidates)
         score = HINT_SCORE if is_from_member else GOOD_SCORE
         yield BankMatchProposal((share,), score, (clue,), MatchProof.HABIT if is_habit else None)
+
+
+def _pays_debt(proposal: BankMatchProposal, payer_ids: Container[int | None]) -> bool:
+    """Return whether a proposal settles one debt of a payer with the whole line."""
+    share, *others = proposal.shares
+    return not others and share.receivable_id is not None and share.left == 0 and share.party_id in payer_ids
+
+
+def _is_new_income(proposal: BankMatchProposal) -> bool:
+    share = proposal.shares[0]
+    return share.kind is MatchKind.CLASSED and share.amount > 0 and not (share.transaction_id or share.account_kind)
 
 
 def _build_claim_keys(proposal: BankMatchProposal) -> list[object]:

@@ -102,6 +102,7 @@ class MatchableDue(NamedTuple):
     starts_on: date | None = None  # of that season, in a club
     mark: Decimal = ZERO  # settled before the import: it is not owed, but a line may replace it
     ends_on: date = date.max  # of a due's season; a later line replaces the mark only by naming that season
+    paid: Decimal = Decimal(0)  # on a due
 
     @property
     def is_in_directory(self) -> bool:
@@ -127,7 +128,10 @@ class UncalledDue(NamedTuple):
 
 
 class MatchablePayment(NamedTuple):
-    """Describe a recorded payment with the members and dues that it covers."""
+    """Describe a recorded payment with the members and dues that it covers.
+
+    For a cheque that ``is_held``, ``paid_on`` is the date from which it may be deposited.
+    """
 
     id: int
     number: str
@@ -149,6 +153,8 @@ class MatchablePayment(NamedTuple):
     reference: str = ""
     purposes: tuple[CategoryKey | None, ...] = (CategoryKey.DUES,)
     is_from_order: bool = False  # so a website gave its date
+    is_held: bool = False
+    slip_id: int | None = None
 
 
 class UnmatchedDeposit(NamedTuple):
@@ -199,14 +205,6 @@ class RecordedRefund(NamedTuple):
     paid_on: date
 
 
-class MemberHeldCheque(NamedTuple):
-    """Describe a member's cheque that is not to be deposited before ``until``."""
-
-    party_id: int
-    amount: Decimal
-    until: date
-
-
 class StatedPayout(NamedTuple):
     """Describe the payments, made from ``first_on`` to ``last_on``, that HelloAsso says it paid out on one day."""
 
@@ -239,7 +237,6 @@ class MatchingContext:
     deposit_slips: Sequence[UnmatchedDeposit] = ()
     credits: Sequence[MatchableCredit] = ()
     refunds: Sequence[RecordedRefund] = ()
-    held_cheques: Sequence[MemberHeldCheque] = ()
     receivables: Sequence[MatchableDue] = ()
     typed: Sequence[TypedTransaction] = ()
     categories: Mapping[CategoryKey, Counterpart] = field(default_factory=dict)

@@ -129,7 +129,7 @@ def _iter_entries(context: MatchingContext) -> Iterator[_Entry]:
         yield _Entry(typed.booked_on, build_typed_share(typed), party_ids, account_id)
 
     for paid in context.payments:
-        if paid.is_awaited and not (paid.ended_on or paid.is_from_order):
+        if paid.is_awaited and not (paid.ended_on or paid.is_from_order or paid.is_held):
             share = build_payment_share(paid)
             yield _Entry(paid.paid_on, share, paid.party_ids, paid.account_id, paid.is_cheque, paid.is_cash)
 

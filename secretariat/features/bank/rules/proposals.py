@@ -90,9 +90,9 @@ class BankLineShare(NamedTuple):
 
     A new payment names its receivable, or its member: her season is then paid first and the rest becomes credit.
     ``is_called`` first enrols her for the season starting in ``year``; ``is_credit`` pays no due. A bounce or a refund
-    names the payment that it follows. A classed share has a counterpart, and may name a party and an event. ``name``,
-    ``number`` (a reference, or the season of an enrolment) and ``left`` (the receivable's balance afterwards) are for
-    display.
+    names the payment that it follows, or the paid due that it lowers. A classed share has a counterpart, and may name
+    a party and an event. ``name``, ``number`` (a reference, or a season), ``cheque_number`` and ``left`` (the
+    receivable's balance afterwards) are for display.
     """
 
     kind: MatchKind
@@ -110,10 +110,15 @@ class BankLineShare(NamedTuple):
     is_credit: bool = False
     event_id: int | None = None
     year: int | None = None
+    cheque_number: str = ""
 
     @property
     def category_key(self) -> CategoryKey | None:
         return self.counterpart.key if self.counterpart else None
+
+    @property
+    def is_due_refund(self) -> bool:
+        return self.kind is MatchKind.CREDIT and self.receivable_id is not None
 
     @property
     def account_kind(self) -> AccountKind | None:
@@ -129,6 +134,7 @@ class BankMatchProposal(NamedTuple):
     clues: tuple[Clue, ...] = ()
     proof: MatchProof | None = None
     is_postdated: bool = False  # it confirms money that is dated long after the line
+    is_deposit: bool = False  # it confirms cheques or slips that the line may have deposited
 
     @property
     def is_certain(self) -> bool:
@@ -147,13 +153,13 @@ def needs_explicit_choice(proposals: Sequence[BankMatchProposal]) -> bool:
 
     That is so if only the amount supports it, if the next one scores the same, or if it is a payout whose payments are
     missing, which would leave paid dues open. It is also so if one of the first two is money dated long after the
-    line: only the user knows whether that is the same money.
+    line: only the user knows whether that is the same money. Nor can a line tell a refund of dues from one of expenses.
     """
     if not proposals:
         return False
 
     first = proposals[0]
-    if first.score < NAMED_SCORE or first.lacks_payments:
+    if first.score < NAMED_SCORE or first.lacks_payments or first.shares[0].is_due_refund:
         return True
     if len(proposals) == 1:
         return False
@@ -207,7 +213,12 @@ def build_receivable_share(receivable: MatchableDue, amount: Decimal, name: str)
 def build_payment_share(payment: MatchablePayment) -> BankLineShare:
     """Build the share that confirms a recorded payment."""
     return BankLineShare(
-        MatchKind.PAYMENT, payment.amount, transaction_id=payment.id, name=payment.name, number=payment.number
+        MatchKind.PAYMENT,
+        payment.amount,
+        transaction_id=payment.id,
+        name=payment.name,
+        number=payment.number,
+        cheque_number=payment.cheque_number,
     )
 
 

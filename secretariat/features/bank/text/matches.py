@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 
@@ -17,6 +17,7 @@ from secretariat.core.locale_formatting import (
 from secretariat.features.bank.rows import (
     ReconciliationLineRow,
 )
+from secretariat.features.bank.rules.deposit_contents import DepositItem
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.bank.rules.proposals import BankLineShare, BankMatchProposal, Clue, MatchKind, MatchProof
 from secretariat.features.bank.text.amounts import format_bank_amount
@@ -53,6 +54,8 @@ def format_share_labels(share: BankLineShare) -> tuple[str, str]:
     if share.kind is MatchKind.IGNORED:
         return pgettext("bank line", "Ignored"), ""
 
+    if share.is_due_refund:
+        return share.name, _("Refund of the {year} dues", year=share.number)
     if share.kind is MatchKind.CREDIT:
         if share.transaction_id is not None:  # it may return a gift as well as a credit
             return share.name, join_details(_("Refund paid"), share.number)
@@ -63,6 +66,8 @@ def format_share_labels(share: BankLineShare) -> tuple[str, str]:
 
     if share.label:
         return share.name, share.label
+    if share.cheque_number:
+        return share.name, _("Cheque {number}", number=share.cheque_number)
     if share.transaction_id is not None:
         return share.name, _("Payment {number}", number=share.number)
     if share.is_called:
@@ -130,7 +135,25 @@ def format_match_confirmation(line: BankMovement, shares: Sequence[BankLineShare
     return _("{amount} recorded: {names}.", amount=amount, names=names)
 
 
-def format_accepted_lines(count: int, total: Decimal, currency: str) -> str:
-    """Format the number and total of accepted bank lines, e.g. « 41 lignes acceptées, 13 914,22 € »."""
-    amount = format_bank_amount(total, currency)
-    return ngettext("{count} line matched, {amount}", "{count} lines matched, {amount}", count, amount=amount)
+def format_accepted_lines(rows: Sequence[ReconciliationLineRow], left_out: Mapping[int, str], currency: str) -> str:
+    """Report on recognised lines that were accepted together, and name those ``left_out``, each with its reason."""
+    accepted = [row for row in rows if row.id not in left_out]
+    total = format_bank_amount(sum((row.line.amount for row in accepted), Decimal(0)), currency)
+    summary = ngettext("{count} line matched, {amount}", "{count} lines matched, {amount}", len(accepted), amount=total)
+
+    sentences = [f"{summary}.{format_late_booking([(row, row.proposals[0].shares) for row in accepted])}"]
+    for row in rows:
+        if row.id in left_out:
+            day = format_short_date(row.line.booked_on)
+            amount = format_bank_amount(row.line.amount, currency)
+            sentences += [
+                _("The line of {day}, for {amount}, is left to check.", day=day, amount=amount),
+                left_out[row.id],
+            ]
+    return " ".join(sentences)
+
+
+def format_slip_gap(row: ReconciliationLineRow, slip: DepositItem) -> str:
+    """Say by how much a deposit differs from a slip, e.g. « Remise du 25 septembre 2027 : 15,00 € d'écart »."""
+    gap = format_bank_amount(abs(row.line.amount - slip.share.amount), row.currency)
+    return _("Deposit of {day}: a difference of {amount}", day=format_date(slip.day), amount=gap)

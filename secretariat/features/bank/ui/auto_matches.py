@@ -5,34 +5,23 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from PySide6.QtCore import Signal
-from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QBoxLayout
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.ui.certain_match_columns import build_certain_match_columns, format_match_kind_counts
-from secretariat.features.bank.ui.key_hints import ENTER_KEYS, build_key_hints
+from secretariat.features.bank.ui.key_hints import build_key_hints
 from secretariat.features.bank.ui.statement_line_columns import format_certain_count
+from secretariat.features.bank.ui.tick_table import BankTickTable
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, row, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel, wrap_in_card
-from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_model import RowTableModel
 
 _MARGINS = (24, 12, 24, 12)
 _NARROW_MARGINS = (16, 0, 16, 8)
-
-
-class _Table(CheckableTableView):
-    entered = Signal()
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        if event.key() not in ENTER_KEYS:
-            super().keyPressEvent(event)
-        elif not event.isAutoRepeat():
-            self.entered.emit()
 
 
 class CertainMatchesPane(Panel):
@@ -48,7 +37,7 @@ class CertainMatchesPane(Panel):
         super().__init__("window", margins=_MARGINS, spacing=10)
         self.unticked: set[int] = set()
         self.model = RowTableModel(build_certain_match_columns(self._is_ticked), parent=self)
-        self.table = _Table(self.model, self._is_ticked, row_height=48, name=_("Automatic matches"))
+        self.table = BankTickTable(self.model, self._is_ticked, row_height=48, name=_("Automatic matches"))
 
         self.title = ElidedLabel("", "title")
         self._kinds = ElidedLabel("", "small")
@@ -64,7 +53,7 @@ class CertainMatchesPane(Panel):
         self._hints.setProperty("is_needed", True)
 
         self.table.ticked.connect(self._on_ticked)
-        self.table.entered.connect(self.accept.click)
+        self.table.submitted.connect(self.accept.click)
 
     def show_rows(self, rows: Sequence[ReconciliationLineRow]) -> None:
         """Show an account's certain matches, keeping their tick states."""

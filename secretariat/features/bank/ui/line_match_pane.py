@@ -26,10 +26,12 @@ from secretariat.features.bank.rules.proposals import (
 )
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text.amounts import format_bank_amount
+from secretariat.features.bank.ui.deposit_card import DepositCard
 from secretariat.features.bank.ui.key_hints import ENTER_KEYS, build_key_hints
 from secretariat.features.bank.ui.line_split_card import LineSplitCard
 from secretariat.features.bank.ui.proposal_card import ProposalCard, build_share_row
 from secretariat.features.bank.ui.share_editor import list_line_counterparts
+from secretariat.features.dues.routes import SlipPaymentsRoute
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_choices import build_payer_picker, describe_payer
@@ -86,6 +88,7 @@ class LineMatchPane(Panel):
         self.row: ReconciliationLineRow | None = None
         self.proposals: Sequence[BankMatchProposal] = ()
         self.split_card: LineSplitCard | None = None
+        self.deposit_card: DepositCard | None = None
         self._payers: Sequence[PayerRow] = ()
         self._choices = MatchChoices()
         self._counterparts: list[tuple[Counterpart, str]] = []
@@ -197,8 +200,12 @@ class LineMatchPane(Panel):
             and before.shares == line.shares
             and before.is_locked == line.is_locked
         )
-        has_input = self.split_card is not None or self.member.text()
-        if before == line or (is_same and has_input):
+        if is_same and self.split_card is not None:
+            return
+        if is_same and self.member.value() is not None:
+            self._load_member_proposals(self.member.value())  # they may have changed although the line's have not
+            return
+        if before == line:
             return
 
         if not is_same:
@@ -216,7 +223,7 @@ class LineMatchPane(Panel):
             join_details(format_date(movement.booked_on), movement.payer, movement.email, movement.iban)
         )
         self._amount.setText(format_bank_amount(movement.amount, line.currency))
-        self._show_proposals(line.proposals)
+        self._show_line_proposals(line)
 
     def show_error(self, error: UserError) -> None:
         """Show an error in the split editor if it is open, otherwise in this pane."""
@@ -227,19 +234,44 @@ class LineMatchPane(Panel):
     def _is_editable(self) -> bool:
         return self.row is not None and not (self.row.shares or self.row.is_locked or self._is_read_only)
 
-    def _show_proposals(self, proposals: Sequence[BankMatchProposal], rank: int | None = None) -> None:
-        """Show the proposals and select the one at ``rank``, by default the first.
+    def _show_line_proposals(self, line: ReconciliationLineRow) -> None:
+        """Show a line's own proposals, or for a deposit that no slip explains, the cheques to tick before the others.
 
         A doubtful proposal is not preselected, because users press Enter in quick succession.
         """
+        proposals = line.proposals
+        is_sure = bool(proposals) and not needs_explicit_choice(proposals)
+        listed = {item.share for item in line.deposit.items}
+        others = [proposal for proposal in proposals if not listed.issuperset(proposal.shares)]
+
+        is_slip = is_sure and [share.kind for share in proposals[0].shares] == [MatchKind.SLIP]
+        is_other_entry = (
+            is_sure and proposals[0] in others and all(share.transaction_id for share in proposals[0].shares)
+        )
+        if is_slip or is_other_entry or not (listed and self._is_editable):
+            self._show_proposals(proposals, 0 if is_sure else None)
+        else:
+            ticked = proposals[0].shares if is_sure and proposals[0] not in others else ()
+            self._show_proposals(others, None, self._build_deposit_card(line, ticked))
+
+    def _build_deposit_card(self, line: ReconciliationLineRow, ticked: Sequence[BankLineShare]) -> DepositCard:
+        card = DepositCard(line, ticked)
+        card.submitted.connect(self._request_match)
+        card.split_requested.connect(self._edit_shares)
+        card.slip_requested.connect(lambda number: self._context.go_to(SlipPaymentsRoute(number=number)))
+        return card
+
+    def _show_proposals(
+        self, proposals: Sequence[BankMatchProposal], rank: int | None, deposit_card: DepositCard | None = None
+    ) -> None:
+        """Show proposals, under the cheques to tick if there are some, and select the one at ``rank``."""
         assert self.row is not None
-        if rank is None and not needs_explicit_choice(proposals):
-            rank = 0
         self.proposals = proposals
         self._rank = rank
         self.split_card = None
+        self.deposit_card = deposit_card
 
-        cards: list[QWidget] = []
+        cards: list[QWidget] = [deposit_card] if deposit_card else []
         if self.row.shares:
             cards.append(self._build_matched_card(self.row))
         for index, proposal in enumerate(proposals):
@@ -267,7 +299,7 @@ class LineMatchPane(Panel):
             )
             cards.insert(len(cards) if line.shares else 0, ResultStrip("neutral", message))
 
-        if self._rank is None and self._is_editable:
+        if self._rank is None and self.deposit_card is None and self._is_editable:
             message = _("This line has no sure match. Choose a suggestion, a member or a category.")
             if self.proposals and self.proposals[0].lacks_payments:
                 message = _(
@@ -318,12 +350,15 @@ class LineMatchPane(Panel):
             self.match_requested.emit(self.row, shares)
 
     def _accept(self) -> None:
-        if self.proposals and self._rank is not None:
+        if self._rank is not None:
             self._request_match(self.proposals[self._rank].shares)
+        elif self.deposit_card is not None:
+            self.deposit_card.match.click()
 
     def _select_proposal(self, rank: int) -> None:
-        if rank != self._rank and rank < len(self.proposals):
-            self._show_proposals(self.proposals, rank)
+        if self.row is not None and rank != self._rank and rank < len(self.proposals):
+            deposit_card = self._build_deposit_card(self.row, ()) if self.deposit_card else None
+            self._show_proposals(self.proposals, rank, deposit_card)
 
     def _find_quick_category(self, key: CategoryKey) -> Counterpart | None:
         """Return the category of a button, unless it is hidden or the line spends what can only be received."""
@@ -387,30 +422,43 @@ class LineMatchPane(Panel):
         self._scroll.ensureWidgetVisible(self._manual_card)
 
     def _open_split_editor(self) -> None:
-        is_slip = bool(self.proposals) and self.proposals[0].shares[0].kind is MatchKind.SLIP
-        rank = 0 if self._rank is None and is_slip else self._rank
-        self._edit_shares(self.proposals[rank].shares if self.proposals and rank is not None else ())
+        if self._rank is not None:
+            self._edit_shares(self.proposals[self._rank].shares)
+        else:
+            self._edit_shares(self.deposit_card.list_shares() if self.deposit_card else ())
 
     def _edit_shares(self, shares: Sequence[BankLineShare]) -> None:
         assert self.row is not None
         self.split_card = LineSplitCard(self.row, shares, self._payers, self._choices)
         self.split_card.submitted.connect(self._request_match)
         self.split_card.closed.connect(self.on_escape)
+        self.deposit_card = None
         self._set_cards(self.split_card)
         self._manual_card.hide()
         self.split_card.take_focus()
 
     def _on_member_chosen(self, party_id: int | None) -> None:
-        """Load and show the line's proposals for the chosen member."""
+        if party_id is not None:
+            self._load_member_proposals(party_id, is_new_choice=True)
+
+    def _load_member_proposals(self, party_id: int, *, is_new_choice: bool = False) -> None:
+        """Load and show the line's proposals for the chosen member. Unchanged ones keep their selection."""
         line = self.row
         bank = self._context.opened.service(BankService)
-        if line is None or party_id is None:
+        if line is None:
             return
 
         def on_loaded(proposals: Sequence[BankMatchProposal]) -> None:
-            if self.row is not None and self.row.id == line.id:
-                self.problem.set_result("warn", "" if proposals else _explain_no_member_proposal(line))
-                self._show_proposals(proposals or line.proposals, 0 if proposals else None)
+            is_current = self.row is not None and self.row.id == line.id and self.member.value() == party_id
+            if not is_current or (not is_new_choice and (self.split_card or proposals == self.proposals)):
+                return
+
+            self.problem.set_result("warn", "" if proposals else _explain_no_member_proposal(line))
+            if proposals:
+                self._show_proposals(proposals, 0)
+            else:
+                self._show_line_proposals(line)
+            if is_new_choice:
                 self.editing_finished.emit()
 
         act(self._context, lambda _progress: bank.proposals_for(line.id, party_id), on_done=on_loaded, owner=self)
@@ -421,7 +469,7 @@ class LineMatchPane(Panel):
             self.member.set_value(None)
             self._other.hide()
             self._hints.setCurrentIndex(_MAIN_HINTS)
-            self._show_proposals(self.row.proposals)
+            self._show_line_proposals(self.row)
         self.editing_finished.emit()
 
     def handle_key(self, event: QKeyEvent) -> bool:
@@ -482,8 +530,7 @@ class LineMatchPane(Panel):
 def _explain_no_member_proposal(line: ReconciliationLineRow) -> str:
     if line.line.amount > 0:
         return _("This member has no payment of this amount. Choose a category for the line.")
-    # With a category, the refund would count twice once the dues are corrected.
     return _(
-        "This member has no refund of this amount. If the line refunds dues, record the refund in Dues instead of "
-        "choosing a category."
+        "No paid dues or advance of this member can be refunded for this amount. If the line repays an expense, choose "
+        "its category."
     )

@@ -75,6 +75,8 @@ class LineSplitCard(CardPanel):
         ]
         for share in editable_shares or [BankLineShare(MatchKind.PAYMENT, self._total)]:
             self._add_part(share)
+        if self._compute_remainder() > 0:
+            self._add_part(BankLineShare(MatchKind.PAYMENT, self._compute_remainder()))
 
     def take_focus(self) -> None:
         """Focus the first field that needs input."""

@@ -42,7 +42,7 @@ _VERDICT_ICONS = {"for": ("check", "ok_fill"), "open": ("minus", "warn_fill"), "
 def build_share_row(share: BankLineShare, currency: str) -> QWidget:
     """Build a widget showing a share's beneficiary, its amount and the remaining balance of its due."""
     name, detail = format_share_labels(share)
-    tag = share.number if share.receivable_id else detail
+    tag = share.number if share.receivable_id and not share.is_due_refund else detail
     text = join_details(name, detail if share.label and tag != detail else "")
 
     layout = row(spacing=10)
@@ -101,6 +101,8 @@ def _format_title(shares: Sequence[BankLineShare]) -> str:
         return ngettext("Payment for {count} member", "One payment for {count} members", len(members))
     if first.kind is MatchKind.BOUNCE:
         return _("The payment from {name} bounced", name=first.name)
+    if first.is_due_refund:
+        return _("Refund {name}", name=first.name)
     if first.kind in (MatchKind.REFUND, MatchKind.CREDIT) and first.transaction_id is None:
         return _("Refund to {name}", name=first.name)
     if all(share.transaction_id for share in shares):

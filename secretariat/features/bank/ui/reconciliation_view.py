@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from decimal import Decimal
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from pathlib import Path
+from typing import TypeVar
 
 from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QApplication, QWidget
 
-from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
 from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
@@ -42,6 +43,7 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.dialogs.duplicate_payment_question import confirm_duplicate_payment
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
@@ -59,6 +61,8 @@ from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.subtabs import SubTabs
+
+T = TypeVar("T")
 
 _NARROW_WIDTH = 1180
 _LEFT_PANE_WIDTH = 520
@@ -438,51 +442,70 @@ class BankView(Page):
 
     @needs(Permission.MONEY)
     def _accept(self, rows: Sequence[ReconciliationLineRow]) -> None:
+        bank = self.context.opened.service(BankService)
+        commands = [MatchLine(line_id=match_row.id, shares=match_row.proposals[0].shares) for match_row in rows]
         self._excluded_ids |= self.certain.unticked
-        total = sum((match_row.line.amount for match_row in rows), Decimal(0))
-        self._match(
-            [(match_row, match_row.proposals[0].shares) for match_row in rows],
-            format_accepted_lines(len(rows), total, rows[0].currency),
-        )
+
+        def on_done(left_out: Mapping[int, str]) -> None:
+            message = format_accepted_lines(rows, left_out, rows[0].currency)
+            if left_out:
+                self._excluded_ids.update(left_out)
+                self.context.notify(message, undo=len(left_out) < len(rows), kind="warning")
+            else:
+                self._announce(message)
+
+        self._start_action(lambda: bank.match_certain(commands), on_done)
 
     @needs(Permission.MONEY)
     def _on_match_requested(self, match_row: ReconciliationLineRow, shares: tuple[BankLineShare, ...]) -> None:
-        message = format_match_confirmation(match_row.line, shares, match_row.currency) if shares else ""
-        self._match([(match_row, shares)], message)
-
-    @needs(Permission.MONEY)
-    def _match(self, lines: Sequence[tuple[ReconciliationLineRow, tuple[BankLineShare, ...]]], message: str) -> None:
         bank = self.context.opened.service(BankService)
-        if late := format_late_booking(lines):
-            message = f"{message.rstrip('.')}.{late}"
-        self._run_action(
-            lambda: bank.match([MatchLine(line_id=match_row.id, shares=shares) for match_row, shares in lines]), message
-        )
+        message = format_match_confirmation(match_row.line, shares, match_row.currency) if shares else ""
+        message += format_late_booking([(match_row, shares)])
+
+        def match(*, is_another: bool = False) -> None:
+            bank.match([MatchLine(line_id=match_row.id, shares=shares, is_another=is_another)])
+
+        self._start_action(match, lambda _result: self._announce(message), partial(match, is_another=True))
 
     @needs(Permission.MONEY)
     def _run_action(self, work: Callable[[], object], message: str) -> None:
-        """Run an action, unless one is running or its result has only just appeared."""
+        self._start_action(work, lambda _result: self._announce(message))
+
+    def _announce(self, message: str) -> None:
+        if not self.context.notices.has_side_effect_notice:
+            self.context.notify(message, undo=True)
+
+    def _start_action(
+        self, work: Callable[[], T], on_done: Callable[[T], None], insist: Callable[[], T] | None = None
+    ) -> None:
+        """Run an action, unless one is running or its result has only just appeared.
+
+        ``insist`` is run if ``work`` finds its money already recorded, and the user says that it is other money.
+        """
         if self._is_busy or self._input_guard.isActive():
             return
         self._is_busy = True
         self._has_action_ended = False
 
-        def reload() -> None:
+        refusals: list[UserError] = []
+
+        def on_ended() -> None:
+            error = refusals[0] if refusals else None
+            if insist and isinstance(error, DuplicatePaymentError):
+                if confirm_duplicate_payment(self.context, self, error):
+                    self._is_busy = False
+                    self._start_action(insist, on_done)
+                    return
+            elif isinstance(error, ValidationError) and self._right.currentWidget() is self.line:
+                self.line.show_error(error)
+            elif error:
+                self.context.notify(str(error), kind="refused")
+
             self._has_action_ended = True
             self.live.reload()
 
-        def on_error(error: UserError) -> None:
-            if isinstance(error, ValidationError) and self._right.currentWidget() is self.line:
-                self.line.show_error(error)
-            else:
-                self.context.notify(str(error), kind="refused")
-
-        def on_done(_result: object) -> None:
-            if not self.context.notices.has_side_effect_notice:
-                self.context.notify(message, undo=True)
-
-        job = act(self.context, lambda _progress: work(), on_done=on_done, on_refused=on_error, owner=self)
-        job.ended.connect(reload)
+        job = act(self.context, lambda _progress: work(), on_done=on_done, on_refused=refusals.append, owner=self)
+        job.ended.connect(on_ended)
 
     # Called by the window
 

@@ -153,7 +153,10 @@ def _get_status_pill(row: ReconciliationLineRow) -> BankPillState:
         return BankPillState(pgettext("bank line", "Ignored"), "neutral", "none")
     if row.shares:
         return BankPillState(pgettext("bank line", "Matched"), "ok", "done")
-    if not row.proposals or _is_guessed_category(row.proposals[0]):
+    is_unknown = not row.proposals or _is_guessed_category(row.proposals[0])
+    if is_unknown and row.deposit.items:
+        return BankPillState(_("To check"), "warn", "part")
+    if is_unknown:
         return BankPillState(_("To categorise"), "neutral", "none")
 
     best = row.proposals[0]
@@ -161,7 +164,7 @@ def _get_status_pill(row: ReconciliationLineRow) -> BankPillState:
         return BankPillState(pgettext("cheque", "Unpaid"), "bad", "act")
     if any(clue.message == PAID_TWICE_MESSAGE for clue in best.clues):
         return BankPillState(_("Duplicate?"), "bad", "act")
-    if len(best.shares) > 1:
+    if len(best.shares) > 1 and not best.is_deposit:
         return BankPillState(_("To split"), "warn", "part")
     return get_confidence_pill(best)
 

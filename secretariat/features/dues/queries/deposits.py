@@ -9,7 +9,8 @@ from decimal import Decimal
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.association.queries import load_currency
+from secretariat.features.association.queries import load_currency, load_enabled_features
+from secretariat.features.dues.hookspecs import UNMATCHED_DEPOSITS
 from secretariat.features.dues.queries.other_debts import is_other_debt
 from secretariat.features.dues.rows.deposits import (
     DepositSlipRow,
@@ -73,6 +74,14 @@ def load_slip_corrections(session: Session, slip: DepositSlip) -> list[Transacti
     query = select(Transaction).filter_by(kind=TransactionKind.OTHER, reference=slip.number)
     transfer_ids = select(Split.transaction_id).where(Split.account_id.is_not(None))
     return list(session.scalars(query.where(Transaction.id.in_(transfer_ids))))
+
+
+def find_unmatched_deposit_date(session: Session, since: date | None) -> date | None:
+    """Return the date of the first unmatched bank deposit that may hold cheques which have waited since a date."""
+    if since is None:
+        return None
+    sources = UNMATCHED_DEPOSITS.enabled(load_enabled_features(session))
+    return min((day for load_dates in sources for day in load_dates(session, since)), default=None)
 
 
 def load_undeposited_cheques(session: Session, on: date, excluded_ids: Collection[int] = ()) -> UndepositedCheques:

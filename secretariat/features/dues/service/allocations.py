@@ -67,18 +67,23 @@ def _load_last_increase_date(unit: WriteUnit, debt_id: int) -> date:
     return max(unit.session.scalar(reopened) or date.min, unit.session.scalar(raised) or date.min)
 
 
-def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date, *, is_to_refund: bool = False) -> None:
-    """Turn a due's overpayment into credit for its payers from a date on, latest allocation first."""
+def keep_as_credit(
+    unit: WriteUnit, due: Due, excess: Decimal, on: date, *, is_to_refund: bool = False
+) -> dict[int, Decimal]:
+    """Turn a due's overpayment into credit from a date on, latest allocation first, and return it by payment id."""
+    parts = {}
     for allocation in reversed(load_allocations(unit.session, Split.receivable_id == due.id, is_booked())):
         if (part := min(allocation.amount, excess)) > 0:
             reallocate(unit, allocation, {due.id: allocation.amount - part}, on, is_automatic=True)
             excess -= part
+            parts[allocation.payment_id] = part
 
             payment = unit.get(Transaction, allocation.payment_id)
             if is_to_refund:
                 reserve_credit(payment, on)
             if payment.party_id not in (None, due.party_id):
                 _report_credit_holder(unit, payment, part)
+    return parts
 
 
 def _report_credit_holder(unit: WriteUnit, payment: Transaction, amount: Decimal) -> None:

@@ -9,7 +9,7 @@ from decimal import Decimal
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency
 from secretariat.db.unit_of_work import WriteUnit
@@ -52,9 +52,11 @@ from secretariat.features.ledger.invoicing import check_not_invoiced, credit_act
 from secretariat.features.ledger.models import (
     Receivable,
     ReceivableAdjustment,
+    Refund,
 )
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
+from secretariat.features.ledger.reversals import refund_credit
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, PaymentMethod
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Note
 
@@ -329,6 +331,26 @@ def _choose_line_date(unit: WriteUnit, due: Due, changed_on: date | None, decrea
     return choose_change_date(unit, fact_on, changed_on or fact_on)
 
 
+def refund_due(
+    unit: WriteUnit, due: Due, amount: Decimal, on: date, method: PaymentMethod, account_id: int
+) -> list[Refund]:
+    """Lower a paid due by an amount that is paid back on a date, and return one refund for each payment concerned.
+
+    Deleting a refund restores its part of the due. Raises ``UserError`` unless the due is paid and not invoiced.
+    """
+    called, paid = load_amount_and_paid(unit.session, due.id)
+    if not amount <= paid == called:
+        raise UserError(N_("The amount owed has just been paid or changed. Check the amount."))
+
+    lowered_on = _choose_line_date(unit, due, on, amount)
+    refunds = []
+    for payment_id, part in keep_as_credit(unit, due, amount, lowered_on).items():
+        line = _add_line(unit, due, AdjustmentKind.REDUCTION, -part, _("Refunded"), lowered_on, is_new=True)
+        refunds.append(refund_credit(unit, payment_id, part, on, method, account_id))
+        line.payment_id = refunds[-1].id
+    return refunds
+
+
 def waive_due(unit: WriteUnit, due: Due, reason: str) -> None:
     """Reduce a due to what was paid, so that it is not called again. Raises ``UserError`` if it is invoiced."""
     called, paid = load_amount_and_paid(unit.session, due.id)
@@ -358,7 +380,7 @@ def _check_not_below_paid(due: Due, amount: Decimal, paid: Decimal, currency: Cu
 
 def _add_line(
     unit: WriteUnit, due: Due, kind: AdjustmentKind, amount: Decimal, reason: str, on: date, *, is_new: bool = False
-) -> None:
+) -> ReceivableAdjustment:
     """Increase or decrease a due from a date on, leaving earlier balances unchanged.
 
     A reduction that ``is_new`` gives up a debt; any other corrects a mistake.
@@ -371,3 +393,4 @@ def _add_line(
     line.is_waiver = is_new and kind is AdjustmentKind.REDUCTION
     unit.add(line)
     unit.touch(due)
+    return line

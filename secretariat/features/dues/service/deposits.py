@@ -12,10 +12,11 @@ from typing import Any
 
 from sqlalchemy import select
 
-from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.errors import OperationCancelledError, UserError, ValidationError
 from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.identifier_validation import are_ibans
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import (
     load_association_detail,
@@ -48,9 +49,9 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.mutations import add_transaction, delete_transaction, set_booking_date
 from secretariat.features.ledger.queries.accounts import load_default_account_id
 from secretariat.features.ledger.queries.allocations import check_not_refunded, load_allocations
-from secretariat.features.ledger.queries.conditions import is_held, is_of_payments
+from secretariat.features.ledger.queries.conditions import is_held
 from secretariat.features.ledger.queries.payers import PayingAdults
-from secretariat.features.ledger.reallocations import allocate_anew, delete_reallocations, reallocate
+from secretariat.features.ledger.reallocations import delete_reallocations, hold_cheque_again, reallocate
 from secretariat.features.ledger.receiving import name_payer
 from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod, PaymentReversal
@@ -255,20 +256,45 @@ class DepositSlipActions(PaymentActions):
         return payment
 
     def _deposit_cheques(self, unit: WriteUnit, payment_ids: Collection[int], on: date) -> list[Payment]:
-        """Check and return the cheques deposited on a date, activating the allocations of held ones.
-
-        Any part that their dues no longer need becomes credit.
-        """
+        """Check and return the cheques deposited on a date, from which the held ones count."""
         cheques = [self._lock_editable_payment(unit, payment_id) for payment_id in sorted(set(payment_ids))]
         for cheque in cheques:
             _check_can_deposit(unit, cheque, on)
 
-        _release_unneeded_parts(unit, payment_ids, on)
-        take_back_lent_surpluses(unit, cheques)
-        for cheque in cheques:
-            if cheque.booked_on is None:
-                set_booking_date(unit, cheque, on)
+        _confirm_not_on_statement(unit, cheques)
+        book_held_cheques(unit, cheques, on)
         return cheques
+
+
+def book_held_cheques(unit: WriteUnit, cheques: Collection[Payment], on: date) -> None:
+    """Make the held ones among some cheques count from their deposit. What their dues no longer need becomes credit."""
+    _release_unneeded_parts(unit, [cheque.id for cheque in cheques], on)
+    take_back_lent_surpluses(unit, cheques)
+    for cheque in cheques:
+        if cheque.booked_on is None:
+            set_booking_date(unit, cheque, on)
+
+
+def _confirm_not_on_statement(unit: WriteUnit, cheques: Collection[Payment]) -> None:
+    """Ask before depositing cheques that a statement may already show. Raises ``OperationCancelledError`` on a no."""
+    first_on = min((cheque.deposit_from for cheque in cheques if cheque.deposit_from), default=None)
+    day = deposits.find_unmatched_deposit_date(unit.session, first_on)
+    if day is None:
+        return
+
+    question = ActionQuestion(
+        title=_("Were these cheques already deposited?"),
+        text=_(
+            "Your statement shows a deposit on {day} that is not matched yet. If it holds some of these cheques, tick "
+            "them on that line in Accounts › Bank. They need no slip.",
+            day=format_short_date(day),
+        ),
+        proposed=_("Deposit them anyway"),
+        alternative=_("Do not deposit them"),
+        highlights_alternative=True,
+    )
+    if chooses_alternative(question):
+        raise OperationCancelledError
 
 
 def _choose_bank_account(unit: WriteUnit, account_id: int | None) -> tuple[Account, str]:
@@ -362,19 +388,10 @@ def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:
         cheque.slip_id = None
         # A cheque that was kept for later counted only because of this deposit (decision 035).
         if cheque.cancelled_on is None and cheque.deposit_from != cheque.paid_on:
-            _hold_cheque_again(unit, cheque)
+            hold_cheque_again(unit, cheque)
         for reversal in unit.session.scalars(select(Reversal).where(Reversal.payment_id == cheque.id)).all():
             if cheque.ending is None:  # a mistake, taken back from a bank account that it now never reached
                 reversal.account_id = cheque.account_id
-
-
-def _hold_cheque_again(unit: WriteUnit, cheque: Payment) -> None:
-    """Return a cheque to the held state, as if it had never been deposited."""
-    check_not_refunded(unit.session, [cheque.id])
-    allocations = load_allocations(unit.session, is_of_payments([cheque.id]))
-    splits = [SplitDraft.from_allocation(allocation, allocation.amount) for allocation in allocations]
-    allocate_anew(unit, cheque, splits, date.min)
-    set_booking_date(unit, cheque, None)
 
 
 def _check_not_cancelled(deposit_slip: DepositSlip) -> None:

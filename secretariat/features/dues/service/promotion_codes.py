@@ -14,7 +14,7 @@ from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.due_states import load_due_states
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.corrections import find_correction_date
-from secretariat.features.ledger.models import Payment, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.models import Payment, ReceivableAdjustment, Split
 from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
@@ -57,10 +57,8 @@ def _apply_code(unit: WriteUnit, payment: Payment, amount: Decimal) -> None:
 
 def withdraw_promotion_codes(unit: WriteUnit) -> None:
     """Take back the discounts whose payment was a mistake, or turned out to be for another due."""
-    query = select(ReceivableAdjustment, Transaction.id).join(
-        Transaction, Transaction.id == ReceivableAdjustment.payment_id
-    )
-    query = query.where(ReceivableAdjustment.kind == AdjustmentKind.REDUCTION, Transaction.ending.is_(None))
+    query = select(ReceivableAdjustment, Payment.id).join(Payment, Payment.id == ReceivableAdjustment.payment_id)
+    query = query.where(ReceivableAdjustment.kind == AdjustmentKind.REDUCTION, Payment.ending.is_(None))
     for discount, payment_id in unit.session.execute(query).all():
         allocations = load_allocations(unit.session, is_of_payments([payment_id]))
         if all(paid.receivable_id != discount.receivable_id for paid in allocations):

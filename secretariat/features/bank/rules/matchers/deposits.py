@@ -13,12 +13,12 @@ from secretariat.features.bank.rules.line_text_parsing import (
     CHEQUE_PATTERN,
     ParsedBankLine,
     extract_references,
+    is_cheque_line,
 )
 from secretariat.features.bank.rules.matchers.evidence import (
     build_entry_date_clue,
     build_number_clue,
     build_payment_date_clue,
-    build_sum_clue,
     is_anonymous_line,
     strip_leading_zeros,
 )
@@ -41,20 +41,20 @@ from secretariat.features.bank.rules.matching_types import (
 from secretariat.features.bank.rules.payer_identification import MemberCandidate
 from secretariat.features.bank.rules.proposals import (
     CERTAIN_SCORE,
+    NAMED_SCORE,
     PROBABLE_SCORE,
     BankLineShare,
     BankMatchProposal,
     Clue,
     ClueTopic,
     MatchProof,
-    build_category_share,
     build_name_clue,
     build_payment_share,
     build_slip_share,
 )
-from secretariat.features.ledger.rules.kinds import CategoryKey
 
 _LATE_ENTRY_DAYS = 60  # a deposit slip may be entered this long after its bank line
+_DOUBTFUL_SCORE = NAMED_SCORE - 1  # never preselected, but before a debt that only has the amount
 
 
 class DepositMatcher:
@@ -62,7 +62,6 @@ class DepositMatcher:
 
     def __init__(self, context: MatchingContext) -> None:
         self._open_on = context.open_on
-        self._categories = context.categories
 
         self._slips = context.deposit_slips
         self._slips_by_total: defaultdict[Decimal, list[UnmatchedDeposit]] = defaultdict(list)
@@ -71,25 +70,38 @@ class DepositMatcher:
 
         # The payments that a line may confirm; each list is in order of date.
         self._awaited: defaultdict[Decimal, list[MatchablePayment]] = defaultdict(list)
-        self._loose_cheques: list[MatchablePayment] = []
         for payment in sort_by_date(context.payments):
-            if payment.is_awaited:
+            if payment.is_awaited and not payment.is_held:
                 self._awaited[payment.amount].append(payment)
-                if payment.is_cheque and payment.account_id is None:
-                    self._loose_cheques.append(payment)
+        self._loose_cheques = list_loose_cheques(context)
+        self._reserved_ids: set[int | None] = set()  # the cheques and slips that earlier lines probably deposited
+
+    def reserve(self, proposal: BankMatchProposal) -> None:
+        """Keep from later lines the cheques and slips of a line's best proposal, if it is probable."""
+        if proposal.is_deposit and proposal.score >= PROBABLE_SCORE:
+            self._reserved_ids.update(share.transaction_id for share in proposal.shares)
 
     def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
-        """Propose deposit slips with the line's total and, if it names no member, payments of a nearby date."""
+        """Propose the slips and cheques that make up a line and, if it names no member, payments of a nearby date."""
         line = parsed.line
-        is_cheques = bool(CHEQUE_PATTERN.search(parsed.folded))
+        is_cheques = is_cheque_line(parsed.folded)
+        deposits = []
         if not line.is_online:
+            deposits = list(self._propose_deposits(line, candidates)) if is_cheques else []
             slips = self._find_slips(line)
+            if deposits:  # instalments give the slips of other months the same total
+                slips = [slip for slip in slips if self._is_pending(slip, line) or _names_slip(parsed, slip)]
             for rank, slip in enumerate(slips[:MAX_CANDIDATES]):
                 yield self._propose_slip(parsed, slip, rank, is_cheques=is_cheques)
-            if is_cheques and not slips:
-                yield from self._propose_mixed_deposits(line)
+        yield from deposits
 
-        yield from self._propose_nearby_payments(parsed, candidates, is_cheques=is_cheques)
+        proposed = {proposal.shares for proposal in deposits}
+        for proposal in self._propose_nearby_payments(parsed, candidates, is_cheques=is_cheques):
+            if proposal.shares not in proposed:
+                yield proposal._replace(score=min(proposal.score, WEAK_SCORE)) if deposits else proposal
+
+    def _is_pending(self, slip: UnmatchedDeposit, line: BankMovement) -> bool:
+        return slip.deposited_on <= line.booked_on and slip.id not in self._reserved_ids
 
     def _find_slips(self, line: BankMovement) -> list[UnmatchedDeposit]:
         """Return the slips with a line's total and a usual date, or else those entered late; the nearest first."""
@@ -118,7 +130,7 @@ class DepositMatcher:
 
         if slip.deposited_on > line.booked_on:
             clues.append(build_entry_date_clue(slip.deposited_on, line, self._open_on))
-        return BankMatchProposal((build_slip_share(slip),), score, tuple(clues), proof)
+        return BankMatchProposal((build_slip_share(slip),), score, tuple(clues), proof, is_deposit=is_cheques)
 
     def _propose_nearby_payments(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate], *, is_cheques: bool
@@ -127,6 +139,7 @@ class DepositMatcher:
         line = parsed.line
         near = find_payments_near(self._awaited.get(line.amount, []), line.booked_on, USUAL_GAP_DAYS, USUAL_GAP_DAYS)
         near = [payment for payment in near if payment.account_id in (None, line.account_id)]
+        near = [payment for payment in near if payment.id not in self._reserved_ids]
         names_nobody = is_anonymous_line(parsed, candidates) and not any(other.name_match for other in candidates)
 
         objections = []
@@ -146,41 +159,41 @@ class DepositMatcher:
             elif names_nobody:
                 yield BankMatchProposal(shares, score, (*objections, date_clue))
 
-    def _propose_mixed_deposits(self, line: BankMovement) -> Iterator[BankMatchProposal]:
-        """Propose slips and cheques on no slip that add up to a line; failing that, a slip and something else."""
+    def _propose_deposits(
+        self, line: BankMovement, candidates: Sequence[MemberCandidate]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose cheques on no slip, or several slips and cheques, that add up to a line."""
         near = (slip for slip in self._slips if abs(line.booked_on - slip.deposited_on).days <= USUAL_GAP_DAYS)
         slips = [build_slip_share(slip) for slip in near if slip.total < line.amount][-MAX_CANDIDATES:]
+        payer_ids = {candidate.party_id for candidate in candidates if candidate.is_payer}
 
-        combined = []
-        for cheques in self._list_possible_cheques(line):
-            cheque_shares = [build_payment_share(cheque) for cheque in cheques]
-            combined += [
-                shares for shares in _iter_mixed_deposits(line.amount, slips, cheque_shares) if len(shares) > 1
-            ]
-        for shares in dict.fromkeys(combined):
-            yield BankMatchProposal(shares, ABOVE_PROBABLE_SCORE, (build_sum_clue(shares),))
-        if combined:
-            return
+        proposals: dict[tuple[BankLineShare, ...], BankMatchProposal] = {}
+        for waiting in self._list_possible_cheques(line):
+            for chosen_slips, cheques in _iter_deposits(line.amount, slips, waiting):
+                if payer_ids and len(cheques) == 1 and not chosen_slips:
+                    continue  # the cheque of a payer whom the line names is proposed with her dues
 
-        for slip in slips:
-            rest = line.amount - slip.amount
-            clue = Clue(ClueTopic.AMOUNT, "open", N_("{rest} more than the deposit (press R to split)"), {"rest": rest})
-            other = build_category_share(rest, self._categories[CategoryKey.OTHER_INCOME])
-            yield BankMatchProposal((slip, other), WEAK_SCORE, (clue,))
+                shares = (*chosen_slips, *map(build_payment_share, cheques))
+                if len(shares) > 1:
+                    clue = Clue(ClueTopic.AMOUNT, "for", N_("equal to the total of these cheques"))
+                else:
+                    clue = build_payment_date_clue(cheques[0], line, self._open_on)
+
+                proposal = BankMatchProposal(shares, ABOVE_PROBABLE_SCORE, (clue,), is_deposit=True)
+                if _could_be_others(cheques, waiting):
+                    doubt = Clue(ClueTopic.AMOUNT, "open", N_("other cheques have the same amount"))
+                    proposal = proposal._replace(score=_DOUBTFUL_SCORE, clues=(clue, doubt))
+                proposals.setdefault(shares, proposal)
+        yield from proposals.values()
 
     def _list_possible_cheques(self, line: BankMovement) -> tuple[list[MatchablePayment], list[MatchablePayment]]:
         """List the cheques on no slip that a deposit may hold: without those that were reversed since, then with them.
 
         A cheque that bounced was deposited first, but one that was handed back to its payer was not.
         """
-        received = [cheque for cheque in self._loose_cheques if cheque.paid_on <= line.booked_on]
-        valid = [cheque for cheque in received if cheque.ended_on is None]
-        with_reversed = [
-            cheque
-            for cheque in received
-            if cheque.ended_on is None or (line.booked_on - cheque.ended_on).days <= USUAL_GAP_DAYS
-        ]
-        return valid, with_reversed
+        unreserved = [cheque for cheque in self._loose_cheques if cheque.id not in self._reserved_ids]
+        with_reversed = [cheque for cheque in unreserved if may_be_deposited(cheque, line)]
+        return [cheque for cheque in with_reversed if cheque.ended_on is None], with_reversed
 
 
 def _names_slip(parsed: ParsedBankLine, slip: UnmatchedDeposit) -> bool:
@@ -195,10 +208,23 @@ def _names_slip(parsed: ParsedBankLine, slip: UnmatchedDeposit) -> bool:
     return f"bordereau {short_number} " in f"{text} "
 
 
-def _iter_mixed_deposits(
-    amount: Decimal, slips: Sequence[BankLineShare], cheques: Sequence[BankLineShare]
-) -> Iterator[tuple[BankLineShare, ...]]:
-    """Yield each set of slips that makes up an amount: alone, with the oldest cheques, or else with one cheque."""
+def list_loose_cheques(context: MatchingContext) -> list[MatchablePayment]:
+    """List the cheques that are on no slip and no bank line, by the date from which they may be deposited."""
+    return sort_by_date(
+        payment for payment in context.payments if payment.is_awaited and payment.is_cheque and not payment.account_id
+    )
+
+
+def may_be_deposited(cheque: MatchablePayment, line: BankMovement) -> bool:
+    """Return whether a cheque's date had come by that of a line, and it had not been reversed long before."""
+    was_valid = cheque.ended_on is None or (line.booked_on - cheque.ended_on).days <= USUAL_GAP_DAYS
+    return was_valid and cheque.paid_on <= line.booked_on
+
+
+def _iter_deposits(
+    amount: Decimal, slips: Sequence[BankLineShare], cheques: Sequence[MatchablePayment]
+) -> Iterator[tuple[Sequence[BankLineShare], Sequence[MatchablePayment]]]:
+    """Yield each set of slips that makes up an amount, with its cheques: none, the oldest ones, or a single one."""
     running_totals = accumulate(cheque.amount for cheque in cheques)
     counts_by_total = {total: count for count, total in enumerate(running_totals, 1)}
 
@@ -206,10 +232,19 @@ def _iter_mixed_deposits(
         for chosen in combinations(slips, size):
             rest = amount - sum(slip.amount for slip in chosen)
             if not rest:
-                yield chosen
-            elif rest in counts_by_total:
-                yield (*chosen, *cheques[: counts_by_total[rest]])
-            else:
-                same_amount = [cheque for cheque in cheques if cheque.amount == rest]
-                for cheque in same_amount[:MAX_CANDIDATES]:
-                    yield (*chosen, cheque)
+                yield chosen, ()
+            if counts_by_total.get(rest, 0) > 1:
+                yield chosen, cheques[: counts_by_total[rest]]
+            for cheque in [cheque for cheque in cheques if cheque.amount == rest][-MAX_CANDIDATES:]:
+                yield chosen, (cheque,)
+
+
+def _could_be_others(chosen: Sequence[MatchablePayment], waiting: Sequence[MatchablePayment]) -> bool:
+    """Return whether a cheque that is left out could as well replace one that is chosen.
+
+    Only a pile of ordinary cheques is taken to go to the bank in order of date.
+    """
+    chosen_ids = {cheque.id for cheque in chosen}
+    amounts = {cheque.amount for cheque in chosen}
+    rivals = [other for other in waiting if other.id not in chosen_ids and other.amount in amounts]
+    return any(other.is_held or len(chosen) == 1 or other.paid_on == chosen[-1].paid_on for other in rivals)

@@ -29,13 +29,12 @@ from secretariat.features.bank.rules.matchers.scores import (
     PARTIAL_PENALTY,
     USUAL_GAP_DAYS,
 )
-from secretariat.features.bank.rules.matchers.searches import iter_groups
+from secretariat.features.bank.rules.matchers.searches import iter_groups, sort_by_date
 from secretariat.features.bank.rules.matching_types import (
     BankMovement,
     MatchableDue,
     MatchablePayment,
     MatchingContext,
-    MemberHeldCheque,
     UncalledDue,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
@@ -72,7 +71,6 @@ class DuesMatcher:
         self._today = context.today
         self._first_renewals = _find_first_renewals(context.dues)
         self._categories = context.categories
-        self._held_cheques = {cheque.party_id: cheque for cheque in reversed(context.held_cheques)}
         self._enrolled: set[tuple[int | None, int | None]] = set()  # the (party id, year) that earlier lines paid
 
         self._uncalled: defaultdict[int, list[UncalledDue]] = defaultdict(list)
@@ -94,10 +92,13 @@ class DuesMatcher:
                     self._marks[party_id].append(due._replace(left=due.mark, parts=()))
 
         self._recorded: defaultdict[tuple[int, Decimal], list[MatchablePayment]] = defaultdict(list)
-        for payment in context.payments:
+        self._held_cheques: dict[int, MatchablePayment] = {}  # each member's earliest
+        for payment in sort_by_date(context.payments):
             if payment.is_awaited:
                 for party_id in payment.party_ids:
                     self._recorded[party_id, payment.amount].append(payment)
+                    if payment.is_held:
+                        self._held_cheques.setdefault(party_id, payment)
 
     def settle(self, share: BankLineShare) -> None:
         """Remove a due from the candidates because a bank line certainly pays it in full."""
@@ -119,11 +120,11 @@ class DuesMatcher:
             if cheque is None:
                 yield proposal
             else:
-                message = N_("a cheque of {amount} is already held until {day}")
-                clue = Clue(ClueTopic.AMOUNT, "against", message, {"amount": cheque.amount, "day": cheque.until})
+                message = N_("may be paid twice: a cheque of {amount} is deferred until {day}")
+                clue = Clue(ClueTopic.AMOUNT, "against", message, {"amount": cheque.amount, "day": cheque.paid_on})
                 yield proposal._replace(clues=append_clue(proposal.clues, clue), proof=None)
 
-    def _find_held_cheque(self, proposal: BankMatchProposal) -> MemberHeldCheque | None:
+    def _find_held_cheque(self, proposal: BankMatchProposal) -> MatchablePayment | None:
         for share in proposal.shares:
             if share.party_id in self._held_cheques:
                 return self._held_cheques[share.party_id]
@@ -161,14 +162,20 @@ class DuesMatcher:
     ) -> Iterator[BankMatchProposal]:
         """Yield a payer's payments of the line's amount that were entered by hand."""
         line = parsed.line
-        for payment in self._recorded.get((candidate.party_id, line.amount), ()):
-            if payment.account_id not in (None, line.account_id):
+        cheque_count = 0
+        for payment in reversed(self._recorded.get((candidate.party_id, line.amount), ())):
+            has_come = payment.paid_on <= line.booked_on
+            is_deposit = payment.is_cheque and has_come and parsed.may_be_deposit and payment.ended_on is None
+            if payment.account_id not in (None, line.account_id) or (payment.is_held and not is_deposit):
                 continue
 
             days = abs((line.booked_on - payment.paid_on).days)
             quoted = next((due for due in candidate.quoted if due.id in payment.due_ids), None)
             proof = None
-            if payment.ended_on is not None:  # the original receipt or a new payment: the user must decide
+            if is_deposit:  # the latest instalment comes first, since the others have had their own deposit
+                score = candidate.score + 1 - cheque_count
+                cheque_count += 1
+            elif payment.ended_on is not None:  # the original receipt or a new payment: the user must decide
                 days_since_reversal = (line.booked_on - payment.ended_on).days
                 if days_since_reversal > USUAL_GAP_DAYS or days > MAX_GAP_DAYS:
                     continue
@@ -188,7 +195,7 @@ class DuesMatcher:
                 build_payment_date_clue(payment, line, self._open_on),
                 build_reference_clue(parsed, candidate, quoted),
             )
-            yield BankMatchProposal((build_payment_share(payment),), score, clues, proof)
+            yield BankMatchProposal((build_payment_share(payment),), score, clues, proof, is_deposit=is_deposit)
 
     def _list_uncalled(self, parsed: ParsedBankLine, party_id: int, amount: Decimal | None = None) -> list[UncalledDue]:
         """List by season the expected dues that a line names, or else those that could be paid on its date.

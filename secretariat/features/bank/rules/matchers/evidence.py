@@ -41,6 +41,8 @@ def build_word_clue(word: str) -> Clue:
 
 def build_payment_date_clue(payment: MatchablePayment, line: BankMovement, open_on: date) -> Clue:
     """Build the clue giving a recorded payment's date and whether the bank's date will replace it."""
+    if payment.is_held:
+        return Clue(ClueTopic.DATE, "for", N_("deferred cheque, to be deposited from {day}"), {"day": payment.paid_on})
     if payment.ended_on is not None:
         message = N_("payment received on {day}, then reversed on {ended}")
         return Clue(ClueTopic.DATE, "open", message, {"day": payment.paid_on, "ended": payment.ended_on})

@@ -14,6 +14,7 @@ from secretariat.features.bank.rules.line_text_parsing import (
     ParsedBankLine,
 )
 from secretariat.features.bank.rules.matchers.credit_refunds import CreditRefundMatcher
+from secretariat.features.bank.rules.matchers.due_refunds import DueRefundMatcher
 from secretariat.features.bank.rules.matchers.evidence import (
     build_number_clue,
     strip_leading_zeros,
@@ -61,6 +62,7 @@ class ReversalMatcher:
         self._categories = context.categories
         self._credits = CreditRefundMatcher(context)
         self._refunds = RecordedRefundMatcher(context.refunds)
+        self._due_refunds = DueRefundMatcher(context)
 
         # The payments that a line may reverse; each list is in order of date.
         self._paid_by_party: defaultdict[tuple[int | None, Decimal], list[MatchablePayment]] = defaultdict(list)
@@ -93,11 +95,24 @@ class ReversalMatcher:
             scored_payments = self._score_payments_by_payer(parsed, candidates, is_bounce=False)
             yield from self._refunds.propose(parsed, candidates)
             yield from self._propose_credit_refunds(parsed, candidates)
+            for candidate in candidates:
+                yield from self._propose_due_refunds(parsed.line, candidate, scored_payments)
 
         line = parsed.line
         for payment, score, clues in scored_payments:
-            if payment.paid_on <= max(line.booked_on, self._open_on):
+            if payment.paid_on <= max(line.booked_on, self._open_on) and (is_bounce or not payment.is_held):
                 yield _build_reversal_proposal(line, payment, kind, score, clues, self._categories)
+
+    def _propose_due_refunds(
+        self, line: BankMovement, candidate: MemberCandidate, scored_payments: Sequence[_ScoredPayment]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose to refund a member's dues, level with giving back a whole payment, which would leave them owed."""
+        scores = [
+            score
+            for payment, score, _clues in scored_payments
+            if candidate.party_id in payment.party_ids and payment.due_ids and not payment.ended_on
+        ]
+        return self._due_refunds.propose(line, candidate, max(scores, default=WEAK_SCORE))
 
     def _propose_credit_refunds(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
@@ -192,6 +207,7 @@ def _build_reversal_proposal(
     message = (
         N_("equal to the rest of the payment of {day}") if payment.refunded else N_("equal to the payment of {day}")
     )
-    return BankMatchProposal(
-        (share,), score, (*clues, Clue(ClueTopic.AMOUNT, "for", message, {"day": payment.paid_on}))
-    )
+    clues = (*clues, Clue(ClueTopic.AMOUNT, "for", message, {"day": payment.paid_on}))
+    if kind is MatchKind.REFUND and payment.due_ids and not payment.ended_on:
+        clues = (*clues, Clue(ClueTopic.AMOUNT, "open", N_("what it paid will be owed again")))
+    return BankMatchProposal((share,), score, clues)
