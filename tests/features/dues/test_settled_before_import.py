@@ -101,6 +101,7 @@ def test_a_later_list_of_payments_replaces_the_settlement(club: MarkedClub) -> N
     assert club.read_money("Alice") == (230, 0, 0)
     assert club.read_money("Carla") == (40, 0, 0)
     assert (club.read_mark("Alice"), club.read_mark("Carla")) == (0, 40)
+    assert [change.before for change in report.lines[0].differences] == ["Réglé avant l’import"]
     assert report.warnings == 0
     assert report.debts == ()
 

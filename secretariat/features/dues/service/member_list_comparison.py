@@ -95,6 +95,8 @@ def describe_payment(
     before = ""
     if dues:
         before = _("{amount} due", amount=format_money(dues[0].amount - dues[0].received, context.currency))
+        if dues[0].mark and dues[0].amount <= dues[0].received:
+            before = _("Settled before the import")
 
     details = format_payment_method(entry.method, entry.cheque_number)
     if entry.received_on:
