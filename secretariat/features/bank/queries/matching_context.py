@@ -352,7 +352,7 @@ def _iter_payments(
             id=payment.id,
             number=payment.number,
             name=name or payment.payer,
-            paid_on=payment.deposit_from if is_held else payment.paid_on,
+            paid_on=payment.deposit_from if is_held and payment.deposit_from else payment.paid_on,
             amount=payment.amount,
             party_ids=tuple(filter(None, party_ids)),
             due_ids=due_ids,

@@ -202,8 +202,8 @@ class LineMatchPane(Panel):
         )
         if is_same and self.split_card is not None:
             return
-        if is_same and self.member.value() is not None:
-            self._load_member_proposals(self.member.value())  # they may have changed although the line's have not
+        if is_same and (party_id := self.member.known_value()) is not None:
+            self._load_member_proposals(party_id)  # they may have changed although the line's have not
             return
         if before == line:
             return
