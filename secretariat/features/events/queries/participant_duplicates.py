@@ -17,6 +17,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
 )
 from secretariat.features.ledger.duplicates import NewMoney, find_duplicates
 from secretariat.features.ledger.models import Receivable, Split, Transaction
+from secretariat.features.ledger.queries.conditions import is_held, select_splits
 from secretariat.features.ledger.rules.kinds import ReceivableKind
 
 
@@ -35,9 +36,10 @@ def flag_repeated_payments(
         if step.money > 0 and step.replaced_payment is None and step.line.reference not in paid_references
     ]
 
-    # The plan has compared the payments of this event's places. Those of other places and orders are other money.
-    of_places = select(Split.transaction_id).join(Receivable, Receivable.id == Split.receivable_id)
-    excluded_ids = set(session.scalars(of_places.where(Receivable.kind == ReceivableKind.TICKET)))
+    # The plan has compared the payments of this event's places, except the held cheques. Those of other places and
+    # orders are other money.
+    of_places = select_splits(Transaction.id).join(Receivable, Receivable.id == Split.receivable_id)
+    excluded_ids = set(session.scalars(of_places.where(Receivable.kind == ReceivableKind.TICKET, ~is_held())))
     excluded_ids.update(filter(None, session.scalars(select(OrderItem.payment_id))))
 
     duplicates = find_duplicates(session, [_build_money(context, step) for step in steps], excluded_ids=excluded_ids)

@@ -306,7 +306,7 @@ def _build_registration_snapshot(
         listed_state=stored.listed_state,
         listed_at=stored.listed_at,
         is_erased=bool(stored.ticket) and not stored.folded_name,  # erasure empties the name key, and keeps the ticket
-        paid=row.paid,
+        paid=row.paid + row.held,
         at_bank=at_bank,
         by_ticket=by_ticket,
         ticket=row.ticket,

@@ -66,9 +66,10 @@ ADDING_ACTIONS = frozenset(
 class PlannedRegistration:
     """Hold an existing registration (with an ``id``) or one to create, identified by ``key``.
 
-    ``by_ticket`` is the amount recorded per ticket. ``at_bank`` is the part of ``paid`` known only from a ticket site's
-    statement lines. ``refunds`` were made before this import. ``by_hand`` are payments recorded without a ticket, which
-    may turn out to be for one. ``listed_state`` and ``listed_at`` are the last answer that a list gave, and its time.
+    ``paid`` counts the held cheques, as a list does. ``by_ticket`` is the amount recorded per ticket. ``at_bank`` is
+    the part of ``paid`` known only from a ticket site's statement lines. ``refunds`` were made before this import.
+    ``by_hand`` are payments recorded without a ticket, which may turn out to be for one. ``listed_state`` and
+    ``listed_at`` are the last answer that a list gave, and its time.
     """
 
     key: RegistrationKey
