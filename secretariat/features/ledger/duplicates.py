@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, Select, func, select
-from sqlalchemy.orm import Session
+from sqlalchemy.orm import Session, aliased
 
 from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import N_
@@ -208,9 +208,8 @@ def _load_candidates(session: Session, movements: Sequence[Movement]) -> dict[in
 def _may_repeat(movements: Sequence[Movement]) -> ColumnElement[bool]:
     """Build a condition that spares loading the transactions of other amounts, or that were banked long before."""
     first_on = min(movement.paid_on for movement in movements) - STATEMENT_WINDOW
-    is_banked_since = Transaction.slip_id.in_(
-        select(Transaction.id).where(Transaction.paid_on >= first_on).correlate(None)
-    )
+    slip = aliased(Transaction)
+    is_banked_since = select(slip.id).where(slip.id == Transaction.slip_id, slip.paid_on >= first_on).exists()
     is_waiting = Transaction.deposit_from.is_not(None) & Transaction.slip_id.is_(None)
     is_income = select(Split.id).where(Split.transaction_id == Transaction.id, Split.category_id.is_not(None)).exists()
     condition = (Transaction.booked_on >= first_on) | is_banked_since | is_waiting | is_income
@@ -220,7 +219,9 @@ def _may_repeat(movements: Sequence[Movement]) -> ColumnElement[bool]:
     numbers = {movement.cheque_number for movement in movements} - {""}
     if len(amounts) + len(numbers) > MAX_IDS_IN_QUERY:
         return condition | (Transaction.cheque_number != "")
-    return (condition & Transaction.amount.in_(amounts)) | _CHEQUE_NUMBER.in_(numbers)
+
+    condition &= Transaction.amount.in_(amounts)
+    return condition | _CHEQUE_NUMBER.in_(numbers) if numbers else condition
 
 
 def _build_movements(session: Session, entries: Sequence[NewMoney], *, is_on_statement: bool = False) -> list[Movement]:

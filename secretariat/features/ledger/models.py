@@ -279,7 +279,7 @@ class Transaction(Record):
     account_id: Mapped[int | None] = mapped_column(ForeignKey("bank_account.id"), index=True)
     paid_on: Mapped[date]
     booked_on: Mapped[date | None] = mapped_column(default=None)
-    amount: Mapped[Decimal] = mapped_column(Cents, info=TYPED_UNSIGNED)
+    amount: Mapped[Decimal] = mapped_column(Cents, index=True, info=TYPED_UNSIGNED)
     description: Mapped[str] = mapped_column(default="", server_default="")
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
     payer: Mapped[str] = mapped_column(default="", server_default="")
