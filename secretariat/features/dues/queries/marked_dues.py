@@ -7,6 +7,7 @@ from decimal import Decimal
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
+from secretariat.db.id_chunks import chunk_ids, iter_id_filters
 from secretariat.db.statement_cache import alias
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql
@@ -22,18 +23,16 @@ def load_marks(session: Session, *conditions: ColumnElement[bool]) -> dict[int, 
     return dict(session.execute(ledger.select(Due.id, ledger.mark).where(ledger.mark > 0)).all())
 
 
-def load_marked_due_ids(session: Session, due_ids: Container[int], transaction_ids: Container[int]) -> set[int]:
-    """Load the dues that were ever marked, among some dues and those that some transactions pay."""
-    query = (
-        select(ReceivableAdjustment.receivable_id, Split.transaction_id)
-        .join(Split, Split.receivable_id == ReceivableAdjustment.receivable_id)
-        .where(ReceivableAdjustment.kind == AdjustmentKind.SETTLED)
-    )
-    replaced = select(ReceivableAdjustment.receivable_id, ReceivableAdjustment.payment_id).where(
-        ReceivableAdjustment.kind == AdjustmentKind.SETTLED, ReceivableAdjustment.payment_id.is_not(None)
-    )
-    rows = session.execute(query.union(replaced))
-    return {due_id for due_id, transaction_id in rows if due_id in due_ids or transaction_id in transaction_ids}
+def load_marked_due_ids(session: Session, due_ids: Collection[int], transaction_ids: Collection[int]) -> set[int]:
+    """Load the dues that were ever marked, among some dues and those that some transactions pay or have paid."""
+    line = ReceivableAdjustment
+    conditions = list(iter_id_filters(line.receivable_id, due_ids))
+    for ids in chunk_ids(transaction_ids):
+        paid_ids = select(Split.receivable_id).where(Split.transaction_id.in_(ids))
+        conditions.append(line.receivable_id.in_(paid_ids) | line.payment_id.in_(ids))
+
+    marked = select(line.receivable_id).where(line.kind == AdjustmentKind.SETTLED)
+    return {due_id for condition in conditions for due_id in session.scalars(marked.where(condition))}
 
 
 def load_marked_due_payments(
