@@ -200,7 +200,7 @@ def _load_candidates(session: Session, movements: Sequence[Movement]) -> dict[in
             movement,
             bank_on=(slip or transaction).booked_on,
             is_on_statement=(slip or transaction).id in matched_ids,
-            is_waiting=transaction.deposit_from is not None and slip is None and not transaction.is_cleared,
+            waits_from=None if slip or transaction.is_cleared else transaction.deposit_from,
         )
     return recorded
 
@@ -242,7 +242,6 @@ def _build_movements(session: Session, entries: Sequence[NewMoney], *, is_on_sta
             category_ids=frozenset(split.category_id for split in splits if split.category_id),
             debts=tuple(debts[split.receivable_id] for split in splits if split.receivable_id in debts),
             is_on_statement=is_on_statement,
-            is_waiting=False,
         )
         if movement.source_account_id is not None and movement.amount < 0:
             movement = replace(

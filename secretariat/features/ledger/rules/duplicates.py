@@ -15,6 +15,9 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod, ReceivableKin
 STATEMENT_WINDOW = timedelta(days=10)
 """Longest usual delay between a payment and its bank line. Instalments are further apart."""
 
+DEPOSIT_WINDOW = timedelta(days=180)
+"""Longest usual delay before a cheque is banked. A club that makes no slips gets the next season's cheque later."""
+
 DEBT_MARGIN = timedelta(days=120)
 """How long before or after its period a due or a grant is usually paid."""
 
@@ -52,7 +55,7 @@ class Movement:
         bank_on: When it reached the bank, if that is known and is not ``paid_on``.
         cheque_number: Without its leading zeros.
         category_ids: The categories that its splits go to directly, not through a debt.
-        is_waiting: A cheque that is held or waits for its slip.
+        waits_from: For a cheque that is held or waits for its slip, the day from which it may be deposited.
     """
 
     amount: Decimal
@@ -68,7 +71,7 @@ class Movement:
     category_ids: frozenset[int]
     debts: tuple[PaidDebt, ...]
     is_on_statement: bool
-    is_waiting: bool
+    waits_from: date | None = None
 
     @property
     def has_known_payer(self) -> bool:
@@ -102,8 +105,7 @@ def find_duplicate_reason(new: Movement, recorded: Movement) -> DuplicateReason 
     if new.amount != recorded.amount or is_other_line or _has_other_means(new, recorded):
         return None
 
-    may_be_deposit = new.method in _CHEQUE_METHODS and recorded.paid_on <= new.paid_on
-    if recorded.is_waiting and has_same_payer and may_be_deposit and not _pay_separate_debts(new, recorded):
+    if has_same_payer and _may_be_deposit(new, recorded) and not _pay_separate_debts(new, recorded):
         return DuplicateReason.WAITING_CHEQUE
     if _is_near(new, recorded) and _is_similar(new, recorded, has_same_payer=has_same_payer):
         return DuplicateReason.SIMILAR
@@ -147,6 +149,12 @@ def _has_other_means(one: Movement, other: Movement) -> bool:
     is_from_payer = one.amount > 0 and (one.has_known_payer or other.has_known_payer)
     follows_means = is_from_payer and PaymentMethod.VOUCHER not in methods
     return not follows_means and one.account_id != other.account_id
+
+
+def _may_be_deposit(new: Movement, cheque: Movement) -> bool:
+    if cheque.waits_from is None or new.method not in _CHEQUE_METHODS:
+        return False
+    return cheque.paid_on <= new.paid_on <= cheque.waits_from + DEPOSIT_WINDOW
 
 
 def _is_near(one: Movement, other: Movement) -> bool:

@@ -40,7 +40,7 @@ class Club:
             member = AddMember(kind=PartyKind.PERSON, last_name=name, category_id=self.rates[rate])
             self.ids[name] = self.app.members.add_member(member)
         self.app.members.group_into_household([self.ids["Annie"], self.ids["Michel"]])
-        self.app.dues.mark_paid([self.ids["Ava"], self.ids["Annie"]], PaymentMethod.CASH, self.app.today)
+        self.app.dues.mark_paid([self.ids["Ava"], self.ids["Annie"]], PaymentMethod.CHEQUE, self.app.today)
 
         self.questions: list[str] = []
         self.answer: bool | None = False
