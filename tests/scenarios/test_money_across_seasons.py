@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.questions import answering
+from secretariat.features.dues.commands import EditPayment
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
 from secretariat.features.members.models import Membership
 from tests.helpers.histories.facts import (
@@ -34,6 +35,7 @@ from tests.helpers.histories.files import (
     StatementLine,
     TicketsFile,
 )
+from tests.helpers.histories.locks import Lock
 from tests.helpers.histories.mistakes import (
     Mistake,
     PaymentTwice,
@@ -489,3 +491,38 @@ def test_transfer_older_than_its_renewal_lets_the_advance_pay_that_renewal_at_on
 
     assert (closed_year.credits, closed_year.advance_dues) == (0, 150)
     assert treasurer.app.ledger.report(2026).advance_dues == 150
+
+
+def test_renewal_stays_when_its_payment_leaves_and_a_locked_one_was_moved_to_it(treasurer: Treasurer) -> None:
+    locked = WrongPayment(build_payment(date(2027, 7, 1), 60, 2027), "name", LOU)
+    enter_facts(treasurer, JOINING, replace(JOINING, name=LOU), OpenSeason(RENEWAL_DAY, 0))
+    treasurer.go_to(locked.fact.day)
+    locked.make(treasurer)
+    enter_facts(treasurer, Lock(date(2027, 9, 1), date(2027, 8, 31)))
+    later = WrongPayment(replace(build_payment(OCTOBER, 20, 2027), name=LOU), "name", BEA)
+    treasurer.go_to(OCTOBER)
+    later.make(treasurer)
+
+    locked.correct(treasurer)
+    later.correct(treasurer)
+
+    assert read_figures(treasurer)["season 2027, Bea Noel, paid"] == 60
+
+
+def test_date_corrected_into_a_locked_season_says_which_season_the_payment_still_pays(treasurer: Treasurer) -> None:
+    payment = build_payment(OCTOBER, 60, None)
+    enter_facts(treasurer, JOINING, build_payment(FIRST_DAY, 60, 2026), Lock(OCTOBER, date(2027, 8, 31)), payment)
+    command = EditPayment(id=treasurer.transaction_ids[payment.number], paid_on=date(2027, 3, 1))
+
+    preview = treasurer.app.dues.preview_payment_edit(command)
+
+    assert any(notice.startswith("La nouvelle date n’est pas en 2027") for notice in preview.consequences)
+
+
+def test_renewal_stays_when_an_earlier_payment_is_corrected_to_pay_all_of_it(treasurer: Treasurer) -> None:
+    enter_facts(treasurer, JOINING, replace(JOINING, name=LOU), build_payment(FIRST_DAY, 60, 2026))
+    mistake = WrongPayment(build_payment(OCTOBER, 60, None), "name", LOU)
+
+    figures = correct_after(treasurer, mistake, build_payment(NOVEMBER, 35, 2027))
+
+    assert (figures["season 2027, Bea Noel, paid"], figures["report 2027, advances"]) == (60, 35)

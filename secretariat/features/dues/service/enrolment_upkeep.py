@@ -2,7 +2,8 @@
 
 from collections.abc import Collection
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy.orm import aliased
 
 from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
@@ -19,7 +20,7 @@ from secretariat.features.dues.service.due_changes import (
 )
 from secretariat.features.dues.service.promotion_codes import withdraw_promotion_codes
 from secretariat.features.dues.service.repricing import Repricing
-from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
+from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split, Transaction
 from secretariat.features.ledger.queries.conditions import original_payment_id
 from secretariat.features.ledger.rules.kinds import ZERO
 
@@ -28,16 +29,27 @@ def end_unpaid_enrolments(unit: WriteUnit) -> None:
     """End the enrolments that existed only through a payment that has been cancelled or moved."""
     withdraw_promotion_codes(unit)
 
-    # Older money on the due is credit that enrolling used, or was paid for the rest of the household.
-    # For an enrolment without ``payment_id``, every payment counts.
-    is_since = original_payment_id() >= func.coalesce(Enrolment.payment_id, 0)
-    is_paid = select_received(Split.receivable_id).where(Split.receivable_id == Due.id, is_since).exists()
+    is_paid = select_received(Split.receivable_id).where(Split.receivable_id == Due.id, _keeps_enrolment()).exists()
     is_changed = exists().where(ReceivableAdjustment.receivable_id == Due.id, ~ReceivableAdjustment.is_automatic)
     is_invoiced = exists().where(InvoiceItem.receivable_id == Due.id)
     was_paid = exists().where(Split.receivable_id == Due.id) | (Due.amount > 0)
     query = select(Enrolment).join(Due, Due.id == Enrolment.due_id)
     query = query.where(Enrolment.is_from_payment, Due.cancelled_on.is_(None), was_paid)
     end_enrolments(unit, unit.session.scalars(query.where(~is_paid, ~is_changed, ~is_invoiced)).all())
+
+
+def _keeps_enrolment() -> ColumnElement[bool]:
+    """Build the SQL condition that a transaction's money on a due keeps an enrolment that a payment made.
+
+    That payment and later ones do; without ``payment_id``, all do. An older one does if a correction put it there,
+    unlike an advance, the surplus of a held cheque, or what was paid for the rest of the household.
+    """
+    is_since = original_payment_id() >= func.coalesce(Enrolment.payment_id, 0)
+
+    sharer = aliased(Enrolment)
+    is_shared = exists().where(sharer.due_id == Due.id, sharer.payment_id.is_distinct_from(Enrolment.payment_id))
+    is_chosen = ~Transaction.is_automatic & (Transaction.booked_on == Transaction.paid_on)
+    return is_since | (is_chosen & ~is_shared.correlate(Due, Enrolment))
 
 
 def end_enrolments(unit: WriteUnit, enrolments: Collection[Enrolment]) -> None:

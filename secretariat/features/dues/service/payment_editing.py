@@ -253,12 +253,13 @@ class _PaymentEditor:
 
     def _warn_of_other_season(self, former_on: date) -> None:
         """Point out that the wrong date may have chosen the season. Only the user knows, so it stays."""
-        if self._command.paid_on is None or self._command.year is not None:
+        typed_on = self._command.paid_on  # a lock may have made the saved date a later one
+        if typed_on is None or self._command.year is not None:
             return
 
         session = self._unit.session
         former = load_period(session, former_on)
-        if load_period(session, self._paid_on) != former and load_paid_years(session, self._payment) == [former.year]:
+        if load_period(session, typed_on) != former and load_paid_years(session, self._payment) == [former.year]:
             notice = _("The new date is outside {season}, which this payment still pays.", season=former.label)
             self._unit.notices.append(notice)
 
