@@ -140,13 +140,13 @@ def test_invoices_issued_late_give_the_same_final_accounts(
 
 
 @parametrize_seeds(gate=(1, 2))
-def test_invoices_corrected_by_credit_notes_give_the_same_final_accounts(
+def test_invoices_corrected_by_credit_notes_after_a_lock_give_the_same_final_accounts(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
     random = Random(f"invoiced wrongly {seed}")
     facts = InvoicingClubLife(random, careful_treasurer).live()
 
-    enter_with_mistakes(random, careless_treasurer, facts)
+    enter_with_mistakes(random, careless_treasurer, lock_too_early(random, careless_treasurer, facts))
 
     check_same_figures(careful_treasurer, careless_treasurer, read_final_figures)
 

@@ -256,7 +256,8 @@ class RefundAdvance(Fact):
     method: PaymentMethod
 
     def enter(self, treasurer: Treasurer) -> None:
-        payments = [payment for payment in treasurer.list_advances(self.name) if payment.paid_on == self.paid_on]
+        days = (self.paid_on, treasurer.typed_days.get(self.paid_on))
+        payments = [payment for payment in treasurer.list_advances(self.name) if payment.paid_on in days]
         if not payments or payments[0].credit < self.amount:
             raise UnexpectedScreenError("she has no such advance")
 

@@ -104,8 +104,15 @@ def _sum_results(reports: Sequence[FinancialReport]) -> Figures:
     figures: Figures = {}
     for report in reports:
         for category in report.categories:
-            is_from_members = is_cash and category.key in _MEMBERS_CATEGORIES
-            _add(figures, "members' money" if is_from_members else f"all years, {category.name}", category.amount)
+            if is_cash and category.key in _MEMBERS_CATEGORIES:
+                _add(figures, "members' money", category.amount)
+            elif category.key is CategoryKey.DUES:
+                _add(figures, "dues less write-offs", category.amount)
+            elif category.key is CategoryKey.BAD_DEBTS:
+                # A due that is given up is an expense only if it was called in an earlier year.
+                _add(figures, "dues less write-offs", -category.amount)
+            else:
+                _add(figures, f"all years, {category.name}", category.amount)
 
     if is_cash:
         _add(figures, "members' money", last.credits + last.advance_dues + last.vat)

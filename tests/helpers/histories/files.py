@@ -1,5 +1,6 @@
 """Define the facts that come as files: HelloAsso's lists and the bank's statements."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -172,6 +173,19 @@ class Reconcile(Fact):
 
         if commands:
             treasurer.bank.match(commands)
+
+
+def match_corrected_slips(treasurer: Treasurer, lines: Sequence[StatementLine]) -> None:
+    """Match by hand the lines of locked slips, which keep a wrong total and have a correction of their own."""
+    typed_ids = {line.text: treasurer.transaction_ids[line.confirms] for line in lines if line.confirms}
+    numbers = {slip.id: slip.number for slip in treasurer.app.dues.deposit_slips()}
+
+    for row in treasurer.bank.unmatched_lines():
+        slip_id = typed_ids.get(row.line.text)
+        if slip_id in numbers:
+            records = [share for share, _day in treasurer.bank.detail().choices.records]
+            shares = [share for share in records if share.transaction_id == slip_id or numbers[slip_id] in share.label]
+            treasurer.bank.match([MatchLine(line_id=row.id, shares=tuple(shares))])
 
 
 def _choose_proposal(treasurer: Treasurer, row: ReconciliationLineRow, line: StatementLine) -> BankMatchProposal | None:

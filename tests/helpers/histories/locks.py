@@ -10,6 +10,7 @@ import pytest
 from secretariat.core.errors import UserError
 from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.closing.commands import UnlockAccounts
+from secretariat.features.ledger.rules.errors import PartlyRefundedError
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.histories.facts import Fact
 from tests.helpers.histories.figures import Figures, list_differences, read_year
@@ -56,7 +57,9 @@ def unlock_if_told(treasurer: Treasurer, action: Callable[[], None]) -> None:
     try:
         action()
     except UserError as error:
-        if "verrouillez" not in str(error).lower():
+        # A locked payment cannot be replaced while it has a refund, which is usually locked too.
+        has_locked_refund = isinstance(error, PartlyRefundedError) and treasurer.locked_figures
+        if "verrouillez" not in str(error).lower() and not has_locked_refund:
             raise
 
         treasurer.note(f"unlocks: {error}")

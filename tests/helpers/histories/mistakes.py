@@ -82,6 +82,12 @@ class WrongPayment(Mistake):
         # A cheque that has bounced can no longer be edited.
         if isinstance(fact, Bounce):
             return fact.cheque == self.fact.number
+        # Nor can the season of a payment that was given back.
+        if isinstance(fact, RefundAdvance):
+            return self.field == "year" and fact.paid_on == self.fact.day
+        # The wrong member's form may show no renewal to tick, and a payment with nothing ticked names no season.
+        if isinstance(fact, Pay) and fact.is_ticked and fact.year == SEASONS[1]:
+            return fact.name == self.value and fact.name in self.unrenewed
         return any(_depends_on_renewal(fact, name) for name in self.unrenewed)
 
     def make(self, treasurer: Treasurer) -> None:
@@ -105,6 +111,11 @@ class WrongPayment(Mistake):
         # The form sends the season only if the treasurer changes it.
         if self.field in ("name", "year") and treasurer.app.dues.payment_edit_draft(command.id).year != fact.year:
             command = replace(command, year=fact.year)
+
+        # A locked date becomes the first open day. A notice then says if the payment still pays a later season.
+        is_locked = any(fact.day <= year.ends_on for year in treasurer.locked_figures)
+        if self.field == "day" and is_locked and fact.year is None and find_season(self.value) > find_season(fact.day):
+            command = replace(command, year=find_season(fact.day))
 
         # A locked payment is replaced by another.
         treasurer.transaction_ids[fact.number] = treasurer.app.dues.edit_payment(command)
@@ -195,9 +206,8 @@ class MemberTwice(Mistake):
     duplicate_id: int = 0
 
     def is_revealed_by(self, fact: Fact) -> bool:
-        # If a credit note has ended her due, the merge keeps that of the other record.
-        if isinstance(fact, CancelInvoice) and not fact.is_still_owed:
-            return get_last_name(fact.debt.name) == get_last_name(self.fact.name)
+        if _may_end_due(fact, self.fact.name):
+            return True
 
         # A merge keeps the activities of both records, as the guide says, even one that was stopped on the other.
         return isinstance(fact, Enrol) and fact.name == self.fact.name and bool({*fact.stops} & {*self.fact.activities})
@@ -221,6 +231,9 @@ class MemberTwice(Mistake):
 class WrongAgreedAmount(Mistake):
     fact: Join
     excess: int
+
+    def is_revealed_by(self, fact: Fact) -> bool:
+        return _may_end_due(fact, self.fact.name)
 
     def make(self, treasurer: Treasurer) -> None:
         assert self.fact.amount is not None
@@ -252,6 +265,9 @@ class ForgottenActivities(Mistake):
     def last_day(self) -> date:
         # A renewal would copy the mistake into another season.
         return RENEWAL_DAY if self.fact.year == SEASONS[0] else READING_DAY
+
+    def is_revealed_by(self, fact: Fact) -> bool:
+        return _may_end_due(fact, self.fact.name)
 
     def make(self, treasurer: Treasurer) -> None:
         replace(self.fact, activities=()).enter(treasurer)
@@ -289,14 +305,6 @@ class WrongSeasonPrices(Mistake):
 class WrongDinnerPrice(Mistake):
     fact: HoldDinner
     price: int
-    is_billed: bool = False
-    may_be_paid: bool = False
-
-    def is_revealed_by(self, fact: Fact) -> bool:
-        # An invoiced place changes from its credit note, so it keeps what a payment gave it by itself before that.
-        self.is_billed |= isinstance(fact, Bill) and fact.debt.subject == self.fact.title
-        self.may_be_paid |= isinstance(fact, Pay | Reconcile)
-        return self.is_billed and self.may_be_paid
 
     def make(self, treasurer: Treasurer) -> None:
         replace(self.fact, price=Decimal(self.price)).enter(treasurer)
@@ -330,8 +338,8 @@ class WrongSaleAmount(Mistake):
     excess: int
 
     def is_revealed_by(self, fact: Fact) -> bool:
-        # A sale keeps what a payment gave it by itself, and its amount cannot go below that.
-        return isinstance(fact, Pay | Reconcile)
+        # The form refuses an amount below what a payment has given to the sale.
+        return self.excess > 0 and isinstance(fact, Pay | Reconcile)
 
     def make(self, treasurer: Treasurer) -> None:
         replace(self.fact, amount=self.fact.amount + self.excess).enter(treasurer)
@@ -427,6 +435,13 @@ def _depends_on_renewal(fact: Fact, name: str) -> bool:
     if isinstance(fact, MembersFile):
         return any(member.name == name for order in fact.orders for member in order.members)
     return isinstance(fact, Enrol | Join | Leave) and get_last_name(fact.name) == get_last_name(name)
+
+
+def _may_end_due(fact: Fact, name: str) -> bool:
+    """Return whether a fact is a credit note that ends a debt of a member's family, leaving no due to correct."""
+    if not isinstance(fact, CancelInvoice) or fact.is_still_owed:
+        return False
+    return get_last_name(fact.debt.name) == get_last_name(name)
 
 
 def _accepts_a_season(fact: Fact, name: str = "") -> bool:

@@ -72,6 +72,7 @@ class Treasurer:
         self.transaction_ids: dict[int, int] = {}  # by the number of the fact
         self.sale_ids: dict[Debt, int] = {}
         self.billed_debts: list[Debt] = []
+        self.typed_days: dict[date, date] = {}  # by true date, where that was refused
         self.locked_figures: dict[FinancialYear, dict[str, Decimal | int]] = {}
 
     def go_to(self, day: date) -> None:

@@ -6,11 +6,11 @@ from datetime import date, timedelta
 from functools import partial
 from random import Random
 
-from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.errors import UserError
 from secretariat.features.closing.rules.errors import LockedDateError
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from tests.helpers.histories.facts import Fact
-from tests.helpers.histories.files import AcceptProposals, Reconcile
+from tests.helpers.histories.files import AcceptProposals, Reconcile, match_corrected_slips
 from tests.helpers.histories.invoices import Bill, CancelInvoice
 from tests.helpers.histories.locks import unlock_if_told
 from tests.helpers.histories.mistakes import Mistake, draw_mistake, find_misfiled_payment
@@ -85,6 +85,8 @@ def enter_with_mistakes(random: Random, treasurer: Treasurer, facts: Sequence[Fa
             lines += [line for line in fact.lines if line.confirms]
     treasurer.go_to(READING_DAY)
     Reconcile(READING_DAY, tuple(lines)).enter(treasurer)
+    if treasurer.locked_figures:
+        match_corrected_slips(treasurer, lines)
 
 
 def enter_payments_as_income(treasurer: Treasurer, facts: Sequence[Fact]) -> int:
@@ -127,21 +129,31 @@ def _enter_as_told(treasurer: Treasurer, fact: Fact) -> None:
     treasurer.note(fact)
     try:
         unlock_if_told(treasurer, partial(fact.enter, treasurer))
-    except ValidationError as error:
-        day = _find_proposed_day(treasurer, error)
-        if day is None:
+    except UserError as error:
+        day = _read_proposed_day(treasurer, error)
+        if day <= fact.day:
             raise
-        treasurer.note(f"refused: {error}")
+        treasurer.typed_days[fact.day] = day
         _enter_as_told(treasurer, fact.move_to(day))
 
 
-def _find_proposed_day(treasurer: Treasurer, error: UserError) -> date | None:
-    """Return the first date that a refusal allows. Only a lock or a credit note may keep a true date from a fact."""
+def _correct_as_told(treasurer: Treasurer, mistake: Mistake) -> None:
+    """Correct a mistake, with the date that is proposed if that of its fact is refused."""
+    try:
+        unlock_if_told(treasurer, partial(mistake.correct, treasurer))
+    except UserError as error:
+        mistake.fact = mistake.fact.move_to(_read_proposed_day(treasurer, error))
+        unlock_if_told(treasurer, partial(mistake.correct, treasurer))
+
+
+def _read_proposed_day(treasurer: Treasurer, error: UserError) -> date:
+    """Return the first date that a refusal allows. Raises ``error`` unless a lock or a credit note can explain it."""
+    treasurer.note(f"refused: {error}")
     has_credit_notes = any(invoice.cancels for invoice in treasurer.invoices.invoices().rows)
-    found = re.search(r"(?:Saisissez le|à partir du|date du) (\d\d)/(\d\d)/(\d{4})", str(error))
-    if found and (treasurer.locked_figures or has_credit_notes):
-        return date(*map(int, reversed(found.groups())))
-    return None
+    found = re.search(r"(?:Saisissez le|à partir du|date du|datée du|reçu le) (\d\d)/(\d\d)/(\d{4})", str(error))
+    if not found or not (treasurer.locked_figures or has_credit_notes):
+        raise error
+    return date(*map(int, reversed(found.groups())))
 
 
 def _make(treasurer: Treasurer, mistake: Mistake) -> bool:
@@ -163,7 +175,7 @@ def _correct_until(treasurer: Treasurer, pending: list[tuple[date, Mistake]], la
         treasurer.go_to(day)
         treasurer.note(f"corrects {mistake}")
         invoices = treasurer.list_invoices()
-        unlock_if_told(treasurer, partial(mistake.correct, treasurer))
+        _correct_as_told(treasurer, mistake)
 
         # What the correction has credited is invoiced again.
         for debt, invoice in invoices.items():
