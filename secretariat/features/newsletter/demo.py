@@ -7,10 +7,10 @@ from datetime import date, datetime, time, timedelta
 from typing import NamedTuple
 
 from secretariat.application import Application
-from secretariat.core.clock import FixedClock
 from secretariat.core.locale_formatting import format_day_month
 from secretariat.core.working_days import previous_working_day
 from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.backdating import backdated
 from secretariat.demo.context import DemoContext
 from secretariat.demo.schedule import compute_next_assembly_date
 from secretariat.features.mail.mail_merge import queue_mailing
@@ -71,9 +71,7 @@ def send_last_newsletter(app: Application, today: date) -> None:
     friday = today - timedelta(days=today.weekday() + 3)
     day = previous_working_day(friday, app.association.detail().territory.value)
 
-    original_clock = app.store.clock
-    app.store.clock = FixedClock(datetime.combine(day, time(10, 4), app.zone))
-    try:
+    with backdated(app.store, datetime.combine(day, time(10, 4), app.zone)):
         letters = app.service(NewsletterService).build_letters()
         greeting, _usual_news, *lists = letters.body.split("\n\n")
         news = _NEWS.format(day=format_day_month(compute_next_assembly_date(today) - timedelta(days=2)))
@@ -85,8 +83,6 @@ def send_last_newsletter(app: Application, today: date) -> None:
             if addressee.exclusion_reason is None
         }
         app.outbox.mark_sent(queue_mailing(app, letters, channels, enclosures=(), held_s=0))
-    finally:
-        app.store.clock = original_clock
 
 
 @DEMO_STEPS.implement(FEATURE, order=88)

@@ -7,8 +7,8 @@ from datetime import date, datetime, time, timedelta
 from typing import NamedTuple
 
 from secretariat.application import Application
-from secretariat.core.clock import FixedClock
 from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.backdating import backdated
 from secretariat.demo.context import DemoContext
 from secretariat.demo.schedule import compute_report_year, find_next_thursday
 from secretariat.features.association.rules import Territory
@@ -227,14 +227,10 @@ def create_demo_press(app: Application, profile: DemoProfile, today: date, *, is
     sent_on = today - timedelta(days=_DAYS_SINCE_RELEASE)
 
     # The clock is set back, so that the message has the sending date of that day.
-    original_clock = app.store.clock
-    app.store.clock = FixedClock(datetime.combine(sent_on, time(9, 20), app.zone))
-    try:
+    with backdated(app.store, datetime.combine(sent_on, time(9, 20), app.zone)):
         _save_contacts(press, profile, sent_on)
         if is_full_demo:
             _send_release(app)
-    finally:
-        app.store.clock = original_clock
     _save_articles(press, profile, sent_on)
 
 

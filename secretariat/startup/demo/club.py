@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import calendar
 from collections.abc import Callable
+from contextlib import AbstractContextManager
 from dataclasses import dataclass, field, replace
-from datetime import date, time, timedelta
+from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from functools import partial
 from itertools import cycle
@@ -19,6 +20,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import normalize
 from secretariat.demo import sample_names
+from secretariat.demo.backdating import backdated
 from secretariat.demo.portraits import draw_portrait
 from secretariat.demo.schedule import compute_next_assembly_date
 from secretariat.features.association.commands import CreateAssociation, SetStatute
@@ -239,7 +241,6 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
         club.add_image_rights,
         club.add_last_season,
         club.start_season,
-        club.add_activities,
         club.add_discounts,
         club.add_payments,
         club.add_online_orders,
@@ -428,7 +429,9 @@ class _ClubBuilder:
             ScaleLineRow(category_id=self.categories[name], amount=Decimal(price))
             for name, price in _PRICES_BY_RATE.items()
         )
-        scale_id = dues.save_scale(SaveScale(name=f"Tarifs {last.label}", effective_on=last.starts_on, lines=lines))
+        scale = SaveScale(name=f"Tarifs {last.label}", effective_on=last.starts_on, lines=lines)
+        with self._at_season_start():
+            scale_id = dues.save_scale(scale)
 
         dues.call_dues(
             CallDues(
@@ -450,9 +453,15 @@ class _ClubBuilder:
         """Confirm the rates of the running season, so that « Nouvelle saison… » prepares the next one."""
         dues = self.app.dues
         year = self.season.year
-        dues.start_season(StartSeason(year=year, rates=dues.season_draft(year).rates))
+        with self._at_season_start():
+            dues.start_season(StartSeason(year=year, rates=dues.season_draft(year).rates))
+            self._add_activities()
 
-    def add_activities(self) -> None:
+    def _at_season_start(self) -> AbstractContextManager[None]:
+        """Go back to the season's first day: prices that were set today would make nobody late for thirty days."""
+        return backdated(self.app.store, datetime.combine(self.season.starts_on, time(), self.app.zone))
+
+    def _add_activities(self) -> None:
         dues = self.app.dues
         dues.save_activities(
             [PricedActivity(name=activity.name, amount=Decimal(activity.price)) for activity in _ACTIVITIES]
