@@ -8,8 +8,10 @@ from datetime import UTC, datetime
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import BigInteger, DateTime, Integer, String, Text
+from sqlalchemy import BigInteger, ColumnElement, DateTime, Integer, String, Text, type_coerce
 from sqlalchemy.engine import Dialect
+from sqlalchemy.sql import operators
+from sqlalchemy.sql.operators import OperatorType
 from sqlalchemy.types import TypeDecorator, TypeEngine
 
 from secretariat.core.text_normalization import name_key
@@ -41,6 +43,15 @@ class Cents(TypeDecorator[Decimal]):
 
     impl = BigInteger
     cache_ok = True
+
+    class Comparator(TypeDecorator.Comparator[Decimal]):
+        """Keep a sum or a difference in this type. It would otherwise be read as a plain number, 100 times too big."""
+
+        def operate(self, op: OperatorType, *other: Any, **kwargs: Any) -> ColumnElement[Any]:
+            result = super().operate(op, *other, **kwargs)
+            return type_coerce(result, self.type) if op in (operators.add, operators.sub) else result
+
+    comparator_factory = Comparator
 
     @property
     def python_type(self) -> type[Decimal]:

@@ -120,7 +120,7 @@ def load_called_dues(session: Session, years: Collection[int]) -> dict[tuple[int
         Campaign.year,
         Due.id,
         ledger.amount,
-        type_coerce(ledger.paid + held, Cents),
+        ledger.paid + held,
         ever.correlate(Due).scalar_subquery(),
         ledger.mark,
     ).where(is_due_active(), Campaign.year.in_(years))

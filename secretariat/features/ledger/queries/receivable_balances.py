@@ -65,7 +65,7 @@ class BalanceSql:
         self._conditions = conditions
 
         self.is_changed = self._changed.c.receivable_id.is_not(None)
-        self.amount = type_coerce(kind.amount + func.coalesce(self._changed.c.by, 0, type_=Cents), Cents)
+        self.amount = kind.amount + func.coalesce(self._changed.c.by, 0, type_=Cents)
         self.paid = func.coalesce(self._received.c.paid, 0, type_=Cents)
 
     @property
