@@ -132,7 +132,8 @@ class BankMatchRecorder:
             # Lock first: another workstation may be paying them.
             session.execute(select(Receivable.id).where(condition).order_by(Receivable.id).with_for_update())
             ledger = BalanceSql(Receivable, LATEST, condition)
-            balances |= dict(session.execute(ledger.select(Receivable.id, ledger.balance + ledger.mark)).all())
+            rows = session.execute(ledger.select(Receivable.id, ledger.balance, ledger.mark))
+            balances |= {receivable_id: balance + mark for receivable_id, balance, mark in rows}
         return balances
 
     def _get_enrolment(self, day: date) -> PayerEnrolment:

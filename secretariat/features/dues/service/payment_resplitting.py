@@ -121,7 +121,7 @@ def _load_room(unit: WriteUnit, payment: Payment, receivable_id: int) -> Decimal
         return ZERO
 
     ledger = BalanceSql(Receivable, max(on, debt.called_on), Receivable.id == debt.id)
-    room: Decimal = unit.session.scalar(ledger.select(ledger.amount + ledger.mark)) or ZERO
+    room: Decimal = sum(unit.session.execute(ledger.select(ledger.amount, ledger.mark)).first() or (), ZERO)
     for other in load_allocations(unit.session, Split.receivable_id == debt.id):
         if other.payment_id != payment.id and unit.get(Transaction, other.payment_id).paid_on <= on:
             room -= other.amount
