@@ -318,6 +318,14 @@ class InvoicingClubLife(ClubLife):
             actions += [partial(action, debt) for action in (self._pay_invoice, self._pay_invoice, self._credit)]
         self._random.choice(actions)()
 
+    def _import_order(self, file: MembersFile | TicketsFile, order: SampleOrder) -> None:
+        # The import changes an invoiced due only if the treasurer agrees to its credit note.
+        if isinstance(file, MembersFile) and order.payer in self._treasurer.member_ids:
+            debt = Debt(order.payer, file.year)
+            if self._treasurer.find_invoice(debt):
+                self._enter(CancelInvoice(self._day, debt))
+        super()._import_order(file, order)
+
     def _sell(self) -> None:
         name, _year = self._choose_member()
         debt = Debt(name, f"Stage {next(self._numbers)}")
