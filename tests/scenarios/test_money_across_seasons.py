@@ -8,7 +8,10 @@ import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
+from secretariat.core.errors import ValidationError
 from secretariat.core.questions import answering
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.dues.commands import EditPayment
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
 from secretariat.features.members.models import Membership
@@ -44,7 +47,7 @@ from tests.helpers.histories.mistakes import (
     WrongPayment,
     WrongSeasonPrices,
 )
-from tests.helpers.histories.treasurer import FIRST_DAY, READING_DAY, RENEWAL_DAY, Bookkeeping, Treasurer
+from tests.helpers.histories.treasurer import FIRST_DAY, READING_DAY, RENEWAL_DAY, Bookkeeping, Debt, Treasurer
 from tests.helpers.histories.ways import enter_on
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder
 
@@ -526,3 +529,13 @@ def test_renewal_stays_when_an_earlier_payment_is_corrected_to_pay_all_of_it(tre
     figures = correct_after(treasurer, mistake, build_payment(NOVEMBER, 35, 2027))
 
     assert (figures["season 2027, Bea Noel, paid"], figures["report 2027, advances"]) == (60, 35)
+
+
+def test_bank_line_cannot_pay_more_than_the_debt_that_it_names(treasurer: Treasurer) -> None:
+    line = StatementLine(OCTOBER, "VIR BEA NOEL", Decimal(61))
+    enter_facts(treasurer, JOINING, StatementFile(OCTOBER, (line,)))
+    (row,) = treasurer.bank.unmatched_lines()
+    share = BankLineShare(MatchKind.PAYMENT, line.amount, receivable_id=treasurer.find_receivable(Debt(BEA, 2026)).id)
+
+    with pytest.raises(ValidationError, match="Vérifiez le montant"):
+        treasurer.bank.match([MatchLine(line_id=row.id, shares=(share,))])
