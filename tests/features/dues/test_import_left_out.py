@@ -97,6 +97,14 @@ def test_amount_with_a_remark_that_is_not_understood_is_named(club: Club) -> Non
     assert list_left_out(report) == [(4, 40)]
 
 
+@pytest.mark.parametrize("cell", ["-20", "- 20,00 €", "−20"])
+def test_negative_amount_is_named_and_is_no_payment(club: Club, cell: str) -> None:
+    report = import_lines(club, "Esnault;Anaïs;120;09/09/2026;Chèque;", f"Esnault;Anaïs;{cell};09/10/2026;Virement;")
+
+    assert [row.amount for row in club.app.dues.payments()] == [120]
+    assert list_left_out(report) == [(3, -20)]
+
+
 def test_gifts_and_earlier_years_are_named_without_failing_the_import(club: Club) -> None:
     report = import_lines(club, "Roux;Léa;110;120;15", "Blanc;Bruno;;120;", header="Nom;Prénom;Payé 2024;Payé 2026;Don")
 

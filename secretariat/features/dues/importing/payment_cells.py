@@ -68,6 +68,7 @@ _AMOUNT_AND_TEXT = re.compile(
     r"(?P<before>\D*?)(?P<amount>\d{1,4}(?:[.,]\d\d?)?) ?(?:€|euros?)?(?P<after>\D*?)"
     r"(?: (?:le |du )?(?P<day>\d\d?/[\d/]+))?"
 )
+_MINUS_SIGNS = ("-", "−", "–")
 _AMOUNT_REMARK = re.compile(r"[ ,(]*\b(?:acompte\b\)?|(?:reste|sur|dont) \d.*)", re.IGNORECASE)  # « 20 (reste 20) »
 PAID_BY_ANOTHER_PATTERN = re.compile(r"(?:avec|voir|cf)\b")
 _ZEROS = re.compile(r"(?<=[.,]\d\d)00+$")  # « 30.00000000 », as databases write it
@@ -123,7 +124,7 @@ class PaymentCellParser:
             return sum_cell(cell)
 
         match = _AMOUNT_AND_TEXT.fullmatch(_AMOUNT_REMARK.sub("", cell))
-        if match is None:
+        if match is None or match["before"].strip() in _MINUS_SIGNS:  # « -20 » is money that went back
             return None
         words = split_header_words(f"{match['before']} {match['after']}")
         text = " ".join(word for word in words if word not in ("en", "par", "le") and word not in _YES)
