@@ -43,6 +43,15 @@ def test_unrelated_members_pay_a_cheque_each(app: Application, family: Families)
     assert pay_together(app, [family.hugo, family.jean_pierre]) == [40, 40]
 
 
+def test_the_cheques_of_a_mother_and_her_child_entered_together_are_no_duplicates(
+    app: Application, family: Families
+) -> None:
+    app.members.set_guardian(family.hugo, family.monique)
+    app.dues.mark_paid([family.monique, family.hugo], PaymentMethod.CHEQUE, app.today, single_payment=False)
+
+    assert [payment.amount for payment in app.dues.payments()] == [40, 40]
+
+
 def sum_owed(app: Application, party_id: int) -> Decimal:
     """Return what a member owes beyond her held cheques."""
     return sum((due.unpaid for due in app.dues.member_dues(party_id)), Decimal(0))

@@ -36,13 +36,17 @@ from secretariat.features.ledger.rules.kinds import (
 
 
 def check_not_duplicates(
-    unit: WriteUnit, command: RecordPayment, cheques: Sequence[RecordPayment], payment: Payment
+    unit: WriteUnit,
+    command: RecordPayment,
+    cheques: Sequence[RecordPayment],
+    payment: Payment,
+    excluded_ids: Collection[int],
 ) -> None:
     """Raise ``DuplicatePaymentError`` or ``DuplicateChequeError`` if one of the cheques repeats another payment."""
     splits = [SplitDraft(part, debt_id) for debt_id, part in (command.allocation or {}).items()]
     for cheque in cheques:
         typed = Payment(id=payment.id, **build_payment_values(cheque))
-        check_not_duplicate(unit, NewMoney(typed, splits), is_another=command.is_another)
+        check_not_duplicate(unit, NewMoney(typed, splits), is_another=command.is_another, excluded_ids=excluded_ids)
 
 
 def check_balance_as_seen(unit: WriteUnit, command: RecordPayment, name: str, currency: Currency) -> None:

@@ -64,8 +64,18 @@ PAYMENTS_COUNTER = "dues.cancel_payments"
 _NO_PAYMENT_ID = 0  # for a payment that is not saved yet, so that no cheque is excluded
 
 
-def save_payment(unit: WriteUnit, command: RecordPayment, today: date, corrected: Payment | None = None) -> list[int]:
-    """Save a new payment, or overwrite ``corrected``, which must not count until then; return an id for each cheque."""
+def save_payment(
+    unit: WriteUnit,
+    command: RecordPayment,
+    today: date,
+    corrected: Payment | None = None,
+    *,
+    excluded_ids: Collection[int] = (),
+) -> list[int]:
+    """Save a new payment, or overwrite ``corrected``, which must not count until then; return an id for each cheque.
+
+    The payments of ``excluded_ids`` are known to be other money.
+    """
     currency = load_currency(unit.session)
     party_id = command.party_id
     name = command.payer if party_id is None else unit.get(Party, party_id).name
@@ -93,7 +103,7 @@ def save_payment(unit: WriteUnit, command: RecordPayment, today: date, corrected
     payment = corrected or Payment(number=take_payment_number(unit, today), operation=command.operation)
 
     # A duplicate also overpays, so look for it first: that is the more useful thing to say.
-    check_not_duplicates(unit, command, cheques, payment)
+    check_not_duplicates(unit, command, cheques, payment, excluded_ids)
     check_balance_as_seen(unit, command, name, currency)
 
     # A member who is to renew has no due yet, so enrolling comes before allocating.
@@ -101,7 +111,7 @@ def save_payment(unit: WriteUnit, command: RecordPayment, today: date, corrected
     command, first_ids = _enrol_payer(unit, enrolment, command, today, may_enrol=may_enrol)
     split = _allocate(unit, payment, command, first_ids, name, currency)
 
-    ids = _receive_cheques(unit, payment, cheques, _build_all_splits(unit, command, split))
+    ids = _receive_cheques(unit, payment, cheques, _build_all_splits(unit, command, split), excluded_ids)
     if (receipt := _read_receipt(command)) is not None:
         set_receipt(unit, payment, receipt)
 
@@ -222,7 +232,11 @@ def _note_purpose(payment: Payment, command: RecordPayment, split: PaymentSplit,
 
 
 def _receive_cheques(
-    unit: WriteUnit, first: Payment, cheques: Sequence[RecordPayment], splits: Sequence[SplitDraft]
+    unit: WriteUnit,
+    first: Payment,
+    cheques: Sequence[RecordPayment],
+    splits: Sequence[SplitDraft],
+    excluded_ids: Collection[int],
 ) -> list[int]:
     """Save one payment for each command, starting with ``first``; each takes the next part of the splits."""
     ids: list[int] = []
@@ -235,7 +249,9 @@ def _receive_cheques(
         # The later cheques are meant to resemble the first, and were compared with earlier payments beforehand.
         is_another = cheque.is_another or bool(ids)
         own_splits = _take_splits(remaining, cheque.amount)
-        receive_money(unit, payment, own_splits, is_another=is_another, is_online=cheque.is_online)
+        receive_money(
+            unit, payment, own_splits, is_another=is_another, is_online=cheque.is_online, excluded_ids=excluded_ids
+        )
         ids.append(payment.id)
     return ids
 
