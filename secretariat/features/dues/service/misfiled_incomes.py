@@ -108,7 +108,7 @@ def _describe_debt(unit: WriteUnit, charge: Charge) -> str:
 def _ask_to_pay(debts: Iterable[str]) -> bool:
     question = ActionQuestion(
         title=_("Does this money pay what is owed?"),
-        text="\n".join([*debts, "", _("If you keep it as a separate income, this stays unpaid.")]),
+        text="\n".join([*debts, "", _("If you keep it as a separate income, it pays none of this.")]),
         proposed=_("Keep as a separate income"),
         alternative=_("Pay what is owed"),
         highlights_alternative=True,
