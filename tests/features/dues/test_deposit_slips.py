@@ -309,10 +309,7 @@ def test_payer_accounts_remember_the_last_bank_and_who_paid_for_a_member(app: Ap
     payment_id = app.dues.record_payment(cheque(members["Nacelle"], "100", "1", allocation={due.id: Decimal(100)}))
 
     accounts_by_party = app.dues.payer_accounts()
-    assert (accounts_by_party[members["Nacelle"]].bank, accounts_by_party[members["Nacelle"]].bank_year) == (
-        "Banque du Val",
-        2027,
-    )
+    assert accounts_by_party[members["Nacelle"]].bank == "Banque du Val"
     assert (accounts_by_party[due.party_id].paid_by, accounts_by_party[due.party_id].expected_amount) == (
         {"Nacelle": 2027},
         200,

@@ -1,4 +1,4 @@
-"""Read and show « jamais réduit » in the commands that set prices."""
+"""Read and show « exclu des réductions » in the commands that set prices."""
 
 from argparse import ArgumentParser, Namespace
 from collections.abc import Collection
@@ -25,6 +25,6 @@ def read_never_reduced(arguments: Namespace, known_names: Collection[str]) -> di
 
 
 def format_price_name(name: str, is_never_reduced: bool) -> str:
-    """Format the name of a rate or an activity, such as « Licence (jamais réduit) »."""
+    """Format the name of a rate or an activity, such as « Licence (exclu des réductions) »."""
     mark = _("no discount applies")
     return f"{name} ({mark})" if is_never_reduced else name

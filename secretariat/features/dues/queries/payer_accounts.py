@@ -132,7 +132,6 @@ class _PayerAccountBuilder:
         of_season = self._season.select_dues([*dues, *self._renewals.get(key, ())])
         dues += tuple(due for due in of_season if due.is_expected)
 
-        bank, bank_year = self._banks.get(key, ("", 0))
         paid_by = self._paid_by.get(key, {})
         references = [self._references.get(due.id, "") for due in dues]
         invoice_numbers = {due.id: self._invoice_numbers[due.id] for due in dues if due.id in self._invoice_numbers}
@@ -145,8 +144,7 @@ class _PayerAccountBuilder:
             owed=sum((due.balance for due in owed if due.is_due), ZERO),
             expected=compute_expected_amounts(of_season or dues, self._instalments, self._on),
             labels={due.id: self._get_label(due) for due in dues},
-            bank=bank,
-            bank_year=bank_year,
+            bank=self._banks.get(key, ""),
             paid_by=paid_by,
             search_key=search_key(*references, *paid_by, *invoice_numbers.values(), guardian_name),
             invoice_numbers=invoice_numbers,
@@ -193,14 +191,14 @@ def _load_outside_payers(session: Session, party_ids: Collection[int] | None) ->
     return dict(session.execute(select(Party.id, Party.name).where(~Party.is_archived, is_wanted, ~is_member)).all())
 
 
-def _load_last_banks(session: Session, party_ids: Collection[int] | None) -> dict[int, tuple[str, int]]:
-    """Load by party id the bank of each member's last cheque, with the calendar year of that cheque."""
+def _load_last_banks(session: Session, party_ids: Collection[int] | None) -> dict[int, str]:
+    """Load by party id the bank of each member's last cheque."""
     last = select(func.max(Payment.id)).where(Payment.bank != "", Payment.cancelled_on.is_(None))
     if party_ids is not None:
         last = last.where(Payment.party_id.in_(party_ids))
-    query = select(Payment.party_id, Payment.bank, Payment.paid_on)
+    query = select(Payment.party_id, Payment.bank)
     query = query.where(Payment.id.in_(last.group_by(Payment.party_id).correlate(None)))
-    return {party_id: (bank, paid_on.year) for party_id, bank, paid_on in session.execute(query) if party_id}
+    return {party_id: bank for party_id, bank in session.execute(query) if party_id}
 
 
 def _load_other_payers(session: Session, party_ids: Collection[int] | None) -> dict[int, dict[str, int]]:

@@ -41,7 +41,6 @@ class PayerAccount:
     expected: Mapping[int, Decimal] = field(default_factory=dict)
     labels: Mapping[int, str] = field(default_factory=dict)
     bank: str = ""
-    bank_year: int = 0  # the calendar year of the last cheque; meaningless without a ``bank``
     paid_by: Mapping[str, int] = field(default_factory=dict)
     search_key: str = ""
     invoice_numbers: Mapping[int, str] = field(default_factory=dict)  # by receivable id
