@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QBoxLayout, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules.age import is_minor
@@ -88,6 +89,7 @@ class MemberInspector(Inspector):
     email_requested = Signal()
     address_clicked = Signal()
     payment_requested = Signal()
+    due_payment_requested = Signal(int)  # the starting year of the due's season
     enrolment_requested = Signal()
     relative_requested = Signal(object)  # a party id
     menu_requested = Signal(QPoint)
@@ -111,6 +113,7 @@ class MemberInspector(Inspector):
         self.setting: MemberPageSettings = build_default_page_settings(page.context.member_kind)
         self._contacts: tuple[ContactRow, ...] = ()
         self._relative_ids: list[int] = []
+        self._shown_dues: Sequence[DueRow] = ()
         self._attended: tuple[AttendedRow, ...] = ()
         self._recent_lines: Sequence[MemberTimelineEntry] = ()
         self._narrow_only_sections: list[QWidget] = []  # replaced by the journal when enlarged
@@ -387,14 +390,22 @@ class MemberInspector(Inspector):
 
     def _show_dues(self, member: MemberOverview) -> None:
         setting = self.setting
-        self._dues.set_entries([build_due_entry(due, setting) for due in member.dues[:_DUES_SHOWN]])
-        for entry_widget in self._dues.lines():
-            connect_click_once(entry_widget, self.payment_requested.emit)
+        self._shown_dues = member.dues[:_DUES_SHOWN]
+        self._dues.set_entries([build_due_entry(due, setting) for due in self._shown_dues])
+        for index, entry_widget in enumerate(self._dues.lines()):
+            connect_click_once(entry_widget, partial(self._on_due_clicked, index))
         self._no_due.setVisible(not member.dues)
 
         discount = format_discount(member.discount, setting.currency, setting.season)
         self.discount.setText(_("{name}: {value}", name=_("Discount"), value=discount))
         self.discount.setVisible(bool(discount))
+
+    def _on_due_clicked(self, index: int) -> None:
+        due = self._shown_dues[index]
+        if (due.unpaid > 0 or due.settled) and not due.is_cancelled:
+            self.due_payment_requested.emit(due.year)
+        else:
+            self.payment_requested.emit()
 
     def _show_missing_papers(self, member: MemberOverview) -> None:
         lines = [_("{name}: {value}", name=paper.name, value=paper.format_state()) for paper in member.missing_papers]

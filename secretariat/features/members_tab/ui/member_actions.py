@@ -460,6 +460,16 @@ class MemberActions(QObject):
         """Open the payment form for the current member."""
         self._call_with_current_row(lambda row: self.mark_paid([row]))
 
+    @needs(Permission.MONEY)
+    def pay_due(self, year: int) -> None:
+        """Open the payment form for the current member's due of the season that starts in a year."""
+        from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
+
+        page = self.page
+        self._call_with_current_row(
+            lambda row: open_payment_form(page, page.context, party_ids=[row.id], year=year, is_year_chosen=False)
+        )
+
     @needs(Permission.COMMON)
     def import_file(self) -> None:
         """Open the dialog that imports members from a file."""

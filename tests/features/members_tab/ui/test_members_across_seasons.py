@@ -18,6 +18,7 @@ from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import UiContext
 from secretariat.ui.theme import Theme
+from secretariat.ui.widgets.inspector_items import ListEntryButton
 from tests.helpers.club import create_club
 from tests.helpers.ui.money_received import list_ticked_debts
 from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
@@ -194,4 +195,21 @@ def test_the_payment_form_of_an_ended_season_pays_that_season_and_proposes_no_da
 
     dialog = QApplication.activeModalWidget()
     assert (dialog.form.paid_on.value(), list_ticked_debts(dialog.form)) == (None, ["Cotisation 2026-2027"])
+    dialog.reject()
+
+
+def test_an_older_due_clicked_on_a_record_is_the_only_one_ticked(club: Club) -> None:
+    club.open_in_september(2027)
+    club.page.view.select_id(club.ids["Zoé"])
+    QTest.qWait(600)  # the record is loaded once the selection rests
+    club.wait()
+
+    entries = club.page.inspector.findChildren(ListEntryButton)
+    next(entry for entry in entries if entry.accessibleName().startswith("2026-2027")).click()
+    QTest.qWait(600)
+    club.wait()
+
+    dialog = QApplication.activeModalWidget()
+    ticked = list_ticked_debts(dialog.form)
+    assert (dialog.form.paid_on.value(), ticked) == (club.app.today, ["Cotisation 2026-2027"])
     dialog.reject()
