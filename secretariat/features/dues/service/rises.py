@@ -32,13 +32,17 @@ def record_rises(unit: WriteUnit) -> None:
     today = load_today(unit)
     changes = _sum_changes(unit)
 
+    # To delete a lowering is to say that it was a mistake: the member had been asked for that sum.
+    deleted_lines = (change.before for change in unit.find_deleted_rows(ReceivableAdjustment))
+    restored_ids = {line["receivable_id"] for line in deleted_lines if line["kind"] == AdjustmentKind.REDUCTION}
+
     rows = []
     for is_changed in iter_id_filters(Due.id, changes):
         plans = load_agreed_instalments(session, today, is_changed)
         has_risen = select(DueRise.id).where(DueRise.due_id == Due.id).exists()
 
         for due_id, was_raised in session.execute(select(Due.id, has_risen).where(is_changed).order_by(Due.id)):
-            if not was_raised and max(changes[due_id].values()) <= 0:
+            if not was_raised and (due_id in restored_ids or max(changes[due_id].values()) <= 0):
                 continue
 
             due_on = max([today + MIN_PAYMENT_TERM, *(part.due_on for part in plans.get(due_id, ()))])
