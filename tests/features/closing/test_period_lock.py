@@ -338,7 +338,8 @@ def test_a_locked_expense_keeps_its_figures_but_takes_a_label_a_tick_and_a_recei
     id_ = app.ledger.save_transaction(build_expense(app))
     lock_2027(app, clock)
 
-    new_expense_error = assert_refused_by_lock(app, lambda: app.ledger.save_transaction(build_expense(app)))
+    another_expense = build_expense(app, is_another=True)
+    new_expense_error = assert_refused_by_lock(app, lambda: app.ledger.save_transaction(another_expense))
     assert set(new_expense_error.errors) == {"paid_on"}
 
     insurance = SplitDraft(Decimal(-600), category_id=find_category(app, CategoryKey.INSURANCE))

@@ -558,6 +558,7 @@ def test_a_member_to_renew_is_up_to_date_on_the_first_day_and_again_once_she_pay
 ) -> None:
     anne = add_person(app, "Anne Roy")
     mark_paid(app, anne)
+    app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
 
     clock.instant = datetime(2027, 9, 25, 10, tzinfo=UTC)
     assert list_statuses(app, anne) == [DuesStatus.TO_RENEW]
