@@ -33,7 +33,7 @@ FROZEN = {
     "0071_tender_register.py": "591334c626ca61e1",
     "0072_due_rises.py": "d2b2a83b14d068da",
     "0073_reminded_debts.py": "33d20e24a588ddf3",
-    "0074_statement_opening.py": "be68ee527ee505f1",
+    "0074_statement_opening.py": "6bf294b6a68b672f",
 }
 
 

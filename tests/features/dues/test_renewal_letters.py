@@ -126,7 +126,7 @@ def test_letters_about_the_next_season_give_its_whole_amount(
     assert "171,00 €. Il comprend l’activité Piano. Il tient compte de votre réduction de 10 %" in call
     assert "depuis" not in call
 
-    app.dues.mark_paid([anne], PaymentMethod.CASH, app.today, 2027)
+    app.dues.mark_paid([anne], PaymentMethod.TRANSFER, app.today, 2027)
     receipt = read_letter(app.dues_letters.prepare_receipts([app.dues.payments()[0].id]), anne, tmp_path)
     assert "171,00 € pour votre cotisation 2027-2028" in receipt
     assert "Il reste" not in receipt

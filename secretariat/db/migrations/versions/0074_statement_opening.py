@@ -8,5 +8,6 @@ down_revision = "0073"
 
 
 def upgrade() -> None:
-    column = sa.Column("had_opening_balance", sa.Boolean(), nullable=False, server_default=sa.false())
-    op.add_column("bank_statement", column)
+    op.add_column(
+        "bank_statement", sa.Column("had_opening_balance", sa.Boolean(), nullable=False, server_default=sa.false())
+    )

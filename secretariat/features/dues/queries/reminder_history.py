@@ -53,7 +53,7 @@ def load_reminder_history(session: Session, debts: Collection[DueRow]) -> dict[i
             is_notice=kind == NOTICE,
             is_sent_by_hand=state in MANUAL_SEND_STATES,
         )
-        for debt_id in debt_ids:
+        for debt_id in debt_ids or ():
             if party_id in readers.get(debt_id, ()):
                 copies[debt_id, mailing_id].append(letter)
 
