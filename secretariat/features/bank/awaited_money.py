@@ -89,8 +89,10 @@ def _sum_expected_cheques(session: Session, line: BankMovement, explained_ids: C
         return ZERO
 
     unmatched_slip_ids = select(DepositSlip.id).where(~DepositSlip.is_cleared).correlate(None)
+    may_be_postdated = Payment.slip_id.is_(None) & Payment.booked_on.is_not(None)  # it is not held
     query = select(func.coalesce(Payment.slip_id, Payment.id), Payment.amount).where(
         is_awaiting_deposit(LATEST) | Payment.slip_id.in_(unmatched_slip_ids),
-        Payment.deposit_from.between(line.booked_on - timedelta(days=MAX_GAP_DAYS), line.booked_on),
+        Payment.deposit_from >= line.booked_on - timedelta(days=MAX_GAP_DAYS),
+        (Payment.deposit_from <= line.booked_on) | may_be_postdated,
     )
     return sum((amount for id_, amount in session.execute(query) if id_ not in explained_ids), ZERO)

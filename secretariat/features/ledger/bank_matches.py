@@ -99,11 +99,11 @@ def revert_matches(unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
         elif is_recorded:
             _withdraw(unit, transaction)
         else:
-            _return_cheque_to_hand(unit, transaction)
             if typed_on is not None:
                 moved_to = redate_transaction(unit, transaction, typed_on)
                 if moved_to and cheque_dates:
                     restore_cheque_dates(unit, transaction, moved_to, cheque_dates)
+            _return_cheque_to_hand(unit, transaction)
             if cheque_dates and isinstance(transaction, Payment):
                 _hold_until(unit, transaction, date.fromisoformat(cheque_dates[str(transaction.id)]["deposit_from"]))
 

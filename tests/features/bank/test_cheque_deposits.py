@@ -12,9 +12,11 @@ from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind, needs_explicit_choice
 from secretariat.features.bank.service import BankService
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.dashboard import _load_cheque_todos
-from secretariat.features.ledger.rules.kinds import CategoryKey
-from tests.helpers.services.bank_sample import accept_first_proposals, class_line, import_bank_lines
+from secretariat.features.ledger.models import Payment
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
+from tests.helpers.services.bank_sample import accept_first_proposals, class_line, classed, import_bank_lines
 from tests.helpers.services.instalment_cheques import APRIL, JANUARY, InstalmentClub
 from tests.helpers.tables import assert_undoable
 
@@ -235,3 +237,56 @@ def test_the_accounts_are_the_same_with_slips_or_with_the_statement_alone(
     assert [club.bank_balance(day) for day in deposits] == [30, 60, 70]
     assert [club.bank_balance(day - timedelta(days=1)) for day in list(deposits)[1:]] == [30, 60]
     assert (len(app.dues.payments(since=september)), app.dues.undeposited_cheques().ids) == (5, ())
+
+
+def pay_today(app: Application, party_id: int, amount: int) -> int:
+    return app.dues.record_payment(
+        RecordPayment(party_id=party_id, paid_on=app.today, amount=Decimal(amount), method=PaymentMethod.CHEQUE)
+    )
+
+
+def test_a_deposit_lists_and_redates_a_cheque_that_kept_the_date_of_its_typing(
+    app: Application, club: InstalmentClub
+) -> None:
+    bank = app.service(BankService)
+    (january,) = club.pay(club.anne, JANUARY)
+    late = pay_today(app, club.paul, 25)
+    (row,) = import_bank_lines(app, "11/01/2028;REMISE DE CHEQUE;;45,00")
+    assert [item.id for item in row.deposit.items] == [january, late]
+
+    bank.match([MatchLine(line_id=row.id, shares=tuple(item.share for item in row.deposit.items))])
+    assert (club.bank_balance(date(2028, 1, 11)), app.dues.undeposited_cheques().ids) == (45, ())
+
+    bank.unmatch(row.id)
+    with app.store.read() as unit:
+        cheque = unit.session.get_one(Payment, late)
+        assert (cheque.paid_on, cheque.deposit_from) == (app.today, app.today)
+
+
+@pytest.mark.parametrize("is_dues", [True, False])
+def test_the_rest_of_a_deposit_is_questioned_while_a_cheque_with_a_later_date_waits(
+    app: Application, club: InstalmentClub, is_dues: bool
+) -> None:
+    club.pay(club.anne, JANUARY)
+    pay_today(app, club.paul, 25)
+    (row,) = import_bank_lines(app, "11/01/2028;REMISE DE CHEQUE;;45,00")
+    rest = BankLineShare(MatchKind.PAYMENT, Decimal(25), club.paul) if is_dues else classed(app, 25, CategoryKey.EVENTS)
+
+    with pytest.raises(DuplicatePaymentError, match="25,00"):
+        app.service(BankService).match([MatchLine(line_id=row.id, shares=(row.deposit.items[0].share, rest))])
+
+
+def test_a_cheque_held_for_later_does_not_question_a_deposit(app: Application, club: InstalmentClub) -> None:
+    club.pay(club.anne, APRIL)
+    (row,) = import_bank_lines(app, "11/01/2028;REMISE DE CHEQUE;;45,00")
+    class_line(app, row, CategoryKey.EVENTS)
+    assert not app.service(BankService).unmatched_lines()
+
+
+def test_nothing_is_preselected_if_several_sets_of_cheques_fit(app: Application, club: InstalmentClub) -> None:
+    club.pay(club.michel, date(2027, 9, 14), amount=15)
+    club.pay(club.michel, date(2027, 10, 14), amount=20)
+    club.pay(club.anne, JANUARY, amount=10)
+    club.pay(club.paul, JANUARY, amount=10)
+    (row,) = import_bank_lines(app, "11/01/2028;REMISE DE CHEQUE;;20,00")
+    assert needs_explicit_choice(row.proposals)

@@ -296,11 +296,8 @@ def test_classing_a_cheque_deposit_asks_if_a_mistyped_cheque_may_be_in_it(
         app.service(BankService).match([build_classing(app, row)])
 
 
-def test_classing_a_cheque_deposit_ignores_cheques_received_later_or_seen_at_the_bank(
-    app: Application, club: RenewingClub
-) -> None:
+def test_classing_a_cheque_deposit_ignores_cheques_seen_at_the_bank(app: Application, club: RenewingClub) -> None:
     app.dues.create_deposit_slip([pay(app, club.anne, date(2027, 11, 2), PaymentMethod.CHEQUE)])
-    pay(app, club.anne, date(2028, 1, 8), PaymentMethod.CHEQUE, keep_credit=True)
     bank = app.service(BankService)
     (deposit,) = import_bank_lines(app, "05/11/2027;REMISE CHEQUES;;40,00")
     bank.match([MatchLine(line_id=deposit.id, shares=deposit.proposals[0].shares)])

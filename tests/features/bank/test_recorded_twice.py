@@ -23,18 +23,32 @@ def club(app: Application) -> InstalmentClub:
     return InstalmentClub(app)
 
 
-def test_a_debit_is_not_categorised_unasked_beside_the_same_expense(app: Application) -> None:
-    record(app, "-75", CategoryKey.RENT, date(2027, 11, 21))
+@pytest.mark.parametrize("key", [CategoryKey.RENT, CategoryKey.OTHER_EXPENSES])
+def test_a_debit_is_not_categorised_unasked_beside_the_same_expense(app: Application, key: CategoryKey) -> None:
+    record(app, "-75", key, date(2027, 11, 21))
     (row,) = import_bank_lines(app, "23/11/2027;CB SALLE DES FETES;75,00;")
     with pytest.raises(DuplicatePaymentError, match="21/11/2027"):
         class_line(app, row, CategoryKey.RENT)
 
 
-def test_a_till_receipt_is_questioned_once_its_line_is_categorised(app: Application) -> None:
+@pytest.mark.parametrize("key", [CategoryKey.EVENT_COSTS, CategoryKey.OTHER_EXPENSES])
+def test_a_till_receipt_is_questioned_once_its_line_is_categorised(app: Application, key: CategoryKey) -> None:
     (row,) = import_bank_lines(app, "23/11/2027;CB SUPER U;111,36;")
-    class_line(app, row, CategoryKey.EVENT_COSTS)
+    class_line(app, row, key)
     with pytest.raises(DuplicatePaymentError, match="23/11/2027"):
         record(app, "-111.36", CategoryKey.EVENT_COSTS, date(2027, 11, 21), description="Ticket de caisse")
+
+
+def test_distinct_debits_of_one_amount_are_matched_together_unasked(app: Application) -> None:
+    first, *others = import_bank_lines(app, *(f"2{day}/11/2027;CB MAGASIN {day};30,00;" for day in (1, 2, 3)))
+    class_line(app, first, CategoryKey.RENT)
+    keys = (CategoryKey.EVENT_COSTS, CategoryKey.OTHER_EXPENSES)
+    commands = [
+        MatchLine(line_id=row.id, shares=(classed(app, -30, key),)) for row, key in zip(others, keys, strict=True)
+    ]
+
+    assert not app.service(BankService).match_certain(commands)
+    assert not app.service(BankService).unmatched_lines()
 
 
 def test_a_typed_transfer_is_questioned_within_ten_days_of_its_line(app: Application, club: InstalmentClub) -> None:

@@ -41,7 +41,10 @@ class DepositContents(NamedTuple):
 def iter_deposit_contents(
     lines: Collection[BankMovement], proposals: Mapping[int, Sequence[BankMatchProposal]], context: MatchingContext
 ) -> Iterator[tuple[int, DepositContents]]:
-    """Yield the id of each deposit of cheques among the lines, with the slips and cheques whose date has come."""
+    """Yield the id of each deposit of cheques among the lines, with the slips and cheques that it may hold.
+
+    A cheque with a later date is listed unless it is held, since it may have kept the date of its typing.
+    """
     deposits = [line for line in lines if is_cheque_deposit(line)]
     amounts = {line.amount for line in deposits}
     loose = list_loose_cheques(context)
@@ -56,7 +59,7 @@ def iter_deposit_contents(
         cheques = [
             DepositItem(build_payment_share(cheque), cheque.paid_on)
             for cheque in loose
-            if may_be_deposited(cheque, line)
+            if may_be_deposited(cheque, line) or not (cheque.is_held or cheque.ended_on)
         ]
 
         close_slip = None

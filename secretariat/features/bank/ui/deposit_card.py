@@ -56,7 +56,10 @@ class DepositCard(CardPanel):
         self.split = button(_("Split the rest"), "link", on=lambda: self.split_requested.emit(self.list_shares()))
         self.match = button(_("Match"), "primary", icon="link", on=lambda: self.submitted.emit(self.list_shares()))
         self.table.submitted.connect(self.match.click)
-        self.add(self.table, row(self.total, None, self.split, self.match))
+        self.redating = label(
+            _("A ticked cheque is dated after this deposit. It will take the deposit's date."), "small", wrap=True
+        )
+        self.add(self.table, self.redating, row(self.total, None, self.split, self.match))
         self._show_total()
 
     def _show_close_slip(self, slip: DepositItem) -> None:
@@ -108,6 +111,9 @@ class DepositCard(CardPanel):
         theme.set_prop(self.total, tone="ok" if total == amount else "warn")
         self.match.setEnabled(total == amount)
         self.split.setVisible(0 < total < amount)
+
+        ticked = filter(self._is_ticked, self._line.deposit.items)
+        self.redating.setVisible(any(item.day > (self._line.counts_on or self._line.line.booked_on) for item in ticked))
 
     def _format(self, amount: Decimal) -> str:
         return format_bank_amount(amount, self._line.currency)

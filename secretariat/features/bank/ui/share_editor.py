@@ -73,7 +73,9 @@ class BankShareEditor(QWidget):
         self._initial_share = share
         self._sign = 1 if line.line.amount > 0 else -1
 
-        self._counterparts = list_line_counterparts(choices, line)
+        # Dues have their own choice, which asks for the member.
+        offered = list_line_counterparts(choices, line)
+        self._counterparts = [(item, text) for item, text in offered if item.key is not CategoryKey.DUES]
         if share.counterpart and not share.transaction_id and share.counterpart not in dict(self._counterparts):
             self._counterparts.append((share.counterpart, share.counterpart.name))
 

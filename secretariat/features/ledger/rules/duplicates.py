@@ -82,6 +82,8 @@ class Movement:
         """Yield values of which a movement shares at least one with any duplicate, for indexing."""
         if self.cheque_number:
             yield "cheque", self.cheque_number
+        if self.amount < 0:
+            yield self.amount, ("debit", self.account_id)
         for key in _list_payer_keys(self):
             yield self.amount, key
         if self.guardian_id is not None:
@@ -163,7 +165,12 @@ def _is_near(one: Movement, other: Movement) -> bool:
 
 
 def _is_similar(one: Movement, other: Movement, *, has_same_payer: bool) -> bool:
-    """Return whether two movements have one payer or, for an expense or when a payer is unknown, one category."""
+    """Return whether two movements have one payer or, for an expense or when a payer is unknown, one category.
+
+    An expense on a statement needs neither, since a line is often categorised without its receipt.
+    """
+    if one.amount < 0 and (one.is_on_statement or other.is_on_statement):
+        return True
     if has_same_payer:
         return not _pay_separate_debts(one, other)
 

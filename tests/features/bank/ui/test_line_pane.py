@@ -44,6 +44,15 @@ def pay(app: Application, index: int, amount: int, method: PaymentMethod, day: d
     )
 
 
+def test_a_split_offers_dues_once(demo_window: MainWindow, user: SimulatedUser) -> None:
+    pane = open_line(demo_window, user, "VIR INCONNU;;17,00")
+    pane.setFocus()
+    user.press("R")
+    kind = pane.split_card.parts[0].kind
+    texts = [kind.itemText(index) for index in range(kind.count())]
+    assert [text for text in texts if text.startswith("Cotisation")] == ["Cotisation"]
+
+
 def test_equal_cheques_are_ticked_by_the_user(demo_window: MainWindow, user: SimulatedUser, app: Application) -> None:
     first, second = (pay(app, index, 17, PaymentMethod.CHEQUE) for index in (0, 1))
     card = open_line(demo_window, user, "REMISE DE CHEQUE;;17,00").deposit_card

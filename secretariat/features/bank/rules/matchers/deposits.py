@@ -9,6 +9,7 @@ from itertools import accumulate, combinations
 
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
+from secretariat.features.bank.rules.cents import to_cents
 from secretariat.features.bank.rules.line_text_parsing import (
     CHEQUE_PATTERN,
     ParsedBankLine,
@@ -169,6 +170,7 @@ class DepositMatcher:
 
         proposals: dict[tuple[BankLineShare, ...], BankMatchProposal] = {}
         for waiting in self._list_possible_cheques(line):
+            amounts = [slip.amount for slip in slips] + [cheque.amount for cheque in waiting]
             for chosen_slips, cheques in _iter_deposits(line.amount, slips, waiting):
                 if payer_ids and len(cheques) == 1 and not chosen_slips:
                     continue  # the cheque of a payer whom the line names is proposed with her dues
@@ -180,8 +182,8 @@ class DepositMatcher:
                     clue = build_payment_date_clue(cheques[0], line, self._open_on)
 
                 proposal = BankMatchProposal(shares, ABOVE_PROBABLE_SCORE, (clue,), is_deposit=True)
-                if _could_be_others(cheques, waiting):
-                    doubt = Clue(ClueTopic.AMOUNT, "open", N_("other cheques have the same amount"))
+                if _has_several_combinations(line.amount, amounts):
+                    doubt = Clue(ClueTopic.AMOUNT, "open", N_("other cheques give the same total"))
                     proposal = proposal._replace(score=_DOUBTFUL_SCORE, clues=(clue, doubt))
                 proposals.setdefault(shares, proposal)
         yield from proposals.values()
@@ -239,12 +241,13 @@ def _iter_deposits(
                 yield chosen, (cheque,)
 
 
-def _could_be_others(chosen: Sequence[MatchablePayment], waiting: Sequence[MatchablePayment]) -> bool:
-    """Return whether a cheque that is left out could as well replace one that is chosen.
-
-    Only a pile of ordinary cheques is taken to go to the bank in order of date.
-    """
-    chosen_ids = {cheque.id for cheque in chosen}
-    amounts = {cheque.amount for cheque in chosen}
-    rivals = [other for other in waiting if other.id not in chosen_ids and other.amount in amounts]
-    return any(other.is_held or len(chosen) == 1 or other.paid_on == chosen[-1].paid_on for other in rivals)
+def _has_several_combinations(total: Decimal, amounts: Sequence[Decimal]) -> bool:
+    """Return whether more than one subset of some positive amounts adds up to a total."""
+    # Bit n of ``once`` is set if a subset adds up to n cents, and of ``twice`` if several do.
+    target = 1 << to_cents(total)
+    mask = 2 * target - 1
+    once, twice = 1, 0
+    for cents in (to_cents(amount) for amount in amounts if amount <= total):
+        twice = (twice | twice << cents | once & once << cents) & mask
+        once = (once | once << cents) & mask
+    return bool(twice & target)
