@@ -10,7 +10,7 @@ from secretariat.core.i18n import _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.roles import Permission
 from secretariat.db.file_lineage_check import hash_name
-from secretariat.db.journal_actions import LEGALLY_NUMBERED_TABLES, REENTERED_MESSAGE, JournalAction
+from secretariat.db.journal_actions import REENTERED_MESSAGE, JournalAction, list_legally_numbered_tables
 from secretariat.db.missing_actions import MissingActionsReport, acknowledge_reports
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
@@ -53,7 +53,8 @@ def confirm_numbered_documents(unit: WriteUnit) -> None:
 
     Raises ``OperationCancelledError`` if the user prefers to wait.
     """
-    if not any(change.table in LEGALLY_NUMBERED_TABLES and change.operation == "insert" for change in unit.row_changes):
+    tables = list_legally_numbered_tables()
+    if not any(change.table in tables and change.operation == "insert" for change in unit.row_changes):
         return
 
     question = ActionQuestion(

@@ -29,8 +29,6 @@ RESTORED_MESSAGE = N_("Backup restored")
 REENTERED_MESSAGE = N_("Missing actions entered again")  # its value « entries » lists their hashed keys
 FULLY_SENT_MESSAGE = N_("“{title}” has been sent in full")
 
-LEGALLY_NUMBERED_TABLES = ("invoice", "tax_receipt")  # the law forbids giving the same number twice
-
 _NO_LIMIT = -1  # as in SQLite's ``LIMIT``
 _ENTRIES = "SELECT id, at, seat, actor, kind, message, message_values FROM journal_entry ORDER BY id DESC"
 _CHANGES = "SELECT table_name, first_id, last_id, operation, after FROM journal_change WHERE entry_id = ?"
@@ -116,6 +114,10 @@ class JournalAction(HistoryRow):
 
 def _list_detailed_models() -> dict[str, type[Record]]:
     return {model.__tablename__: model for model in Record.__subclasses__() if model.__details__}
+
+
+def list_legally_numbered_tables() -> set[str]:
+    return {table for table, model in _list_detailed_models().items() if model.__has_legal_number__}
 
 
 def read_action_values(

@@ -12,10 +12,11 @@ from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import SecretariatError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_list
+from secretariat.core.registry import import_models
 from secretariat.db.action_log import SEEN_SUFFIX, read_log
 from secretariat.db.backup import list_backups
 from secretariat.db.checksum import ChecksumStatus, invalidate_checksum, mark_altered, verify_checksum, write_checksum
-from secretariat.db.journal_actions import LEGALLY_NUMBERED_TABLES
+from secretariat.db.journal_actions import list_legally_numbered_tables
 from secretariat.db.kept_versions import find_versions_folder
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.verified_copy import translate_copy_error
@@ -87,7 +88,9 @@ def skip_issued_numbers(file: Path, replaced: Path | None) -> SkippedNumbers:
 
 def _read_numbers(file: Path) -> tuple[list[str], bool]:
     """Return the numbers in a file's counters and legal documents, and whether all of them could be read."""
-    queries = [_COUNTED_NUMBERS, *(f"SELECT number FROM {table}" for table in LEGALLY_NUMBERED_TABLES)]
+    import_models()  # a restore may come before any file is opened
+    queries = [_COUNTED_NUMBERS, *(f"SELECT number FROM {table}" for table in list_legally_numbered_tables())]
+
     numbers = []
     read_count = 0
     for query in queries:

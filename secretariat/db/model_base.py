@@ -68,6 +68,7 @@ class Record(Base):
     # the message that names its number.
     __details__: ClassVar[str] = ""
     __number_label__: ClassVar[str] = ""
+    __has_legal_number__: ClassVar[bool] = False  # the law forbids giving the same number twice
     __is_derived__: ClassVar[bool] = False  # the program fills the table from what was typed elsewhere
     __extra__: ClassVar[tuple[Any, ...]] = ()
     __identity__: ClassVar[str | None] = None

@@ -48,6 +48,7 @@ class TaxReceipt(Record):
     """
 
     __tablename__ = "tax_receipt"
+    __has_legal_number__ = True
     __label__ = N_("Tax receipts")
     __details__ = "'', t.number, t.name, t.amount, t.issued_on"
     __number_label__ = N_("Tax receipt {number}")

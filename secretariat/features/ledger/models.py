@@ -224,6 +224,7 @@ class Invoice(Record):
     """
 
     __tablename__ = "invoice"
+    __has_legal_number__ = True
     __caused_by__ = (Membership, MembershipState)
     __label__ = N_("Invoices")
     __details__ = "'', t.number, party.name, t.net + t.tax, t.issued_on"
