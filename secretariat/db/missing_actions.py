@@ -24,7 +24,6 @@ from secretariat.db.file_lineage_check import JournalEntryKey, has_journal_entry
 from secretariat.db.journal_actions import (
     FULLY_SENT_MESSAGE,
     KEY_CHANGED_MESSAGE,
-    LEGALLY_NUMBERED_TABLES,
     PROTECTED_MESSAGE,
     REENTERED_MESSAGE,
     RESTORED_MESSAGE,
@@ -34,6 +33,7 @@ from secretariat.db.journal_actions import (
     count_sent_mail,
     find_reentered,
     find_same_number,
+    list_legally_numbered_tables,
     read_action_values,
 )
 from secretariat.db.kept_versions import (
@@ -249,7 +249,7 @@ def _compare_numbers(
         elif all((other.name, other.cents, other.day) != (record.name, record.cents, record.day) for other in others):
             duplicates.append(DuplicateNumber(record, others[0]))
 
-    duplicates.sort(key=lambda duplicate: duplicate.lost.table not in LEGALLY_NUMBERED_TABLES)
+    duplicates.sort(key=lambda duplicate: duplicate.lost.table not in list_legally_numbered_tables())
     return duplicates, reusable
 
 
