@@ -16,7 +16,7 @@ from secretariat.features.accounts_tab.transaction_list import TransactionListSe
 from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview
 from secretariat.features.accounts_tab.ui.book_form import FormSetting
 from secretariat.features.ledger.commands import ReceiptFile
-from secretariat.features.ledger.rows.book import ReceivableRow, TransactionRow
+from secretariat.features.ledger.rows.book import ReceivableRow, TransactionFilter, TransactionRow
 from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -36,7 +36,9 @@ class BookHost(Protocol):
     book: BookOverview
     choices: BookChoices
 
-    def prepare_form(self, open_form: Callable[[FormSetting], object]) -> None:
+    def prepare_form(
+        self, open_form: Callable[[FormSetting], object], defaults: TransactionFilter | None = None
+    ) -> None:
         """Call ``open_form`` once what the forms offer is loaded."""
 
     def start_transaction(self, kind: CategoryKind | None, settled: ReceivableRow | None = None) -> None:

@@ -416,27 +416,29 @@ class TransactionsList(BookList[BookLine]):
             transaction_id, command = saved
             self._show_saved(transaction_id, command)
             if kind is CategoryKind.EXPENSE and edited is None and settled is None:
-                self.host.prepare_form(partial(self._start_next_expense, command.account_id))
+                self.host.prepare_form(
+                    self._start_next_expense, replace(setting.defaults, account_id=command.account_id)
+                )
 
         (beside or self).pane.edit_beside(form, titles[kind], build_command, save, then=on_saved)
         return form
 
-    def _start_next_expense(self, account_id: int | None, setting: FormSetting) -> None:
+    def _start_next_expense(self, setting: FormSetting) -> None:
         """Open an empty form on the same account, since several receipts are usually entered in a row."""
         if self.isVisible() and self.pane.form() is None:
-            defaults = replace(setting.defaults, account_id=account_id)
-            self.show_form(replace(setting, defaults=defaults), CategoryKind.EXPENSE)
+            self.show_form(setting, CategoryKind.EXPENSE)
 
     def record_income(self, setting: FormSetting) -> None:
-        """Open the payment form for other income, with the values of the list's filter."""
+        """Open the payment form for other income, with the setting's default values."""
+        defaults = setting.defaults
         open_payment_form(
             self,
             self.context,
             is_income=True,
-            party_ids=[self.filter.party_id] if self.filter.party_id else [],
-            category=self.filter.category_id,
-            event_id=self.filter.event_id,
-            account_id=self.filter.account_id,
+            party_ids=[defaults.party_id] if defaults.party_id else [],
+            category=defaults.category_id,
+            event_id=defaults.event_id,
+            account_id=defaults.account_id,
             paid_on=self.last_date,
             then=self._show_new,
             options=IncomeOptions(

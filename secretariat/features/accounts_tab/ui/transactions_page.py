@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 from functools import cached_property, partial
 from typing import Any, TypeVar
 
@@ -256,7 +255,7 @@ class TransactionsPage(Page):
     def _start_reimbursement(self, account_id: int) -> None:
         self.choice.choose("transactions")
         defaults = TransactionFilter(account_id=account_id)
-        self.prepare_form(lambda setting: self.transactions.show_form(replace(setting, defaults=defaults), None))
+        self.prepare_form(lambda setting: self.transactions.show_form(setting, None), defaults)
 
     def _show_account(self, account_id: int) -> None:
         self.choice.choose("transactions")
@@ -269,8 +268,10 @@ class TransactionsPage(Page):
 
     # Forms
 
-    def prepare_form(self, open_form: Callable[[FormSetting], object]) -> None:
-        """Call ``open_form`` once what the forms offer is loaded."""
+    def prepare_form(
+        self, open_form: Callable[[FormSetting], object], defaults: TransactionFilter | None = None
+    ) -> None:
+        """Call ``open_form`` once what the forms offer is loaded; without ``defaults``, the list's filter fills it."""
 
         def build_setting() -> None:
             is_listed = self.current_list is self.transactions
@@ -280,7 +281,7 @@ class TransactionsPage(Page):
                 book=self.book,
                 choices=self.choices,
                 on=last_date or self.context.today(),
-                defaults=self.transactions.filter if is_listed else TransactionFilter(),
+                defaults=defaults or (self.transactions.filter if is_listed else TransactionFilter()),
                 labels=self._map_labels_to_categories(),
             )
             open_form(setting)
@@ -300,7 +301,13 @@ class TransactionsPage(Page):
         return labels
 
     @needs(Permission.MONEY)
-    def start_transaction(self, kind: CategoryKind | None, settled: ReceivableRow | None = None) -> None:
+    def start_transaction(
+        self,
+        kind: CategoryKind | None,
+        settled: ReceivableRow | None = None,
+        *,
+        defaults: TransactionFilter | None = None,
+    ) -> None:
         """Open the form of an income or an expense, or of a transfer if ``kind`` is None."""
         beside = self.receivables if settled else None
         if beside is None:
@@ -308,12 +315,14 @@ class TransactionsPage(Page):
 
         # VAT that the State gives back is no debt that somebody pays, only a movement of the book.
         if kind is not CategoryKind.INCOME or (settled is not None and settled.kind is ReceivableKind.VAT):
-            self.prepare_form(lambda setting: self.transactions.show_form(setting, kind, None, settled, beside))
+            self.prepare_form(
+                lambda setting: self.transactions.show_form(setting, kind, None, settled, beside), defaults
+            )
         elif settled is not None:
             amount = settled.balance if settled.kind is ReceivableKind.GRANT else None
             open_payment_form(self, self.context, receivable_id=settled.id, amount=amount)
         else:
-            self.prepare_form(self.transactions.record_income)
+            self.prepare_form(self.transactions.record_income, defaults)
 
     @needs(Permission.MONEY)
     def ask_opening_balances(self) -> None:
@@ -350,11 +359,12 @@ class TransactionsPage(Page):
         self._was_left = False
 
         match route:
+            case NewTransactionRoute():
+                self._drop_route_filter()  # it would also fill in the forms that the user opens afterwards
+                self.start_transaction(route.kind, defaults=route.filter)
             case TransactionsRoute():
                 self.choice.choose("transactions")
                 self.transactions.show_route(route)
-                if isinstance(route, NewTransactionRoute):
-                    self.start_transaction(route.kind)
             case ReceivablesRoute():
                 self.choice.choose("receivables")
                 self.receivables.set_filter(route.filter, route.title)

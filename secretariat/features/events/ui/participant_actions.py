@@ -49,11 +49,11 @@ def add_menu_entries(menu: PlainMenu, entries: Iterable[ParticipantMenuEntry], t
 def open_event_transactions(
     context: UiContext, detail: EventDetail | None, new_kind: CategoryKind | None = None
 ) -> None:
-    """Open the book at an event's transactions; ``new_kind`` also opens the form of a new income or expense."""
+    """Open the book at an event's transactions or, with ``new_kind``, at the form of its new income or expense."""
     if detail is not None:
         chosen = TransactionFilter(event_id=detail.row.id)
         title = detail.row.title
-        context.go_to(NewTransactionRoute(chosen, title, new_kind) if new_kind else TransactionsRoute(chosen, title))
+        context.go_to(NewTransactionRoute(chosen, kind=new_kind) if new_kind else TransactionsRoute(chosen, title))
 
 
 class ParticipantActions(QObject):

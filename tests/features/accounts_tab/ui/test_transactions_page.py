@@ -265,7 +265,7 @@ def test_an_expense_of_an_event_takes_the_usual_five_fields_and_names_its_event(
     book.window.resize(1366, 700)
     settle(book.window)
 
-    show_book(book.window, NewTransactionRoute(chosen, "Concert"))
+    show_book(book.window, NewTransactionRoute(chosen))
     assert "Concert" in labels(book.form)
     assert not book.page.transactions.pane.form().record.visibleRegion().isEmpty()
 
@@ -273,6 +273,11 @@ def test_an_expense_of_an_event_takes_the_usual_five_fields_and_names_its_event(
         book.user.type(text)
         book.user.press("Return")
     assert len(book.app.ledger.transactions(chosen)) == 1
+    assert "Concert" in labels(book.form)
+
+    book.user.press("Esc")
+    book.click(book.page.expense_button)
+    assert "Concert" not in labels(book.form)
 
     book.user.press("Esc")
     book.select("Buffet")
@@ -624,7 +629,7 @@ def test_opening_balances_are_proposed_for_the_year_of_the_first_season(book: Bo
 def test_a_repeated_expense_that_is_declined_stays_in_the_form(
     book: BookDriver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(book.window.context, "choose", lambda _parent, question: question.highlights_alternative)
+    monkeypatch.setattr(book.window.context, "ask", lambda *_arguments, **_options: False)
     book.user.press("Ctrl+N")
     for text in ("12/03", "600", "Location", "Loy", "B"):
         book.user.type(text)

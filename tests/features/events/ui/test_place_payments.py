@@ -116,3 +116,20 @@ def test_other_income_has_the_same_form_from_an_event_and_from_the_accounts(
     (from_accounts,) = list_open_dialogs(club_window)
     assert from_accounts.title.text() == "Nouvelle recette"
     user.press("Escape")
+
+
+def test_an_events_income_does_not_give_its_event_to_the_next_transaction(
+    club_window: MainWindow, user: SimulatedUser, outing_id: int
+) -> None:
+    user.click(show_panel(club_window, outing_id).add_income)
+    user.wait(600)
+    (from_event,) = list_open_dialogs(club_window)
+    assert from_event.form.read_entry().event_id == outing_id
+    user.press("Escape")
+
+    user.click(club_window.current_page().income_button)
+    user.wait(600)
+    (from_accounts,) = list_open_dialogs(club_window)
+    event_id = from_accounts.form.read_entry().event_id
+    user.press("Escape")
+    assert event_id is None
