@@ -1,5 +1,6 @@
 """Test that the money of one family is treated as such, whether or not its members form a household."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 
@@ -7,12 +8,24 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.questions import answering
-from secretariat.features.dues.commands import AdjustDue, Cheque, ReserveCredit
-from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.dues.commands import (
+    AdjustDue,
+    CancelPayment,
+    Cheque,
+    CorrectPayment,
+    EditPayment,
+    RecordPayment,
+    ReserveCredit,
+)
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club
 from tests.helpers.families import Families, add_families, add_person
+from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.accounting_sample import pay
+from tests.helpers.services.other_debts import add_sale
 
 
 @pytest.fixture
@@ -150,3 +163,95 @@ def test_a_brothers_credit_that_is_to_be_refunded_stops_no_reminder(app: Applica
     app.dues.reserve_credit(ReserveCredit(id=payment.id, version=payment.version, is_to_refund=True))
 
     assert is_reminded(app, family.lea)
+
+
+@pytest.fixture
+def club(app: Application) -> RenewingClub:
+    """Return a club in September, where Anne and Paul live together, owe nothing and are to renew for 40 each."""
+    club = RenewingClub(app)
+    pay(app, club.paul, 40)
+    app.members.group_into_household([club.anne, club.paul])
+    club.open_next_season()
+    club.go_to(date(2027, 9, 10))
+    return club
+
+
+@pytest.mark.parametrize("door", ["payment", "edit", "correction"])
+def test_an_excess_renews_a_relative_until_the_payment_is_cancelled(
+    app: Application, club: RenewingClub, door: str
+) -> None:
+    whole = RecordPayment(
+        party_id=club.anne, paid_on=app.today, amount=Decimal(80), method=PaymentMethod.CHEQUE, keep_credit=True
+    )
+    with answering(lambda question: "Paul Fabre" in question.text):
+        payment_id = app.dues.record_payment(whole if door == "payment" else replace(whole, amount=Decimal(40)))
+        if door == "edit":
+            app.dues.edit_payment(EditPayment(id=payment_id, amount=whole.amount))
+        elif door == "correction":
+            app.dues.correct_payment(CorrectPayment(id=payment_id, version=None, payment=whole))
+
+    assert club.balances(club.anne) == club.balances(club.paul) == {2026: 0, 2027: 0}
+    assert app.dues.payment_draft(club.anne).credit == 0
+
+    app.dues.cancel_payment(CancelPayment(id=payment_id, version=None, reason="Erreur"))
+    assert club.balances(club.paul) == {2026: 0}
+
+
+def test_the_excess_of_an_income_in_the_category_of_dues_renews_a_relative(
+    app: Application, club: RenewingClub
+) -> None:
+    with app.store.read() as unit:
+        dues = SplitDraft(Decimal(80), category_id=load_category_id(unit.session, CategoryKey.DUES))
+    with answering(lambda _question: True):
+        app.ledger.save_transaction(
+            SaveTransaction(id=None, version=None, paid_on=app.today, splits=(dues,), party_id=club.anne)
+        )
+
+    assert club.balances(club.anne) == club.balances(club.paul) == {2026: 0, 2027: 0}
+
+
+@pytest.mark.parametrize(("amount", "answer"), [(80, False), (50, True)])
+def test_an_excess_that_is_kept_or_too_small_renews_nobody(
+    app: Application, club: RenewingClub, amount: int, answer: bool
+) -> None:
+    with answering(lambda _question: answer):
+        pay(app, club.anne, amount, keep_credit=True)
+
+    assert (club.balances(club.paul), app.dues.payment_draft(club.anne).credit) == ({2026: 0}, amount - 40)
+
+
+@pytest.mark.parametrize("is_held", [False, True])
+def test_an_excess_renews_a_relative_on_the_payers_household_rate(
+    app: Application, club: RenewingClub, is_held: bool
+) -> None:
+    app.dues.enrol([club.michel], 2027, with_household=False)
+    command = RecordPayment(
+        party_id=club.michel,
+        paid_on=app.today,
+        amount=Decimal(220),
+        method=PaymentMethod.CHEQUE,
+        deposit_from=date(2027, 10, 10) if is_held else None,
+        keep_credit=True,
+    )
+    with answering(lambda question: "Annie Duval" in question.text):
+        app.dues.record_payment(command)
+
+    assert app.dues.enrolment(club.annie, 2027)
+    assert sum_owed(app, club.annie) == 0
+    assert sum(part.amount for part in app.dues.payments()[0].parts) == 215
+
+
+def test_an_excess_renews_no_relative_before_the_payer_herself(app: Application, club: RenewingClub) -> None:
+    sale_id = add_sale(app, "Maillot", 45, party_id=club.anne)
+    with answering(lambda _question: True):
+        pay(app, club.anne, 85, keep_credit=True, allocation={sale_id: Decimal(45)})
+
+    assert club.balances(club.paul) == {2026: 0}
+
+
+def test_an_excess_pays_what_a_relative_has_bought(app: Application, club: RenewingClub) -> None:
+    add_sale(app, "Sortie", 12, party_id=club.paul)
+    with answering(lambda question: "Paul Fabre" in question.text):
+        pay(app, club.anne, 52, keep_credit=True)
+
+    assert (app.dues.other_debts(), app.dues.payment_draft(club.anne).credit) == ((), 0)

@@ -32,6 +32,7 @@ from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatch
 from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.service.advances import take_back_lent_surpluses
+from secretariat.features.dues.service.family_dues import offer_excess_to_family
 from secretariat.features.dues.service.payment_checks import NoFundsAvailableError, check_payment_editable
 from secretariat.features.dues.service.payment_saving import save_payment
 from secretariat.features.dues.service.payments import PaymentActions
@@ -137,6 +138,8 @@ class DepositSlipActions(PaymentActions):
             delete_reallocations(unit, payment)
             set_booking_date(unit, payment, None)  # its dues are open again
             save_payment(unit, command.payment, self._today(unit), payment)
+            if command.payment.keep_credit and payment.party_id is not None:
+                offer_excess_to_family(unit, payment.party_id, [payment.id], payment.paid_on)
             name_payer(unit, payment, command.payment.payer_name)
             unit.touch(payment)
             unit.label(PAYMENT_CORRECTED, name=get_payer_name(unit, payment))

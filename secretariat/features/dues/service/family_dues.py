@@ -1,4 +1,4 @@
-"""Offer to pay the dues of a payer's family, or group of companies, with money that she does not owe herself."""
+"""Offer to pay for a payer's family, or group of companies, with money that she does not owe herself."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -12,75 +12,114 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_currency
+from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.open_charges import load_open_charges
+from secretariat.features.dues.queries.other_debts import build_charge, load_other_debts
+from secretariat.features.dues.rows.enrolment_plans import ExpectedDue
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
 from secretariat.features.dues.service.payer_debts import load_payer_dues
+from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.dues.service.payment_resplitting import load_original_excess, spend_excess
-from secretariat.features.ledger.models import Payment, Split
+from secretariat.features.ledger.models import Payment, Receivable, Split
 from secretariat.features.ledger.queries.allocations import load_held_amounts
-from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.company_groups import load_company_groups
 from secretariat.features.members.queries.households import load_relative_ids
 
 
-def ask_family_dues(unit: WriteUnit, party_id: int, amount: Decimal, on: date) -> list[Charge]:
+def ask_family_dues(
+    unit: WriteUnit, party_id: int, amount: Decimal, on: date, *, with_renewals: bool = False
+) -> list[Charge]:
     """Ask whether an amount pays what a payer's relatives owe up to a date's season, and list it if so.
 
-    A company's relatives are the other companies of its group.
+    A company's relatives are the other companies of its group. A place, a sale or a renewal must be paid in full.
     """
     if amount <= 0:
         return []
 
-    if relative_ids := _load_group_company_ids(unit.session, party_id):
-        title = _("Is this money for the group’s dues?")
-    else:
-        relative_ids = load_relative_ids(unit.session, on).get(party_id, set())
-        title = _("Is this money for the family’s dues?")
-
-    dues = _lock_family_dues(unit.session, party_id, relative_ids, on)
-    split = split_payment(amount, dues)
-    if not split.parts:
+    session = unit.session
+    group_ids = _load_group_company_ids(session, party_id)
+    relative_ids = group_ids or load_relative_ids(session, on).get(party_id)
+    if not relative_ids:
         return []
 
-    names = {unit.get(Party, unit.get(Due, due_id).party_id).name for due_id in split.parts}
+    dues = _lock_family_dues(session, party_id, relative_ids, on)
+    others = load_other_debts(session, LATEST, Receivable.party_id.in_(relative_ids))
+    renewals = _load_family_renewals(unit, party_id, relative_ids, on) if with_renewals else []
+    extras = [*_deduct_held(session, [build_charge(other) for other in others]), *(due.charge for due in renewals)]
+
+    parts = split_payment(amount, [*dues, *(debt for debt in extras if debt.balance <= amount)]).parts
+    debts = [due for due in dues if due.id in parts] + [debt for debt in extras if parts.get(debt.id) == debt.balance]
+    if not debts:
+        return []
+
+    debtor_ids = {unit.get(Receivable, debt.id).party_id for debt in debts if debt.is_stored}
+    debtor_ids.update(member.party_id for due in renewals if due.charge in debts for member in due.plan.enrollees)
+    names = format_list(sorted(unit.get(Party, debtor_id).name for debtor_id in debtor_ids if debtor_id))
+    total = format_money(sum((parts[debt.id] for debt in debts), ZERO), load_currency(session))
+
     question = ActionQuestion(
-        title=title,
-        text=_(
-            "{amount} of the credit can pay the dues of {names}.",
-            amount=format_money(amount - split.rest, load_currency(unit.session)),
-            names=format_list(sorted(names)),
-        ),
+        title=_("Is this money for the group’s dues?") if group_ids else _("Is this money for the family’s dues?"),
+        text=_("{amount} of the credit can pay the dues of {names}.", amount=total, names=names),
         proposed=_("Keep the credit"),
         alternative=_("Pay these dues"),
         highlights_alternative=True,
     )
-    if not chooses_alternative(question):
-        return []
-    return [due for due in dues if due.id in split.parts]
+    if not all(debt.is_due for debt in debts):
+        text = _("{amount} of the credit can pay what is owed by {names}.", amount=total, names=names)
+        question = replace(
+            question, title=_("Does this money pay what is owed?"), text=text, alternative=_("Pay what is owed")
+        )
+    return debts if chooses_alternative(question) else []
 
 
 def offer_excess_to_family(unit: WriteUnit, party_id: int, payment_ids: Sequence[int], paid_on: date) -> None:
-    """Ask whether the excess of a member's new payments pays the dues of her relatives, and spend it if so."""
+    """Ask whether the excess of a member's new payments pays for her relatives, and spend it if so."""
     payments = [unit.get(Payment, payment_id) for payment_id in payment_ids]
-    excesses = {payment.id: load_original_excess(unit, payment) for payment in payments}
+    excess = sum((load_original_excess(unit, payment) for payment in payments), ZERO)
 
     # The excess pays her own open dues first, even those that were not ticked.
-    own_dues = load_payer_dues(unit, party_id)
-    held = load_held_amounts(unit.session, Split.receivable_id.in_([due.id for due in own_dues]))
-    spare = split_payment(sum(excesses.values(), ZERO), apply_allocations(own_dues, held)).rest
+    spare = split_payment(excess, _deduct_held(unit.session, load_payer_dues(unit, party_id))).rest
+    offer_amount_to_family(unit, party_id, payments, spare, paid_on)
 
-    dues = tuple(ask_family_dues(unit, party_id, spare, paid_on))
+
+def offer_amount_to_family(
+    unit: WriteUnit, party_id: int, payments: Sequence[Payment], amount: Decimal, paid_on: date
+) -> bool:
+    """Ask whether an amount of some payments' excess pays or renews the payer's relatives; return whether it did."""
+    chosen = ask_family_dues(unit, party_id, amount, paid_on, with_renewals=True)
+
+    enrolment = PayerEnrolment(unit, paid_on)
+    new_ids = enrolment.create_dues({debt.id: debt.balance for debt in chosen if debt.is_expected})
+    new_dues = [due for dues in load_open_charges(unit.session, (), new_ids).values() for due in dues]
+    debts = (*(debt for debt in chosen if debt.is_stored), *_deduct_held(unit.session, new_dues))
+
     for payment in payments:
-        parts = split_payment(min(excesses[payment.id], spare), dues).parts
+        parts = split_payment(min(load_original_excess(unit, payment), amount), debts).parts
         if parts:
             spend_excess(unit, payment, parts)
-            dues = apply_allocations(dues, parts)
-            spare -= sum(parts.values(), ZERO)
+            debts = apply_allocations(debts, parts)
+            amount -= sum(parts.values(), ZERO)
+
+    enrolment.link_payments([payment.id for payment in payments])
+    return bool(chosen)
+
+
+def _load_family_renewals(unit: WriteUnit, party_id: int, relative_ids: Collection[int], on: date) -> list[ExpectedDue]:
+    """Load the relatives' renewals up to a date's season, except in a season that the payer has yet to renew."""
+    season = load_payment_season(unit.session, load_today(unit), paid_on=on)
+    renewals = load_expected_dues(unit.session, season, [party_id, *relative_ids], with_next=True)
+    own_years = {due.plan.year for due in renewals if any(member.party_id == party_id for member in due.plan.enrollees)}
+    return [due for due in renewals if due.plan.year not in own_years and due.plan.starts_on <= on + EARLY_PAYMENT]
+
+
+def _deduct_held(session: Session, debts: Sequence[Charge]) -> tuple[Charge, ...]:
+    return apply_allocations(debts, load_held_amounts(session, Split.receivable_id.in_([debt.id for debt in debts])))
 
 
 def _load_group_company_ids(session: Session, party_id: int) -> set[int]:
@@ -101,5 +140,4 @@ def _lock_family_dues(session: Session, party_id: int, relative_ids: Collection[
     due_ids = session.scalars(query.order_by(Due.id).with_for_update()).all()
 
     dues = [due for charges in load_open_charges(session, (), due_ids).values() for due in charges]
-    dues = [due if due.ends_on >= on else replace(due, mark=ZERO) for due in dues]
-    return apply_allocations(dues, load_held_amounts(session, Split.receivable_id.in_(due_ids)))
+    return _deduct_held(session, [due if due.ends_on >= on else replace(due, mark=ZERO) for due in dues])

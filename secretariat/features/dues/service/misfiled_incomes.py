@@ -18,6 +18,7 @@ from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.other_debts import build_charge, load_other_debts
 from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
+from secretariat.features.dues.service.family_dues import offer_excess_to_family
 from secretariat.features.dues.service.payer_debts import lock_debts
 from secretariat.features.dues.service.payment_editing import apply_payment_edit
 from secretariat.features.ledger.commands import SplitDraft
@@ -45,7 +46,7 @@ def offer_to_pay_debts(unit: WriteUnit, income_id: int) -> None:
     if income.party_id is not None and _is_in_dues_category(unit, income):
         year = _find_year_to_pay(unit, income.party_id, income.paid_on)
         if year is not None:
-            _offer_to_pay_season(unit, income, year)
+            _offer_to_pay_season(unit, income, income.party_id, year)
             return
 
     query = select(Split).join(FinanceCategory).where(FinanceCategory.kind == CategoryKind.INCOME)
@@ -55,15 +56,17 @@ def offer_to_pay_debts(unit: WriteUnit, income_id: int) -> None:
             return
 
 
-def _offer_to_pay_season(unit: WriteUnit, income: Transaction, year: int) -> None:
+def _offer_to_pay_season(unit: WriteUnit, income: Transaction, party_id: int, year: int) -> None:
     season = load_season(unit.session, year).label
     if not _ask_to_pay([join_details(get_payer_name(unit, income), _("Dues {year}", year=season))]):
         return
 
     income_id = income.id
+    paid_on = income.paid_on
     if not isinstance(income, Payment):
         convert_to_payment(unit, income)
     apply_payment_edit(unit, EditPayment(id=income_id, year=year))
+    offer_excess_to_family(unit, party_id, [income_id], paid_on)
 
 
 def _offer_to_pay(unit: WriteUnit, income: Transaction, misfiled: Split, debts: Sequence[Charge]) -> None:

@@ -30,11 +30,10 @@ from secretariat.features.dues.queries.payment_edits import (
 from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.season_periods import load_period, load_season
 from secretariat.features.dues.rows.payment_edits import PaymentEditDraft, PaymentEditPreview
-from secretariat.features.dues.rules.settlement import split_payment
 from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.due_changes import lock_due_creation, redate_due
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
-from secretariat.features.dues.service.family_dues import ask_family_dues
+from secretariat.features.dues.service.family_dues import offer_amount_to_family
 from secretariat.features.dues.service.later_payments import resplit_payments
 from secretariat.features.dues.service.mark_replacement import replace_marks
 from secretariat.features.dues.service.payer_debts import lock_debts
@@ -51,7 +50,6 @@ from secretariat.features.dues.service.payment_resplitting import (
     move_payment,
     offer_excess_as_gift,
     resize_splits,
-    spend_excess,
 )
 from secretariat.features.dues.service.slip_corrections import correct_slip, offer_earlier_slip
 from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
@@ -283,9 +281,7 @@ class _PaymentEditor:
             return
 
         excess = min(increase, load_original_excess(self._unit, payment))
-        if dues := ask_family_dues(self._unit, payment.party_id, excess, payment.paid_on):
-            spend_excess(self._unit, payment, split_payment(excess, dues).parts)
-        elif excess > 0:
+        if excess > 0 and not offer_amount_to_family(self._unit, payment.party_id, [payment], excess, payment.paid_on):
             offer_excess_as_gift(self._unit, payment, excess)
 
     def _replace_locked_payment(self) -> None:

@@ -19,7 +19,7 @@ from secretariat.features.dues.rows.deposits import (
 )
 from secretariat.features.dues.text.payment_phrases import describe_payment_parts
 from secretariat.features.dues.ui.column_context import DuesColumnContext
-from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.widgets.table_column import TableColumn
 
@@ -62,6 +62,8 @@ def _build_status_pill(line: PaymentBatchLine, today: date, code: str) -> PillSp
         return PillSpec(text=_("Left: {amount}", amount=format_short_money(left, code)), tone="warn", sign="part")
 
     count = sum(part.is_due for part in line.parts)
+    if not count and line.method is PaymentMethod.CHEQUE:
+        return PillSpec(text=pgettext("payment", "To be banked"), tone="info", sign="wait")
     if count > 1:
         return PillSpec(text=ngettext("{count} settled", "{count} settled", count), tone="ok", sign="done")
     return PillSpec(text=pgettext("dues", "Paid") if count else pgettext("dues", "Received"), tone="ok", sign="done")

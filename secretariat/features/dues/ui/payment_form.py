@@ -167,6 +167,7 @@ class PaymentForm(CardPanel):
         )
         self.also_owed = ResultStrip("info")
         self.add_owed_link = button(_("Add to this payment"), "link", on=self._add_other_debts)
+        self.only_owed_link = button(_("Pay only this"), "link", on=self._pay_only_other_debts)
         self.household = ResultStrip("info")
         self.add_household_link = button(_("Add to this payment"), "link", on=self._add_housemates)
 
@@ -196,6 +197,7 @@ class PaymentForm(CardPanel):
         self.household.add_action(self.add_household_link)
         self.strip.add_action(self.see_duplicate_link)
         self.see_duplicate_link.hide()
+        self.also_owed.add_action(self.only_owed_link)
         self.also_owed.add_action(self.add_owed_link)
 
         self.add(top, self.payer_field, self.debts, self.also_owed, self.household, self._lines, self.income)
@@ -267,6 +269,16 @@ class PaymentForm(CardPanel):
         entry = self.read_entry()
         unpaid = (debt.balance for debt in entry.list_unpaid_others(self.cache))
         self.amount.set_value(sum(unpaid, entry.amount or ZERO))
+        self.focus(self._get_next_field(self.amount))
+        self._on_edited()
+
+    def _pay_only_other_debts(self) -> None:
+        """Put the payment on the payer's other debts, instead of those that its amount chose."""
+        entry = self.read_entry()
+        assert entry.payer is not None
+        debt_ids = tuple(debt.id for debt in entry.list_unpaid_others(self.cache))
+        self.name.set_choice(replace(entry.payer, debt_ids=debt_ids))
+        self._suggest_amount()
         self.focus(self._get_next_field(self.amount))
         self._on_edited()
 

@@ -501,6 +501,7 @@ def test_a_sale_is_offered_beside_the_dues_and_a_non_member_pays_his_own_sale(
     enter(user, "11", "luc", "12")
     assert list_parts(batch) == [[("2027", 300), ("Formation", 25)], [("Concert", 12)]]
     assert get_app(window).dues.other_debts() == ()
+    assert batch.model.index(0, 3).data() == "À remettre"
 
     # Correcting the number keeps what the cheque pays.
     user.press("F2", "Return")

@@ -357,6 +357,21 @@ def test_batch_entry_pays_the_season_of_a_past_date(club: ClubWindow, qtbot: QtB
     assert club.balances(club.anne) == {2026: 0, 2027: 0}
 
 
+def test_batch_entry_pays_an_earlier_debt_instead_of_the_renewal_on_request(club: ClubWindow, qtbot: QtBot) -> None:
+    club.go_to(date(2027, 9, 10))
+    batch = PaymentBatchView(club.context)
+    qtbot.addWidget(batch)
+    batch.show()
+    club.settle()
+
+    batch.row.name.set_choice(batch.row.cache.build_choice(club.paul, "Paul Fabre"))
+    batch.row.name.chosen.emit()
+    batch.row.only_owed_link.click()
+    batch.row.submit()
+    club.settle()
+    assert club.balances(club.paul) == {2026: 0}
+
+
 def test_the_name_on_the_cheque_stays_the_payers_when_a_relative_is_chosen(
     club: ClubWindow, app: Application, qtbot: QtBot
 ) -> None:
