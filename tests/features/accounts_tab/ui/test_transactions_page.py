@@ -636,7 +636,7 @@ def test_a_repeated_expense_that_is_declined_stays_in_the_form(
         book.user.press("Return")
 
     book.save(amount="600", description="Location")
-    assert "une seconde fois" in labels(book.page)
+    assert "Une dépense de 600 est déjà enregistrée" in labels(book.page)
     assert book.lines("expense") == ["600"]
     assert book.form.value("amount") == 600
 
