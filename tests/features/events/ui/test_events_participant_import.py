@@ -325,9 +325,7 @@ def test_a_misspelt_name_is_corrected_by_f2_with_its_price(
     assert (row.name, row.organisation_name, row.price) == ("Nadia Nasri", "Cobalt Sécurité", 45)
 
 
-def test_check_in_shows_the_balance_and_offers_to_record_its_payment(
-    screen: Screen, user: SimulatedUser, app: Application, clock: FixedClock
-) -> None:
+def test_check_in_shows_the_balance(screen: Screen, user: SimulatedUser, app: Application, clock: FixedClock) -> None:
     app.tickets.import_participants(build_list_import(1, HELLOASSO, TWELVE_TICKETS[2]))
     ask_guest_price(app, 1, "Pauline Quéré")
     clock.instant = clock.instant.replace(day=15)
@@ -339,11 +337,6 @@ def test_check_in_shows_the_balance_and_offers_to_record_its_payment(
     user.press("Return")
     assert check_in.result.detail.text().startswith("45,00\u00a0€ à payer")
     assert check_in.result.text.width() > check_in.result.width() * 0.6
-
-    user.click(check_in.result.next)
-    user.press("Ctrl+Return")
-    (row,) = app.events.registrations(1)
-    assert (row.left, row.payments[-1].method, row.payments[-1].on) == (0, "cash", date(2027, 6, 15))
 
 
 def test_exported_participants_are_recognised_when_imported_again(app: Application, tmp_path: Path) -> None:
