@@ -41,7 +41,8 @@ _DUES_STATUSES = frozenset(
         "a payer",
         "a regler",
         "a renouveler",
-        "cheques remis",
+        "cheques differes",
+        "cheques remis",  # in the exports of 1.2.0
         "cotisation non demandee",
         "en retard",
         "exempte",
