@@ -60,6 +60,7 @@ HARMLESS = (
 )
 """Parts of the names of the forms, fields and buttons that change nothing in the association."""
 OTHER_DEMONSTRATION = "Essayer avec un club"  # opens another file, which the restriction does not cover
+OPEN_DESPITE_WARNINGS = "Ouvrir quand même"  # shows the financial report, and changes nothing
 FORBIDDEN_SCREENS = ("meeting notes", "desk")  # opening them starts a change
 
 
@@ -121,8 +122,9 @@ class Walk:
             if notice.text == reason:
                 self._outcomes.append("is refused")
 
-        def decline(*_arguments: object, **_options: object) -> bool:
-            self._outcomes.append("asks to confirm")
+        def decline(*_arguments: object, verb: str = "", **_options: object) -> bool:
+            if verb != OPEN_DESPITE_WARNINGS:
+                self._outcomes.append("asks to confirm")
             return False
 
         monkeypatch.setattr(store, "check_permission", check_and_note)
