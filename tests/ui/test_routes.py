@@ -92,6 +92,7 @@ def _build_route(kind: type[Route], demo_window: MainWindow) -> Route:
 @pytest.mark.leaves_home
 def test_route_opens_its_page_or_dialog(demo_window: MainWindow, user: SimulatedUser, kind: type[Route]) -> None:
     route = _build_route(kind, demo_window)
+    demo_window.context.ask_open = lambda *_arguments, **_options: None  # the user chooses no file
     demo_window.go_to(route)
     user.wait()
 
