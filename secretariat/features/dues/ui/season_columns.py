@@ -112,7 +112,7 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
             sort=attrgetter("sort_key"),
             kind="strong",
             width=184,
-            min_width=150,
+            min_width=130 if has_calls else 150,
             stretch=1,
         ),
         *call_columns,
