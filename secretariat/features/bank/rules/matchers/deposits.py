@@ -246,7 +246,8 @@ def _has_several_combinations(total: Decimal, amounts: Sequence[Decimal]) -> boo
     # Bit n of ``once`` is set if a subset adds up to n cents, and of ``twice`` if several do.
     target = 1 << to_cents(total)
     mask = 2 * target - 1
-    once, twice = 1, 0
+    once = 1
+    twice = 0
     for cents in (to_cents(amount) for amount in amounts if amount <= total):
         twice = (twice | twice << cents | once & once << cents) & mask
         once = (once | once << cents) & mask
