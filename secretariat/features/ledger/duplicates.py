@@ -128,12 +128,12 @@ def find_duplicates(
     duplicates: list[Duplicate | None] = []
     for movement in movements:
         candidate_ids = {id_ for key in movement.iter_keys() for id_ in ids_by_key.get(key, ()) if id_ in recorded}
-        found = [(reason, id_) for id_ in candidate_ids if (reason := find_duplicate_reason(movement, recorded[id_]))]
-        if not found:
+        matches = [(reason, id_) for id_ in candidate_ids if (reason := find_duplicate_reason(movement, recorded[id_]))]
+        if not matches:
             duplicates.append(None)
             continue
 
-        reason, transaction_id = min(found)
+        reason, transaction_id = min(matches)
         del recorded[transaction_id]
         duplicates.append(Duplicate(session.get_one(Transaction, transaction_id), reason))
     return duplicates

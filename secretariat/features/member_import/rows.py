@@ -311,7 +311,7 @@ class ImportReport:
     """Translated sentence, if the total row of the list differs from the amount asked, or sheets were added up."""
     left_out: tuple[LeftOutAmount, ...] = ()
     currency: str = "EUR"
-    """That of ``left_out``."""
+    """Currency code of the amounts in ``left_out``."""
     debts: tuple[ListedDebt, ...] = ()
     """The dues among which the user says who still owes, whatever she has answered."""
 

@@ -19,7 +19,7 @@ DEPOSIT_WINDOW = timedelta(days=180)
 """Longest usual delay before a cheque is banked. A club that makes no slips gets the next season's cheque later."""
 
 DEBT_MARGIN = timedelta(days=120)
-"""How long before or after its period a due or a grant is usually paid."""
+"""Longest usual delay between the period of a due or a grant and its payment, before or after."""
 
 _CHEQUE_METHODS = (PaymentMethod.CHEQUE, PaymentMethod.UNKNOWN)
 _SEPARATELY_PAID_KINDS = (ReceivableKind.TICKET, ReceivableKind.GRANT)
@@ -30,10 +30,10 @@ class DuplicateReason(enum.IntEnum):
 
     SAME_CHEQUE = enum.auto()
     WAITING_CHEQUE = enum.auto()
-    """It may be the deposit of the payer's cheque that is held or waits for its slip."""
+    """The new money may be the deposit of the payer's cheque that is held or waits for its slip."""
     SIMILAR = enum.auto()
     INCOME_FOR_DUES = enum.auto()
-    """It pays a due whose money seems to have been entered as a plain income."""
+    """The new payment is for a due whose money seems to have been entered as a plain income."""
 
 
 class PaidDebt(NamedTuple):
