@@ -96,3 +96,13 @@ def test_a_childs_letter_goes_to_her_address_when_her_guardian_has_none(app: App
     (addressee,) = app.dues_letters.prepare_renewals(2027).addressees
 
     assert "5 RUE DES LILAS" in addressee.address_lines
+
+
+def test_letters_about_a_shared_due_say_that_they_concern_both_children(app: Application) -> None:
+    LicenceClub(app, is_per_household=True).add_sisters()
+    app.store.clock.instant += timedelta(days=31)
+
+    for letters in (app.dues_letters.prepare_reminders(), app.dues_letters.prepare_renewals(2027)):
+        paper = io.BytesIO()
+        letters.write_pages(paper, letters.addressees, ())
+        assert "Ce message concerne Lou et Mia Marin." in flat(texts(paper.getvalue())[0])

@@ -171,3 +171,40 @@ def test_a_member_added_after_the_call_has_a_task_to_send_her_call_until_it_is_s
         record_sent_letter(app, karim, late_on, kind="dues_call", about_table="campaign", about_id=campaign_id)
         assert app.dues.member_dues(karim)[0].last_sent_on == late_on
         assert not list(iter_newcomer_call_todos(app))
+
+
+def test_versions_are_named_by_what_they_add_to_the_usual_letter(app: Application, ids: dict[str, int]) -> None:
+    app.dues.mark_paid([ids["Anne"], ids["Michel"]], PaymentMethod.CASH, app.today)
+    letters = app.dues_letters.prepare_renewals(2027)
+
+    names = {row.party_id: letters.format_variant_name(row) for row in letters.addressees}
+    assert names[ids["Michel"]] == "Lettre habituelle"
+    assert names[ids["Anne"]].endswith("l’adhérent a une réduction")
+
+
+def test_a_rate_named_like_the_membership_is_not_repeated(app: Application, tmp_path: Path) -> None:
+    create_club(app, (replace(CHOIR_RATES[0], name="Adhésion"),))
+    app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    anne = add_person(app, "Anne Petit", activity_ids=(app.dues.activities()[0].activity_id,))
+
+    assert "Anne Petit Adhésion 40,00 €" in read_letter(app.dues_letters.prepare_renewals(2027), anne, tmp_path)
+
+
+def test_the_enclosed_card_is_for_the_season_that_was_paid(app: Application, ids: dict[str, int]) -> None:
+    anne = ids["Anne"]
+    app.dues.mark_paid([anne], PaymentMethod.CASH, app.today)
+    app.dues.enrol([anne], 2027)
+    app.dues.mark_paid([anne], PaymentMethod.CHEQUE, app.today, year=2027)
+    first_id, second_id = sorted(payment.id for payment in app.dues.payments())
+
+    for letters, season in (
+        (app.dues_letters.prepare_receipts([first_id]), "2026-2027"),
+        (app.dues_letters.prepare_receipts([second_id]), "2027-2028"),
+        (app.dues_letters.prepare_certificates(2026, [anne]), "2026-2027"),
+        (app.dues_letters.prepare_certificates(2027, [anne]), "2027-2028"),
+        (app.member_letters.build_letters([anne], "letter"), "2027-2028"),
+        (app.member_letters.build_letters([ids["Michel"]], "letter"), "2026-2027"),
+    ):
+        (card,) = letters.build_attachments(letters.addressees[0], ["card"])
+        assert season in card.name
+        assert season in texts(card.content)[0]

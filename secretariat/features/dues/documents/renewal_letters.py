@@ -25,6 +25,7 @@ from secretariat.features.dues.text.letter_template_types import (
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.text.template_conditions import describe_condition_results, evaluate_condition
 from secretariat.features.mail.text.template_types import Placeholder
 from secretariat.pdf.letter_content import LetterPart
 
@@ -48,6 +49,14 @@ class RenewalLetters(LetterCorrespondence):
         if len({self.renewals[addressee.party_id].starts_on for addressee in group}) > 1:
             return list(group)
         return super().join_addressees(group)
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        """Name a version by what it adds to the usual letter, not by all that it leaves out."""
+        if not self._varying_conditions:
+            return ""
+        values = self.build_merge_values(addressee)
+        met = [(condition, True) for condition in self._varying_conditions if evaluate_condition(condition, values)]
+        return describe_condition_results(met) or _("Usual letter")
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the table of the lines if there are several, or the payment instructions."""

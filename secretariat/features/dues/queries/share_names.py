@@ -6,8 +6,9 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_list
+from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.due_shares import load_due_shares
@@ -87,5 +88,7 @@ class _ShareNamer:
         if share.activity_id is not None:
             return self._activities[share.activity_id]
         if share.kind is ShareKind.RATE:
+            if normalize(rate_name).startswith(normalize(pgettext("of a person", "Membership"))):
+                return rate_name
             return _("Membership ({rate})", rate=rate_name)
         return _(_LABELS[share.kind])

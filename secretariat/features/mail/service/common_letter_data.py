@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from sqlalchemy import select
@@ -39,7 +40,7 @@ class LetterServiceBase(BaseService):
         readers: Iterable[MemberAddressee],
         *,
         attach_letter: bool = True,
-        with_card: bool = False,
+        card_days: Mapping[int, date] | None = None,
         with_bank: bool = False,
         annexes: Iterable[Enclosure] = (),
     ) -> dict[str, Any]:
@@ -47,14 +48,15 @@ class LetterServiceBase(BaseService):
 
         Args:
             attach_letter: Attach the letter's PDF to the e-mail by default.
-            with_card: Offer the membership card as an enclosure.
+            card_days: Offer the membership card as an enclosure; by party id, a day of the season that it is for.
             with_bank: Offer the bank details as an enclosure.
             annexes: Other enclosures to offer.
         """
         stationery = queries.load_stationery(unit.session, self._today(unit), self._store.person)
         optional_enclosures = list(annexes)
-        if with_card:
-            optional_enclosures.append(build_card_enclosure(self._store, stationery.association, stationery.on))
+        if card_days is not None:
+            card = build_card_enclosure(self._store, stationery.association, stationery.on, card_days)
+            optional_enclosures.append(card)
         if with_bank:
             optional_enclosures.extend(build_bank_details_enclosure(stationery))
 

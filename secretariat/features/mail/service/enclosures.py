@@ -25,27 +25,32 @@ from secretariat.pdf.bulk_letter_writer import build_letter_pdfs
 from secretariat.pdf.letter_content import Letter, PaymentInstructions
 
 
-def build_card_enclosure(store: Store, association: AssociationDetail, on: date) -> Enclosure:
-    """Build the enclosure with each active member's card for the year of a date; off by default."""
-    label = _("Membership card {year}", year=format_card_year(association, on))
+def build_card_enclosure(store: Store, association: AssociationDetail, on: date, days: Mapping[int, date]) -> Enclosure:
+    """Build the enclosure with each active member's card; off by default.
+
+    A card is for the season of the member's date in ``days``, which is by party id, or else for that of ``on``.
+    """
+    years = {format_card_year(association, day) for day in set(days.values()) or {on}}
+    label = _("Membership card {year}", year=" / ".join(sorted(years)))
 
     @cache
-    def load_cards() -> tuple[CardsDraft, dict[int, CardRow]]:
+    def load_cards(day: date) -> tuple[CardsDraft, dict[int, CardRow]]:
         with store.read() as unit:
-            draft = load_cards_draft(unit.session, on, load_current_member_ids(unit.session, on))
+            draft = load_cards_draft(unit.session, day, load_current_member_ids(unit.session, day))
         return draft, {row.party_id: row for row in draft.cards}
 
     def make(party_id: int) -> tuple[MailAttachment, ...]:
         from secretariat.features.members.cards_service import build_card_issuer, build_membership_card
         from secretariat.features.members.membership_card_pdf import write_card
 
-        draft, rows = load_cards()
+        draft, rows = load_cards(days.get(party_id, on))
         if party_id not in rows:
             return ()
 
         page = io.BytesIO()
         write_card(page, build_card_issuer(draft), build_membership_card(draft, rows[party_id]))
-        name = safe_file_name(f"{label} - {rows[party_id].name}")
+        title = _("Membership card {year}", year=draft.year_label)
+        name = safe_file_name(f"{title} - {rows[party_id].name}")
         return (MailAttachment(name=f"{name}.pdf", content=page.getvalue()),)
 
     return Enclosure(key="card", label=label, is_selected=False, make=make)

@@ -132,7 +132,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
 
         if draft.meeting.kind not in ASSEMBLIES:
             return letters
-        card = build_card_enclosure(self._store, draft.association, draft.meeting.held_on)
+        card = build_card_enclosure(self._store, draft.association, draft.meeting.held_on, {})
         return replace(letters, enclosures=(*letters.enclosures, card))
 
     def _build_cancellation_letters(self, unit: ReadUnit, meeting: Meeting) -> CancellationLetters:

@@ -4,14 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from typing import NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
-from secretariat.features.association.queries import load_association_detail, load_code_reader, load_logo
+from secretariat.features.association.queries import (
+    has_rolling_seasons,
+    load_association_detail,
+    load_code_reader,
+    load_logo,
+)
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MembershipPeriod, compute_membership_period
 from secretariat.features.members.models import College, ContactRole, Membership, Party
@@ -98,6 +103,19 @@ def load_default_card_ids(session: Session, day: date) -> set[int]:
     """Load the party ids of the current members enrolled for the season of a date, or of all if none is."""
     members = _load_current_members(session, day)
     return {party_id for party_id, member in members.items() if member.is_enrolled} or set(members)
+
+
+def load_latest_card_days(session: Session, today: date, party_ids: Collection[int]) -> dict[int, date]:
+    """Return by party id the first day of the next season for those who are enrolled for it, and else today."""
+    days = dict.fromkeys(party_ids, today)
+    if has_rolling_seasons(session):
+        return days
+
+    association = load_association_detail(session)
+    running = compute_membership_period(association.year_kind, association.year_start_month, today)
+    next_on = running.ends_on + timedelta(days=1)
+    members = load_members_on(session, next_on, party_ids, with_coming=True)
+    return days | {party_id: next_on for party_id, member in members.items() if member.is_enrolled}
 
 
 def _load_current_members(session: Session, day: date) -> dict[int, SeasonMember]:

@@ -43,6 +43,7 @@ from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.contacts import find_contact_ids_by_name
 from secretariat.features.members.queries.custom_fields import load_custom_fields, load_extra_values
 from secretariat.features.members.queries.member_emails import LETTER_RECIPIENT_ROLES
+from secretariat.features.members.queries.membership_cards import load_latest_card_days
 from secretariat.features.members.queries.required_papers import load_missing_papers
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.extra_fields import format_extra_value
@@ -266,8 +267,9 @@ class MemberLettersService(LetterServiceBase):
                 guest_keys = frozenset(key for key, recipient in extra.items() if recipient.member_id is None)
                 template_fields = {"strangers": guest_keys}
                 recipients |= _load_extra_recipients(session, on, extra, with_guests=template != CERTIFICATE)
+            card_days = load_latest_card_days(session, on, recipients)
             common_fields = self._load_letter_fields(
-                unit, template, recipients.values(), attach_letter=template == CERTIFICATE, with_card=True
+                unit, template, recipients.values(), attach_letter=template == CERTIFICATE, card_days=card_days
             )
 
             missing_papers = load_missing_papers(session, on) if template == MISSING_PAPERS else {}
