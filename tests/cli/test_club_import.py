@@ -63,7 +63,6 @@ def test_import_of_another_amount_keeps_a_paid_due_but_applies_to_the_next_seaso
     assert "--activity" in run(*command).err
     first = run(*command, "--activity", "Piano=150")
     assert first.code == 0
-    assert "cette saison seulement" in first.out
     next_year = re.findall(r"concerne la saison \d+-(\d+)", first.out)[0]
 
     # The due is paid, so another amount changes only the next season.
@@ -132,3 +131,21 @@ def test_paheko_lists_are_imported_with_their_debts_and_member_numbers(run: Run,
     assert debts.count("En retard") == 14
     assert "980,00" in debts
     assert re.search(r"38\s+Arnaud", run(*database, "members", "list").out)
+
+
+def test_opening_a_season_names_the_imported_discounts_and_keeps_those_that_are_not_ended(
+    run: Run, tmp_path: Path
+) -> None:
+    source = tmp_path / "liste.csv"
+    database, command = _prepare_choir_import(run, source)
+    source.write_text("Nom;Prénom;Tarif;Montant dû\nRoux;Léa;Adulte;50\nBlanc;Bruno;Adulte;30\n", encoding="utf-8")
+    run(*command)
+
+    opening = (*database, "dues", "rates", "Adulte=70", "--year", "2027", "--end-discount", "0002")
+    opened = run(*opening)
+    assert "La réduction de Léa Roux est reconduite" in opened.err
+    assert "La réduction de Bruno Blanc prend fin" in opened.err
+    assert "déjà ouverte" in run(*opening).err
+
+    enrolled = run(*database, "dues", "enrol", "--year", "2027", "0001", "0002")
+    assert sorted(re.findall(r"(\d+),00", enrolled.out)) == ["60", "70"]

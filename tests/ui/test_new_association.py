@@ -125,10 +125,7 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
     (wizard,) = window.findChildren(import_wizard.MemberImportWizard)
     review = wizard.review_step
     click(review.proposals.accept_all)
-    review.season.discounts.answer.set_value(True)
-    clicks += ["open the answers", "every season"]
     settle(window)
-    assert review.season.discounts.text.text().startswith("10 montants")
     assert "785,70" in review.totals.text()
 
     click(wizard.next)
@@ -141,8 +138,8 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
     assert sum(due.amount for due in dues) == Decimal("3785.70")
     assert sum(due.received for due in dues) == Decimal("2706.30")
     assert (len(debts), sum(debts)) == (13, Decimal("1079.40"))
-    assert discounts == {Discount(percent=10): 6, Discount(percent=50): 2, Discount(percent=100): 2}
-    assert len(clicks) == 9
+    assert discounts == {Discount(percent=size, year=2026): count for size, count in ((10, 6), (50, 2), (100, 2))}
+    assert len(clicks) == 7
 
 
 def test_first_month_follows_the_kind_of_members_until_the_user_chooses_one(window: MainWindow) -> None:

@@ -80,6 +80,7 @@ class StartSeason:
     """Set all the rates of the season that starts in ``year``, before or after it began; None leaves a part as is.
 
     ``shown`` is the season from which the user started, so that a colleague's later change is not overwritten.
+    ``kept_discounts`` says by party id whether a member's discount becomes lasting, or ends with the season before.
     """
 
     year: int
@@ -87,6 +88,7 @@ class StartSeason:
     activities: tuple[PricedActivity, ...] | None = None
     late_joining: LateJoining | None = None
     shown: SeasonDraft | None = None
+    kept_discounts: Mapping[int, bool] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

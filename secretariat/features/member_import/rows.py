@@ -110,14 +110,12 @@ class ListedSeasonSummary:
 
     Attributes:
         choices: The labels of the seasons that the list may be for, by starting year; empty if there is no doubt.
-        lowered_count: How many amounts are below the price, and so become discounts.
         protected_changes: One sentence for each called, invoiced or paid due that differs from the list.
     """
 
     label: str = ""
     choices: Dictionary[int, str] = field(default_factory=dict)
     amount_column: int | None = None
-    lowered_count: int = 0
     protected_changes: tuple[str, ...] = ()
     deposit_questions: tuple[DepositQuestion, ...] = ()
 
@@ -170,8 +168,6 @@ class ImportAnswers:
     activities: Dictionary[str, RateAnswer] = field(default_factory=dict)
     year: int | None = None
     """Starting year of the season that the user named, for which all are enrolled; None means the running one."""
-    has_lasting_discounts: bool = False
-    """Whether an amount below the price becomes a discount for every season, rather than for this one."""
     changes_protected_dues: bool = False
     """Whether dues that were called, invoiced or paid follow the list too."""
     full_prices: Dictionary[str, bool] = field(default_factory=dict)

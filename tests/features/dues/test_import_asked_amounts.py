@@ -8,6 +8,7 @@ import pytest
 from secretariat.application.facade import Application
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer, RateQuestion
+from secretariat.features.members.queries.dues_options import load_discounts
 from tests.helpers.club import create_club
 from tests.helpers.club_lists import GYM, write_workbook
 
@@ -42,6 +43,11 @@ def import_sheet(app: Application, path: Path, roles: dict[str, str] | None = No
     return app.imports.import_file(path, roles, answers=answers)
 
 
+def count_discounts(app: Application) -> int:
+    with app.store.read() as unit:
+        return len(load_discounts(unit.session))
+
+
 def get_asked(report: ImportReport) -> Decimal:
     assert report.totals is not None
     return report.totals.asked
@@ -57,7 +63,7 @@ def test_the_total_column_is_found_by_its_sum_whatever_the_headers(app: Applicat
     assert report.totals is not None
     assert report.totals.asked == 10185
     assert report.totals.received == 7288
-    assert report.season.lowered_count == 0
+    assert count_discounts(app) == 0
 
 
 def test_plus_sign_stays_in_a_name_whose_parts_never_come_alone(app: Application) -> None:
@@ -89,7 +95,7 @@ def test_section_titles_that_explain_the_prices_become_rates(app: Application) -
     report = import_sheet(app, JUDO)
     assert [question.proposed_amount for question in report.rate_questions] == [169, 169, 185, 185, 149]
     assert get_asked(report) == 7319
-    assert report.season.lowered_count == 1
+    assert count_discounts(app) == 1
     assert not report.total_warning
 
     # A second import changes nothing.
@@ -123,7 +129,7 @@ def test_no_price_is_proposed_for_an_activity_whose_price_varies_with_the_rate(a
 def test_fee_written_once_per_family_is_proposed_per_household(app: Application) -> None:
     report = import_sheet(app, GYM)
     assert get_asked(report) == Decimal("15372.5")
-    assert report.season.lowered_count == 1
+    assert count_discounts(app) == 1
     assert "Licence" not in [candidate.header for candidate in report.activity_candidates]
 
 

@@ -10,7 +10,7 @@ import pytest
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.roles import Role
-from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.commands import RecordPayment, StartSeason
 from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.open_charges import load_called_dues
@@ -93,7 +93,6 @@ def test_amounts_explained_by_activities_discounts_and_households_need_no_adjust
     report = club.import_list(SCHOOL_LIST, activities=ACTIVITIES)
     assert club.dues() == [(240, 0), (171, 0), (0, 0), (130, 0)]
     assert club.discounts() == [Discount(percent=10), Discount(percent=100)]
-    assert report.season.lowered_count == 0
     assert report.new_fields == ()
     assert report.warnings == 0
     assert report.totals is not None
@@ -109,19 +108,25 @@ def test_import_with_new_activities_and_amounts_is_one_undo_step(club: Club) -> 
 
 
 @pytest.mark.parametrize(
-    ("is_lasting", "year", "renewed"),
-    [(False, 2026, [60, 60, 60]), (True, None, [54, 50, 60])],
-    ids=["discounts for one season", "lasting discounts"],
+    ("is_kept", "renewed"), [(False, [60, 60, 60]), (True, [54, 50, 60])], ids=["discounts ended", "discounts kept"]
 )
 def test_lower_amount_becomes_a_discount_and_higher_one_applies_for_one_season(
-    club: Club, is_lasting: bool, year: int | None, renewed: list[int]
+    club: Club, is_kept: bool, renewed: list[int]
 ) -> None:
     text = "Nom;Prénom;Tarif;Cotis.;Payé\nRoux;Léa;Adulte;54;54\nBlanc;Bruno;Adulte;50;\nFaure;Farid;Adulte;75;20\n"
-    report = club.import_list(text, has_lasting_discounts=is_lasting)
-    assert report.season.lowered_count == 2
+    report = club.import_list(text)
     assert report.warnings == 0
     assert club.dues() == [(54, 54), (50, 0), (75, 20)]
-    assert club.discounts() == [Discount(percent=10, year=year), Discount(amount=Decimal(10), year=year)]
+    assert club.discounts() == [Discount(percent=10, year=2026), Discount(amount=Decimal(10), year=2026)]
+
+    club.go_to(2027, 6)
+    season = club.app.dues.season_draft()
+    assert [entry.name for entry in season.discounts if entry.is_proposed] == ["Bruno Blanc", "Léa Roux"]
+    kept = {entry.party_id: is_kept for entry in season.discounts}
+    club.app.dues.start_season(StartSeason(year=2027, rates=season.rates, kept_discounts=kept))
+    assert {discount.year for discount in club.discounts()} == {None if is_kept else 2026}
+    assert club.dues() == [(54, 54), (50, 0), (75, 20)]
+    assert not club.app.dues.season_draft().discounts
 
     club.go_to(2027, 9)
     assert club.import_list(text).unchanged == 3

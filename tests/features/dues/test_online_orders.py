@@ -117,7 +117,7 @@ def test_gift_on_a_line_of_its_own_is_no_member(club: Club) -> None:
 
 
 def test_promotion_code_is_a_discount_for_one_season(club: Club) -> None:
-    club.import_members(build_adult_order(1, "Eva Cazenave", promo=120), has_lasting_discounts=True)
+    club.import_members(build_adult_order(1, "Eva Cazenave", promo=120))
     assert club.dues() == {"Eva": (0, 0)}
     with club.app.store.read() as unit:
         assert [discount.year for discount in load_discounts(unit.session).values()] == [2026]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from argparse import ArgumentParser, Namespace
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -27,6 +28,8 @@ from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
+from secretariat.features.members.cli import find_member_id
+from secretariat.features.members.text import format_discount
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
@@ -53,6 +56,13 @@ def add_commands(commands: Subparsers) -> None:
     rates_parser = add_command(dues, "rates", set_rates, _("show the rates, or add and change some"), has_json=True)
     rates_parser.add_argument("rates", nargs="*", metavar=_("NAME=AMOUNT[/household]"))
     add_never_reduced_options(rates_parser)
+    rates_parser.add_argument(
+        "--end-discount",
+        action="append",
+        default=[],
+        metavar=_("MEMBER"),
+        help=_("when a season opens, do not keep this member’s discount"),
+    )
     rates_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
     add_enrolment_commands(dues)
@@ -205,8 +215,8 @@ def set_rates(context: CommandContext, arguments: Namespace) -> None:
     for key, is_marked in marks.items():
         rates[key] = replace(rates[key], is_never_reduced=is_marked)
 
-    if arguments.rates or marks:
-        app.dues.start_season(StartSeason(year=period.year, rates=tuple(rates.values())))
+    if arguments.rates or marks or arguments.end_discount:
+        _start_season(app, StartSeason(year=period.year, rates=tuple(rates.values())), arguments.end_discount)
 
     saved_rates = app.dues.rates(period.starts_on)
     if arguments.json:
@@ -220,6 +230,27 @@ def set_rates(context: CommandContext, arguments: Namespace) -> None:
             price = _("{amount} for the household", amount=price)
         rows.append((format_price_name(rate.name, rate.is_never_reduced), price))
     echo_table((_("Rates {year}", year=period.label), _("Amount")), rows)
+
+
+def _start_season(app: Application, command: StartSeason, ended_members: Sequence[str]) -> None:
+    """Save a season's prices and, if that opens it, say whose discounts it keeps.
+
+    Raises ``UserError`` if one of ``ended_members``, as the user typed them, has no discount to keep.
+    """
+    season = app.dues.season_draft(command.year)
+    kept = {entry.party_id: entry.is_proposed for entry in season.discounts}
+    for text in ended_members:
+        party_id = find_member_id(app, text)
+        if party_id not in kept:
+            raise UserError(N_("“{text}” has no discount to keep, or the season is already open."), text=text)
+        kept[party_id] = False
+
+    app.dues.start_season(replace(command, kept_discounts=kept))
+    for entry in season.discounts:
+        message = N_("The discount of {name} ends: {discount}.")
+        if kept[entry.party_id]:
+            message = N_("The discount of {name} is kept: {discount}.")
+        echo_error(_(message, name=entry.name, discount=format_discount(entry.discount, season.currency)))
 
 
 def call_dues(context: CommandContext, arguments: Namespace) -> None:

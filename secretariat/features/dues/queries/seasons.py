@@ -12,8 +12,10 @@ from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.queries.rates import find_year_scale, get_late_joining, load_activities, load_rates
 from secretariat.features.dues.queries.season_periods import load_period, load_priced_season
-from secretariat.features.dues.rows.campaigns import SeasonDraft
-from secretariat.features.members.models import MemberDiscount, Membership
+from secretariat.features.dues.rows.campaigns import RenewableDiscount, SeasonDraft
+from secretariat.features.member_import.imported_value_hashes import load_imported_hashes
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.queries.members import count_active_members
 from secretariat.features.members.rules.members import State
 
@@ -38,8 +40,7 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
     is_over = period.ends_on < today
     priced = load_priced_season(session, period) if is_over else period
     scale = find_year_scale(session, priced)
-    active_ids = select(Membership.party_id).where(Membership.state == State.ACTIVE)
-    discount_years = session.scalars(select(MemberDiscount.year).where(MemberDiscount.party_id.in_(active_ids))).all()
+    is_new = not is_over and scale is not None and scale.effective_on < period.starts_on
     return SeasonDraft(
         period=period,
         previous=load_period(session, period.starts_on - _DAY),
@@ -50,8 +51,29 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
         currency=load_currency(session).code,
         late_joining=get_late_joining(scale),
         activities=load_activities(session, priced.year),
-        lasting_discount_count=discount_years.count(None),
-        ending_discount_count=discount_years.count(period.year - 1),
+        discounts=_load_renewable_discounts(session, period.year - 1) if is_new else (),
+    )
+
+
+def _load_renewable_discounts(session: Session, year: int) -> tuple[RenewableDiscount, ...]:
+    """Load the discounts that the records of active members hold for the season that starts in ``year``."""
+    discounts = {id_: discount for id_, discount in load_discounts(session).items() if discount.applies_to(year)}
+    if not discounts:
+        return ()
+
+    # A list does not say how long its discounts last.
+    imported_ids = load_imported_hashes(session).keys()
+    active_ids = select(Membership.party_id).where(Membership.state == State.ACTIVE)
+    members = select(Party.id, Party.name).where(Party.id.in_(active_ids)).order_by(Party.sort_key, Party.id)
+    return tuple(
+        RenewableDiscount(
+            party_id=party_id,
+            name=name,
+            discount=discounts[party_id],
+            is_proposed=discounts[party_id].year is None or party_id in imported_ids,
+        )
+        for party_id, name in session.execute(members)
+        if party_id in discounts
     )
 
 

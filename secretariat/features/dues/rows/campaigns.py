@@ -16,6 +16,7 @@ from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata
 from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.rules.discounts import Discount
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -134,6 +135,16 @@ class CampaignDraft:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class RenewableDiscount:
+    """Hold a member's discount that a new season may keep. It ``is_proposed`` unless it was typed for one season."""
+
+    party_id: int
+    name: str
+    discount: Discount
+    is_proposed: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class SeasonDraft:
     """Hold the season to prepare, with the rates that apply to it so far and the number of members who stay."""
 
@@ -146,5 +157,4 @@ class SeasonDraft:
     currency: str
     late_joining: LateJoining
     activities: tuple[PricedActivity, ...]
-    lasting_discount_count: int
-    ending_discount_count: int  # those granted for the previous season only
+    discounts: tuple[RenewableDiscount, ...]  # empty once the season has its own prices

@@ -40,7 +40,6 @@ class ListedDue:
         has_known_edit: It does so for somebody who is already in the file.
         total: What it will amount to; None, with a ``problem``, if it has no price.
         listed_price: The price that the list imposes by its amounts.
-        is_lowered: That price is below the one that rates and discounts give.
         is_listed_in_full: The list gives the amount before the line's own discount.
     """
 
@@ -51,7 +50,6 @@ class ListedDue:
     total: Decimal | None = None
     problem: str = ""
     listed_price: Decimal | None = None
-    is_lowered: bool = False
     is_listed_in_full: bool = False
 
     @property
@@ -286,7 +284,5 @@ class ListedSeason:
         price = self._build_price_function(due)
         added_by_hand = sum((state.total + state.settled - state.tax - state.price for state in due.states), ZERO)
         due.listed_price = max(amount - added_by_hand, ZERO)
-        was_dearer = due.listed_price < price(due.members)
         due.members = fit_to_amount(due.members, due.listed_price, price, self.prices.currency)
-        due.is_lowered = was_dearer and due.members[0].discount is not None
         self._update_total(due)

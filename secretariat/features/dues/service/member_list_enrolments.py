@@ -166,10 +166,6 @@ class ListedEnrolments:
     def accepted_refs(self) -> set[int]:
         return {ref for due in self._accepted for ref in due.refs} - self.kept_refs
 
-    @property
-    def lowered_count(self) -> int:
-        return sum(due.is_lowered for due in self._accepted)
-
     def describe(self) -> dict[int, Difference]:
         """Return by position of a line the due that it creates or changes."""
         differences = {}
@@ -264,8 +260,5 @@ class ListedEnrolments:
                 party_id = resolve_ref(ref, new_ids)
                 discount = given.get(party_id)
                 former = stored.get(party_id)
-                has_listed_discount = ref in self._season.lines and self._season.lines[ref].has_discount
-                if discount and due.is_lowered and self._answers.has_lasting_discounts and not has_listed_discount:
-                    set_discount(unit, party_id, discount)
-                elif former is None or (former.year is not None and former.year <= year):
+                if former is None or (former.year is not None and former.year <= year):
                     set_discount(unit, party_id, replace(discount, year=year) if discount else None)

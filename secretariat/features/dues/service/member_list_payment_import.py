@@ -757,11 +757,7 @@ class DuesPaymentImporter:
 
         if self._enrolments is None:
             return summary
-        return replace(
-            summary,
-            lowered_count=self._enrolments.lowered_count,
-            protected_changes=tuple(self._enrolments.protected_changes),
-        )
+        return replace(summary, protected_changes=tuple(self._enrolments.protected_changes))
 
     def prepare(self, unit: WriteUnit) -> str:
         """Price a past season; return a note if that was needed.

@@ -50,7 +50,7 @@ class OrderListImporter(DuesPaymentImporter):
 
     def __init__(self, session: Session, source: ListedDuesSource, columns: OrderColumns) -> None:
         self._late_seasons = _list_late_seasons(session, source, columns)
-        answers = replace(source.answers, has_lasting_discounts=False)  # a promotion code holds for one season
+        answers = source.answers
         if answers.year is None and self._is_likeliest_season_over(source.today):
             answers = replace(answers, year=self._late_seasons[0].year)
         super().__init__(session, replace(source, answers=answers))
@@ -402,7 +402,7 @@ class OrderListImporter(DuesPaymentImporter):
         return replace(super().summarize(), count=len(references), has_order_changes=self.has_order_changes)
 
     def summarize_season(self) -> ListedSeasonSummary:
-        summary = replace(super().summarize_season(), lowered_count=0)
+        summary = super().summarize_season()
         if len(self._late_seasons) > 1 or self._is_likeliest_season_over(self.context.today):
             choices = dict(sorted((season.year, season.label) for season in self._late_seasons))
             summary = replace(summary, choices=choices if len(choices) > 1 else {})

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -33,6 +33,7 @@ from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata
 from secretariat.features.dues.service.activities import write_activities
+from secretariat.features.dues.service.change_approval import keep_protected
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rate_saving import (
     add_rate_line,
@@ -40,7 +41,10 @@ from secretariat.features.dues.service.rate_saving import (
     find_or_copy_year_scale,
     write_rates,
 )
+from secretariat.features.dues.service.record_following import follow_record_changes
 from secretariat.features.members.models import Category
+from secretariat.features.members.mutations.dues_options import set_discount
+from secretariat.features.members.queries.dues_options import load_discounts
 
 
 class RateActions(BaseService):
@@ -142,6 +146,8 @@ class RateActions(BaseService):
                 write_activities(unit, command.activities, period.year, unchanged_from)
             if command.late_joining is not None:
                 _write_late_joining(find_or_copy_year_scale(unit, period), command.late_joining)
+            if command.kept_discounts:
+                _renew_discounts(unit, period.year, command.kept_discounts)
 
     def unrenewed_ids(self, on: date | None = None) -> frozenset[int]:
         """Load the party ids of the current members who are not enrolled for the season of a date."""
@@ -156,6 +162,14 @@ def add_past_season(unit: WriteUnit, year: int, rates: Sequence[Rate]) -> None:
     """
     with following_prices(unit, year):
         _write_season_rates(unit, load_season_to_price(unit, year), rates)
+
+
+def _renew_discounts(unit: WriteUnit, year: int, kept: Mapping[int, bool]) -> None:
+    """Make lasting the discounts that are kept for the season that starts in ``year``, and end the others before it."""
+    for party_id, discount in load_discounts(unit.session).items():
+        if party_id in kept and discount.applies_to(year - 1):
+            set_discount(unit, party_id, replace(discount, year=None if kept[party_id] else year - 1))
+    follow_record_changes(unit, year=year, approve=keep_protected)
 
 
 def _write_season_rates(unit: WriteUnit, period: MembershipPeriod, rates: Sequence[Rate]) -> MembershipPeriod | None:

@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date
+from secretariat.core.locale_formatting import format_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import CampaignYearRoute
-from secretariat.features.dues.rows.campaigns import SeasonDraft
+from secretariat.features.dues.rows.campaigns import RenewableDiscount, SeasonDraft
 from secretariat.features.dues.ui.season_prices_form import SeasonPricesForm, confirm_discard
+from secretariat.features.members.text import format_discount
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
+    column,
     fill_layout,
     label,
 )
@@ -68,7 +72,12 @@ class NewSeasonDialog(ModalDialog):
         self.prices.finished.connect(self.submit)
 
         rates = Panel("surface", margins=(0, 0, 8, 0))
-        rates.add(label(_("Keep or change the rates"), "strong"), self.prices, None)
+        rates.add(label(_("Keep or change the rates"), "strong"), self.prices)
+        self.discount_boxes = {entry.party_id: _build_discount_box(entry, season) for entry in season.discounts}
+        if self.discount_boxes:
+            heading = label(_("Discounts to keep in {year} and afterwards", year=period.label), "strong")
+            rates.add(heading, column(*self.discount_boxes.values(), spacing=0))
+        rates.add(None)
         note = ResultStrip("info", *_describe_opening(season))
         fill_layout(self.body, (ScrollColumn(rates), 1), self.prices.strip, note)
         self.save_button = self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
@@ -77,7 +86,8 @@ class NewSeasonDialog(ModalDialog):
         """Save the season's prices and close, or show why they were refused."""
         if self.prices.validate():
             dues = self._context.opened.dues
-            command = self.prices.build_command()
+            kept = {party_id: box.isChecked() for party_id, box in self.discount_boxes.items()}
+            command = replace(self.prices.build_command(), kept_discounts=kept)
             act(
                 self._context,
                 lambda _progress: dues.start_season(command),
@@ -92,6 +102,13 @@ class NewSeasonDialog(ModalDialog):
             super().reject()
 
 
+def _build_discount_box(entry: RenewableDiscount, season: SeasonDraft) -> QCheckBox:
+    text = join_details(entry.name, format_discount(entry.discount, season.currency))
+    box = QCheckBox(text.replace("&", "&&"))
+    box.setChecked(entry.is_proposed)
+    return box
+
+
 def _describe_opening(season: SeasonDraft) -> tuple[str, str]:
     """Return the title and the text of the note that says what adding a season does to members."""
     if season.is_over:
@@ -99,19 +116,4 @@ def _describe_opening(season: SeasonDraft) -> tuple[str, str]:
     staying = ngettext(
         "Your {count} member stays on the list.", "Your {count} members stay on the list.", season.member_count
     )
-    return staying, _describe_renewal(season)
-
-
-def _describe_renewal(season: SeasonDraft) -> str:
-    sentences = [_("Members owe nothing for {year} until they renew.", year=season.period.label)]
-    if count := season.lasting_discount_count:
-        sentences.append(ngettext("{count} lasting discount continues.", "{count} lasting discounts continue.", count))
-    if count := season.ending_discount_count:
-        ending = ngettext(
-            "{count} discount for {year} only ends.",
-            "{count} discounts for {year} only end.",
-            count,
-            year=season.previous.label,
-        )
-        sentences.append(ending)
-    return " ".join(sentences)
+    return staying, _("Members owe nothing for {year} until they renew.", year=season.period.label)

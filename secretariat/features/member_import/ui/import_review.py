@@ -362,7 +362,6 @@ class ImportReviewStep(QWidget):
             year=self.season.year,
             owing=self.owing.answer(),
             full_prices=self.deposits.answers(),
-            has_lasting_discounts=self.season.discounts.answer.value(),
             changes_protected_dues=self.season.protected.answer.value(),
         )
 

@@ -15,20 +15,19 @@ _NO_SEASON = 0  # the choice for a list that enrols nobody, among starting years
 
 
 class ImportSeasonQuestions(Panel):
-    """Ask which season a list is for, how long its discounts last, and whether paid dues follow it."""
+    """Ask which season a list is for, and whether paid dues follow it."""
 
     changed = Signal()
 
     def __init__(self) -> None:
         super().__init__("soft", margins=(14, 6, 14, 6), spacing=4)
         self.season = ImportChoiceRow(_("Season"))
-        self.discounts = ImportChoiceRow(_("Discount"), [(False, _("This season only")), (True, _("Every season"))])
         self.protected = ImportChoiceRow(
             _("This season or from the next?"),
             [(False, _("Keep this season’s amounts")), (True, _("Change them this season"))],
         )
         self._choices: dict[int, str] = {}
-        self._rows = (self.season, self.discounts, self.protected)
+        self._rows = (self.season, self.protected)
         self.add(*self._rows)
         for choice_row in self._rows:
             choice_row.answer.currentIndexChanged.connect(self.changed)
@@ -56,13 +55,6 @@ class ImportSeasonQuestions(Panel):
             )
         self.season.ask(_("Which season is this list for?") if seasons else "")
 
-        lowered = ngettext(
-            "{count} amount is below the price. Is this discount for this season only or for every season?",
-            "{count} amounts are below the price. Are these discounts for this season only or for every season?",
-            summary.lowered_count,
-        )
-        self.discounts.ask(lowered if summary.lowered_count else "")
-
         changes = summary.protected_changes
         protected = ngettext(
             "{count} due that was requested or paid would change ({first}). This season or from the next?",
@@ -73,7 +65,7 @@ class ImportSeasonQuestions(Panel):
         self.protected.ask(protected if changes else "")
         self.protected.setToolTip("\n".join(changes))
 
-        self.setVisible(bool(seasons or summary.lowered_count or changes))
+        self.setVisible(bool(seasons or changes))
 
     def forget(self) -> None:
         with QSignalBlocker(self):

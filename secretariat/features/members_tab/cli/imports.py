@@ -305,12 +305,6 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
     season = report.season
     if season.label:
         yield _("This list is for the {season} season. Use --year to choose another.", season=season.label)
-    if season.lowered_count:
-        yield ngettext(
-            "{count} amount is below the price. It becomes a discount for this season only.",
-            "{count} amounts are below the price. They become discounts for this season only.",
-            season.lowered_count,
-        )
     for deposit in season.deposit_questions:
         if not deposit.is_full_price:
             yield _("{orders}. This counts as a deposit, unless you import with --full-price.", orders=deposit.text)

@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
-from PySide6.QtWidgets import QApplication, QLabel, QWidget
+from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
@@ -100,8 +100,8 @@ def test_the_next_season_is_opened_then_edited_without_changing_the_current_one(
     view.new_season.click()
     qtbot.waitUntil(lambda: view.findChild(NewSeasonDialog) is not None)
     dialog = view.findChild(NewSeasonDialog)
-    text = flat(" ".join(item.text() for item in dialog.findChildren(QLabel)))
-    assert "1 réduction durable est reconduite. 1 réduction limitée à 2026-2027 prend fin." in text
+    boxes = [(flat(box.text()), box.isChecked()) for box in dialog.discount_boxes.values()]
+    assert boxes == [("Karim Amar · 50 %", False), ("Anne Petit · 10 %", True)]
 
     dialog.save_button.click()
     qtbot.waitUntil(lambda: "2027-2028" in view.title.text())
@@ -118,6 +118,23 @@ def test_the_next_season_is_opened_then_edited_without_changing_the_current_one(
     view.season_choice.set_value(2026)
     view.season_choice.activated.emit(0)
     assert view.editor.rates() == running.rates
+
+
+def test_a_new_season_keeps_the_ticked_discounts_and_ends_the_others(
+    qtbot: QtBot, app: Application, context: UiContext, view: RatesView
+) -> None:
+    anne = add_person(app, "Anne Petit", discount=Discount(percent=10))
+    karim = add_person(app, "Karim Amar", discount=Discount(percent=50, year=2026))
+    dialog = NewSeasonDialog(view, context, app.dues.season_draft(2027))
+
+    for box in dialog.discount_boxes.values():
+        box.click()
+    with qtbot.waitSignal(dialog.accepted):
+        dialog.submit()
+
+    app.dues.enrol([anne, karim], 2027)
+    assert {due.year: due.called for due in app.dues.member_dues(anne)} == {2026: 36, 2027: 40}
+    assert {due.year: due.called for due in app.dues.member_dues(karim)} == {2026: 20, 2027: 20}
 
 
 def test_the_scale_editor_keeps_the_late_joining_rule_and_opens_the_activity_prices(
