@@ -96,7 +96,7 @@ def minor(scene: Scene) -> Subject:
     scene.fill("Nom de famille", scene.app.members.member(adult.id).last_name)
     scene.fill("Né(e) le", f"14/03/{scene.context.today().year - 9}")
     scene.fill("Tarif", "Famille")
-    scene.fill("Même foyer que", adult.name)
+    scene.fill("Même famille que", adult.name)
     return scene.front
 
 

@@ -25,7 +25,7 @@ def find_family_payer(session: Session, member_ids: Sequence[int], payer_text: s
     Returns None for members who are not related: the advance of one must not go to a stranger.
     """
     first_id, *other_ids = member_ids
-    if not load_relative_ids(session, on).get(first_id, set()).issuperset(other_ids):
+    if not load_relative_ids(session).get(first_id, set()).issuperset(other_ids):
         return None
 
     # A bank adds words to the name, as in « MME SOPHIE DURAND BASKET ».

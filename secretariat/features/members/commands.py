@@ -172,14 +172,15 @@ class AddMember(NewMemberData):
     """Add one member with its contacts.
 
     Raises ``ValidationError``, in which contact fields are named like ``contacts.0.email``. A person joins the
-    household of ``housemate_id``; ``guardian`` is a party id or a new person. In a club, she is enrolled for the
-    season that starts in ``season_year``, by default the running one. With it, ``amount`` replaces the total of her
-    due, or of her household's.
+    household of ``housemate_id``; ``guardian`` is a party id or a new person, whose household she joins unless
+    ``joins_guardian_family`` is false. In a club, she is enrolled for the season that starts in ``season_year``, by
+    default the running one. With it, ``amount`` replaces the total of her due, or of her household's.
     """
 
     territory: Territory = Territory.METROPOLE
     housemate_id: int | None = None
     guardian: int | NewGuardian | None = None
+    joins_guardian_family: bool = True
     season_year: int | None = None
     amount: Decimal | None = None
     guardian_details: GuardianDetails | None = None
@@ -228,6 +229,7 @@ class EditMember:
     addresses: tuple[NewAddress, ...] | Unchanged = UNCHANGED
     housemate_id: int | Unchanged | None = UNCHANGED  # None leaves the household
     guardian: int | NewGuardian | Unchanged | None = UNCHANGED
+    joins_guardian_family: bool = True  # only read when ``guardian`` is given
     guardian_details: GuardianDetails | None = None
     activity_ids: tuple[int, ...] | Unchanged = UNCHANGED
     discount: Discount | Unchanged | None = UNCHANGED  # None removes it
@@ -325,6 +327,7 @@ class GuardianDetails:
 class NewGuardian:
     """Describe a legal guardian who is no member. Raises ``ValidationError``."""
 
+    civility: str = ""
     first_name: str = ""
     last_name: str
     email: str = ""

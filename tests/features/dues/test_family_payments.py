@@ -30,7 +30,7 @@ from tests.helpers.services.other_debts import add_sale
 
 @pytest.fixture
 def family(app: Application) -> Families:
-    """Add Hugo and Léa, who owe 40 each. They have the same guardian and no household."""
+    """Add Hugo and Léa, who owe 40 each. Their guardian makes them a family."""
     create_club(app)
     return add_families(app)
 
@@ -46,10 +46,10 @@ def test_children_of_one_guardian_may_share_a_cheque(app: Application, family: F
     assert pay_together(app, [family.hugo, family.lea]) == [80]
 
 
-def test_members_who_get_one_email_may_share_a_cheque(app: Application, family: Families) -> None:
+def test_members_who_only_share_an_email_pay_a_cheque_each(app: Application, family: Families) -> None:
     paul = add_person(app, "Paul Barbier", email="barbier@example.org")
 
-    assert pay_together(app, [paul, family.jean_pierre]) == [80]
+    assert pay_together(app, [paul, family.jean_pierre]) == [40, 40]
 
 
 def test_unrelated_members_pay_a_cheque_each(app: Application, family: Families) -> None:

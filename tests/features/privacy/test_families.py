@@ -77,7 +77,9 @@ def test_merge_joins_two_households_and_unmerge_restores_them(app: Application, 
 def test_merge_leaves_no_household_of_one_and_no_own_guardian(app: Application, families: Families) -> None:
     before = load_links(app)
     merge_ids = [merge(app, families.monique, families.jean_pierre), merge(app, families.hugo, families.mother)]
-    assert load_links(app) == FamilyLinks(households={}, guardians={families.lea: families.hugo})
+    links = load_links(app)
+    assert links.households.keys() == {families.hugo, families.lea}
+    assert links.guardians == {families.lea: families.hugo}
     for merge_id in merge_ids:
         app.merge.unmerge(merge_id)
     assert load_links(app) == before
@@ -122,7 +124,8 @@ def test_a_person_who_is_gone_is_no_longer_a_guardian_or_a_housemate(
     remove(app, families.monique)
 
     assert load_links(app).guardians == {families.lea: families.mother}
-    assert app.members.member(families.jean_pierre).household == ()
+    assert app.members.member(families.hugo).guardian is None
+    assert [row.party_id for row in app.members.member(families.jean_pierre).household] == [families.hugo]
 
 
 def test_the_email_of_an_archived_spouse_is_not_used(app: Application, families: Families) -> None:
@@ -152,7 +155,7 @@ def test_erasing_a_spouse_leaves_no_trace_in_the_mail_of_the_other(app: Applicat
     assert "Jean-Pierre" not in stored
     assert "barbier@" not in stored
     assert "Monique Barbier" in stored
-    assert load_links(app).households == {}
+    assert families.monique not in load_links(app).households
 
 
 def test_erasing_a_child_leaves_no_trace_in_the_mail_of_the_sister(app: Application, families: Families) -> None:
@@ -177,6 +180,7 @@ def test_guardian_is_proposed_for_erasure_after_the_last_child(
         app.privacy.anonymise([families.mother])
 
     resign(app, families.hugo)
+    resign(app, families.lea)
     clock.instant += timedelta(days=370)
     assert [person.id for person in app.privacy.expired_people()] == [families.mother]
 

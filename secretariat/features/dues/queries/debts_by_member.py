@@ -48,7 +48,7 @@ def load_debts_detail(session: Session, on: date) -> DebtsDetail:
     """Load each debtor's balance and next reminder as of a date, in a constant number of queries."""
     credits = load_credits(session, with_held=True)
     dues = load_dues_to_collect(session, on)
-    all_debtors = add_credits(session, on, load_debtors(session, on, dues, checks_bank=True), credits)
+    all_debtors = add_credits(session, load_debtors(session, on, dues, checks_bank=True), credits)
     bounced_emails = load_bounced_addresses(session)
     credit_by_party = {
         party_id: sum((credit.amount for credit in parts if not credit.allocation.is_held), ZERO)
@@ -59,7 +59,7 @@ def load_debts_detail(session: Session, on: date) -> DebtsDetail:
     rows = [_build_debt_row(debtor, on, bounced_emails, credit_by_party, newcomer_ids) for debtor in all_debtors]
     rows.sort(key=lambda row: row.since)
 
-    other_debtors = add_credits(session, on, load_other_debtors(session, on, load_other_debts(session, on)), credits)
+    other_debtors = add_credits(session, load_other_debtors(session, on, load_other_debts(session, on)), credits)
     others = [_build_debt_row(debtor, on, bounced_emails, credit_by_party, ()) for debtor in other_debtors]
 
     latest = next(iter(load_campaign_rows(session)), None)

@@ -45,7 +45,8 @@ from secretariat.features.ledger.rules.kinds import (
     LATEST,
     ZERO,
 )
-from secretariat.features.members.models import HouseholdMember, Membership, Party
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.queries.households import load_relative_ids
 
 _T = TypeVar("_T")
 
@@ -107,7 +108,7 @@ class _PayerAccountBuilder:
         self._paid_by = _key_by_payer(_load_other_payers(session, party_ids))
         invoices = select_invoiced(InvoiceItem.receivable_id, Invoice.number)
         self._invoice_numbers: dict[int, str] = dict(session.execute(invoices).all())
-        self._households = _key_by_payer(_load_households(session))
+        self._households = _key_by_payer(load_relative_ids(session))
         self._adults = PayingAdults(session, party_ids)
 
     def _add_other_debts(self, session: Session, keys: Collection[PayerKey] | None) -> None:
@@ -148,7 +149,7 @@ class _PayerAccountBuilder:
             paid_by=paid_by,
             search_key=search_key(*references, *paid_by, *invoice_numbers.values(), guardian_name),
             invoice_numbers=invoice_numbers,
-            housemate_ids=tuple(party_id for party_id in self._households.get(key, ()) if party_id != key),
+            housemate_ids=tuple(sorted(self._households.get(key, ()))),
             guardian=guardian_name,
         )
 
@@ -169,15 +170,6 @@ def _load_reversals(session: Session, payment_id: int) -> dict[int, Decimal]:
         if allocation.receivable_id is not None:
             reversals[allocation.receivable_id] -= allocation.amount
     return reversals
-
-
-def _load_households(session: Session) -> dict[int, list[int]]:
-    """Load by party id all the persons of that party's household."""
-    households: defaultdict[int, list[int]] = defaultdict(list)
-    query = select(HouseholdMember.household_id, HouseholdMember.party_id).order_by(HouseholdMember.party_id)
-    for household_id, party_id in session.execute(query):
-        households[household_id].append(party_id)
-    return {party_id: household for household in households.values() for party_id in household}
 
 
 def _load_outside_payers(session: Session, party_ids: Collection[int] | None) -> dict[PayerKey, str]:

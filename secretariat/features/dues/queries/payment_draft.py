@@ -39,8 +39,8 @@ from secretariat.features.ledger.rules.kinds import (
     LATEST,
     ZERO,
 )
-from secretariat.features.members.models import HouseholdMember, Membership, Party
-from secretariat.features.members.queries.households import select_deceased_ids
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.queries.households import load_relative_ids
 
 
 def load_payment_draft(
@@ -49,7 +49,10 @@ def load_payment_draft(
     """Load the debts of one or several payers, a shared one once. Raises ``NotFoundError`` if a payer is deleted."""
     payer_ids = {party_id: party_id for party_id in party_ids}  # by debtor
     if choices.with_family:
-        payer_ids |= _load_housemate_payers(session, party_ids)
+        relative_ids = load_relative_ids(session)
+        for party_id in party_ids:
+            for relative_id in sorted(relative_ids.get(party_id, ())):
+                payer_ids.setdefault(relative_id, party_id)
     names = dict(session.execute(select(Party.id, Party.name).where(Party.id.in_(payer_ids))).all())
     if len(names) < len(payer_ids):
         raise NotFoundError(N_("This member has been deleted in the meantime."))
@@ -96,22 +99,6 @@ def add_amounts_to_pay(session: Session, debts: Sequence[OpenDue]) -> list[OpenD
     held = load_held_amounts(session, Split.receivable_id.in_(stored_ids))
     covered = [replace(debt, held=held.get(debt.charge.id, ZERO)) for debt in debts]
     return [replace(debt, expected=debt.uncovered) for debt in covered]
-
-
-def _load_housemate_payers(session: Session, party_ids: Sequence[int]) -> dict[int, int]:
-    """Load the ids of the payers' living housemates, each with the id of the first payer of her household."""
-    households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(party_ids)).correlate(None)
-    query = select(HouseholdMember.party_id, HouseholdMember.household_id).where(
-        HouseholdMember.household_id.in_(households),
-        HouseholdMember.party_id.in_(party_ids) | HouseholdMember.party_id.not_in(select_deceased_ids()),
-    )
-    household_ids = dict(session.execute(query.order_by(HouseholdMember.party_id)).all())
-
-    payer_ids: dict[int, int] = {}  # by household
-    for party_id in party_ids:
-        if party_id in household_ids:
-            payer_ids.setdefault(household_ids.pop(party_id), party_id)
-    return {party_id: payer_ids[household_id] for party_id, household_id in household_ids.items()}
 
 
 def _load_debts(

@@ -38,7 +38,7 @@ from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.bulk_insert import insert_members
-from secretariat.features.members.mutations.households import group_into_household
+from secretariat.features.members.mutations.family_ties import link_relatives
 
 
 class NobodyToEnrolError(UserError):
@@ -151,8 +151,7 @@ class EnrolmentActions(BaseService):
         with self._store.rehearse() as unit:
             today = self._today(unit)
             (party_id,) = insert_members(unit, [command], today)
-            if command.housemate_id is not None:
-                group_into_household(unit, (party_id, command.housemate_id))
+            link_relatives(unit, party_id, command)
             year = command.season_year or load_period(unit.session, today).year
             return enrol_new_member(unit, party_id, year, command.amount)
 

@@ -44,7 +44,7 @@ def ask_family_dues(
 
     session = unit.session
     group_ids = _load_group_company_ids(session, party_id)
-    relative_ids = group_ids or load_relative_ids(session, on).get(party_id)
+    relative_ids = group_ids or load_relative_ids(session).get(party_id)
     if not relative_ids:
         return []
 

@@ -138,7 +138,7 @@ def _find_debts_to_pay(unit: WriteUnit, income: Transaction, split: Split) -> li
     session = unit.session
     family_ids = set[int]()
     if income.party_id is not None:
-        family_ids = {income.party_id, *load_relative_ids(session, income.paid_on).get(income.party_id, ())}
+        family_ids = {income.party_id, *load_relative_ids(session).get(income.party_id, ())}
 
     is_alike = Receivable.finance_category_id == split.category_id
     if split.event_id is not None:

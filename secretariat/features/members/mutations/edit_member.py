@@ -26,6 +26,7 @@ from secretariat.features.members.mutations.custom_fields import declare_custom_
 from secretariat.features.members.mutations.domains import set_domains
 from secretariat.features.members.mutations.dues_options import set_activities, set_discount
 from secretariat.features.members.mutations.family_ties import unlink_person
+from secretariat.features.members.mutations.guardians import drop_details_copied_from
 from secretariat.features.members.mutations.member_numbers import check_number
 from secretariat.features.members.mutations.party_names import (
     record_rename,
@@ -89,6 +90,8 @@ def edit_party(unit: WriteUnit, command: EditMember) -> Party:
     if command.parent_name:
         changes["parent_id"] = find_or_add_parents(unit, [(party.id, command.parent_name)]).get(party.id)
     declare_custom_fields(unit, changes.get("extra", ()))
+    if changes.keys() & {"email", "phone", "mobile"}:
+        drop_details_copied_from(unit, party)
 
     # Edit the membership first: a query after the party has changed would flush the party in two updates.
     membership_changes = {name: changes.pop(name) for name in MEMBERSHIP_FACTS if name in changes}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying import Unchanged
@@ -18,8 +18,18 @@ from secretariat.features.association.queries import load_today
 from secretariat.features.members.commands import AddMember, GuardianDetails, NewContact, NewGuardian
 from secretariat.features.members.models import Guardianship, Membership, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person
-from secretariat.features.members.mutations.households import check_is_person, remove_from_household
-from secretariat.features.members.queries.households import load_guardian, load_household_ids, load_wards
+from secretariat.features.members.mutations.households import (
+    check_is_person,
+    group_into_household,
+    move_to_household,
+    remove_from_household,
+)
+from secretariat.features.members.queries.households import (
+    load_guardian,
+    load_household_id,
+    load_wards,
+    share_household,
+)
 from secretariat.features.members.queries.merges import select_absorbed_ids
 from secretariat.features.members.queries.references import find_referenced_ids
 from secretariat.features.members.rows import RelativeRow
@@ -28,13 +38,18 @@ from secretariat.features.members.rules.members import PartyKind
 
 
 def set_guardian(
-    unit: WriteUnit, minor_id: int, guardian: int | NewGuardian | None, *, keeps_former: bool = False
+    unit: WriteUnit,
+    minor_id: int,
+    guardian: int | NewGuardian | None,
+    *,
+    joins_family: bool = True,
+    keeps_former: bool = False,
 ) -> int | None:
     """Record a minor's guardian, or remove the guardian if ``guardian`` is None, and return the guardian's party id.
 
-    A ``NewGuardian`` reuses a matching person, so that brothers and sisters share one. A former guardian to whom
-    nothing else refers is deleted, unless ``keeps_former``. Raises ``UserError`` if the guardian is the minor, a child
-    or an organisation.
+    A ``NewGuardian`` reuses a matching person, so that brothers and sisters share one. With ``joins_family``, the child
+    and the guardian end up in one household. A former guardian to whom nothing else refers is deleted, unless
+    ``keeps_former``. Raises ``UserError`` if the guardian is the minor, a child or an organisation.
     """
     link = unit.session.scalar(select(Guardianship).where(Guardianship.minor_id == minor_id))
     former_id = link.guardian_id if link else None
@@ -46,13 +61,55 @@ def set_guardian(
             unit.add(Guardianship(minor_id=minor_id, guardian_id=guardian_id))
         else:
             link.guardian_id = guardian_id
+        _drop_copied_details(unit.get(Party, minor_id), unit.get(Party, guardian_id))
     elif link is not None:
         unit.delete(link)
     unit.session.flush()
 
     if former_id is not None and former_id != guardian_id and not keeps_former:
+        release_guardian(unit, former_id)
         _delete_if_unreferenced(unit, former_id)
+    if guardian_id is not None and joins_family:
+        _join_guardian(unit, minor_id, guardian_id, former_id)
     return guardian_id
+
+
+def _join_guardian(unit: WriteUnit, minor_id: int, guardian_id: int, former_id: int | None) -> None:
+    """Put a child in her guardian's household. A guardian who has none comes into the child's."""
+    with_former_guardian = former_id is not None and share_household(unit.session, minor_id, former_id)
+    has_household = load_household_id(unit.session, guardian_id) is not None
+
+    # The child moves alone, so that the households of two separated parents never become one.
+    if has_household or with_former_guardian:
+        move_to_household(unit, minor_id, guardian_id)
+    else:
+        group_into_household(unit, (minor_id, guardian_id))
+
+
+def release_guardian(unit: WriteUnit, party_id: int) -> None:
+    """Take out of her household a former guardian who is no member and acts for no other child."""
+    is_member = exists().where(Membership.party_id == party_id)
+    is_guardian = exists().where(Guardianship.guardian_id == party_id)
+    if not unit.session.scalar(select(is_member | is_guardian)):
+        remove_from_household(unit, party_id)
+
+
+def _drop_copied_details(child: Party, guardian: Party) -> None:
+    """Clear the child's e-mail address and phone where they repeat the guardian's, since a copy would go stale."""
+    if child.email.lower() == guardian.email.lower():
+        child.email = ""
+
+    phone = guardian.mobile or guardian.phone
+    if child.phone == phone:
+        child.phone = ""
+    if child.mobile == phone:
+        child.mobile = ""
+
+
+def drop_details_copied_from(unit: WriteUnit, guardian: Party) -> None:
+    """Clear the copies of a guardian's e-mail address and phone on her children's records, before hers change."""
+    for ward in load_wards(unit.session, guardian.id, load_today(unit)):
+        _drop_copied_details(unit.get(Party, ward.party_id), guardian)
 
 
 def set_guardian_details(unit: WriteUnit, minor_id: int, details: GuardianDetails) -> None:
@@ -67,6 +124,7 @@ def set_guardian_details(unit: WriteUnit, minor_id: int, details: GuardianDetail
         _replace_with_namesake(unit, minor_id, guardian, others, details)
         return
 
+    drop_details_copied_from(unit, guardian)
     if not isinstance(details.email, Unchanged):
         guardian.email = details.email
     if not isinstance(details.phone, Unchanged):
@@ -101,18 +159,16 @@ def _replace_with_namesake(
     if isinstance(phone, Unchanged) or phone in (guardian.phone, guardian.mobile):
         phone = ""
     namesake = NewGuardian(
+        civility=guardian.civility,
         first_name=guardian.first_name,
         last_name=guardian.last_name or guardian.name,
         email=details.email,
         phone=phone,
         territory=details.territory,
     )
-    set_guardian(unit, minor_id, namesake)
-
-    household_ids = load_household_ids(unit.session)
-    other_family_ids = [guardian.id, *(ward.party_id for ward in other_wards)]
-    if any(household_ids.get(party_id) == household_ids.get(minor_id) for party_id in other_family_ids):
+    if any(share_household(unit.session, minor_id, ward.party_id) for ward in other_wards):
         remove_from_household(unit, minor_id)
+    set_guardian(unit, minor_id, namesake)
 
 
 def find_joining_guardian(unit: WriteUnit, member: AddMember, today: date) -> Party | None:
@@ -168,7 +224,9 @@ def _find_or_add_guardian(unit: WriteUnit, guardian: NewGuardian) -> int:
             person.email = person.email or guardian.email
             return person.id
 
-    contact = NewContact(first_name=guardian.first_name, last_name=guardian.last_name, email=guardian.email)
+    contact = NewContact(
+        civility=guardian.civility, first_name=guardian.first_name, last_name=guardian.last_name, email=guardian.email
+    )
     new_person = build_person(contact)
     new_person.phone = guardian.phone
     return unit.add(new_person).id

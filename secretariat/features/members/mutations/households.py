@@ -10,6 +10,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import Household, HouseholdMember, Party
+from secretariat.features.members.queries.households import share_household
 from secretariat.features.members.rules.members import PartyKind
 
 
@@ -41,6 +42,13 @@ def group_into_household(unit: WriteUnit, party_ids: Collection[int]) -> int:
         if former_id != household_id:
             unit.delete(unit.get(Household, former_id))
     return household_id
+
+
+def move_to_household(unit: WriteUnit, party_id: int, housemate_id: int) -> None:
+    """Move one person to another's household, leaving the former housemates together."""
+    if not share_household(unit.session, party_id, housemate_id):
+        remove_from_household(unit, party_id)
+        group_into_household(unit, (party_id, housemate_id))
 
 
 def remove_from_household(unit: WriteUnit, party_id: int) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from datetime import date
 from typing import Any
 
@@ -24,27 +25,26 @@ def load_guardian_ids(session: Session) -> dict[int, int]:
     return dict(session.execute(select(Guardianship.minor_id, Guardianship.guardian_id)).all())
 
 
-def load_relative_ids(session: Session, on: date) -> dict[int, set[int]]:
-    """Load by party id a person's living housemates, guardian and wards, and the other wards of her guardian.
+def load_household_id(session: Session, party_id: int) -> int | None:
+    """Load the id of a person's household, or None."""
+    return session.scalar(select(HouseholdMember.household_id).where(HouseholdMember.party_id == party_id))
 
-    Only those who are children on the date count as wards. Persons without a relative are omitted.
-    """
-    households: dict[int, set[int]] = {}
-    for party_id, household_id in load_household_ids(session).items():
-        households.setdefault(household_id, set()).add(party_id)
 
-    families: dict[int, set[int]] = {}  # by guardian
-    query = select(Guardianship.guardian_id, Party.id, Party.born_on).join(Party, Party.id == Guardianship.minor_id)
-    for guardian_id, child_id, born_on in session.execute(query):
-        if not is_adult(born_on, on):
-            families.setdefault(guardian_id, {guardian_id}).add(child_id)
+def share_household(session: Session, party_id: int, other_id: int) -> bool:
+    """Return whether two persons are in one household."""
+    household_id = load_household_id(session, party_id)
+    return household_id is not None and household_id == load_household_id(session, other_id)
 
+
+def load_relative_ids(session: Session) -> dict[int, set[int]]:
+    """Load by party id the other living persons of a person's household. Persons without a household are omitted."""
+    household_ids = load_household_ids(session)
     deceased_ids = set(session.scalars(select_deceased_ids()))
-    relative_ids: dict[int, set[int]] = {}
-    for group in (*households.values(), *families.values()):
-        for party_id in group:
-            relative_ids.setdefault(party_id, set()).update(group - deceased_ids - {party_id})
-    return relative_ids
+
+    living_ids: defaultdict[int, set[int]] = defaultdict(set)  # by household
+    for party_id in household_ids.keys() - deceased_ids:
+        living_ids[household_ids[party_id]].add(party_id)
+    return {party_id: living_ids[household_id] - {party_id} for party_id, household_id in household_ids.items()}
 
 
 def select_deceased_ids() -> Select[Any]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 
-from secretariat.core.field_copying import Unchanged
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.change_journal import counter
@@ -39,9 +38,9 @@ from secretariat.features.members.mutations.edit_member import (
     set_headcount,
     toggle_party_kind,
 )
-from secretariat.features.members.mutations.guardians import find_joining_guardian, set_guardian, set_guardian_details
+from secretariat.features.members.mutations.family_ties import link_relatives
+from secretariat.features.members.mutations.guardians import find_joining_guardian
 from secretariat.features.members.mutations.household_moves import get_home_address, move_household
-from secretariat.features.members.mutations.households import group_into_household, remove_from_household
 from secretariat.features.members.mutations.party_names import tidy_person_name
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.categories import load_categories, load_colleges, load_domains
@@ -54,7 +53,6 @@ from secretariat.features.members.queries.dues_options import (
     load_current_discounts,
 )
 from secretariat.features.members.queries.duplicates import find_duplicate_members, load_non_duplicate_pairs
-from secretariat.features.members.queries.households import load_household_ids
 from secretariat.features.members.queries.member_detail import load_member_detail
 from secretariat.features.members.queries.member_numbers import compute_next_member_number, load_latest_numbers
 from secretariat.features.members.queries.members import load_active_member_ids, load_current_memberships
@@ -170,7 +168,7 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
 
             party_id = _insert_member(unit, command, self._today(unit))
             if isinstance(command, AddMember):
-                _link_relatives(unit, party_id, command)
+                link_relatives(unit, party_id, command)
             _add_tasks(unit, party_id, tasks)
 
             if isinstance(command, AddMember) and command.season_year is not None:
@@ -195,12 +193,7 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
             old_address = get_home_address(unit.get(Party, command.party_id))
             party = edit_party(unit, command)
 
-            if not isinstance(command.housemate_id, Unchanged):
-                _move_to_household(unit, party.id, command.housemate_id)
-            if not isinstance(command.guardian, Unchanged):
-                set_guardian(unit, party.id, command.guardian)
-            if command.guardian_details is not None:
-                set_guardian_details(unit, party.id, command.guardian_details)
+            link_relatives(unit, party.id, command)
             if party.kind is PartyKind.PERSON:
                 move_household(unit, party, old_address, self._today(unit))
 
@@ -397,30 +390,10 @@ def _insert_member(unit: WriteUnit, member: NewMemberData, today: date) -> int:
     return insert_members(unit, [member], today)[0]
 
 
-def _link_relatives(unit: WriteUnit, party_id: int, command: AddMember) -> None:
-    """Give a new member the household and the guardian that the form names."""
-    if command.housemate_id is not None:
-        group_into_household(unit, (party_id, command.housemate_id))
-    if command.guardian is not None:
-        set_guardian(unit, party_id, command.guardian)
-        if command.guardian_details is not None:
-            set_guardian_details(unit, party_id, command.guardian_details)
-
-
 def _add_tasks(unit: WriteUnit, party_id: int, tasks: Tasks) -> None:
     if tasks:
         for add_tasks in ADD_TASKS.all():
             add_tasks(unit, party_id, tasks)
-
-
-def _move_to_household(unit: WriteUnit, party_id: int, housemate_id: int | None) -> None:
-    """Move one person to another's household, or to none, leaving the former housemates together."""
-    household_ids = load_household_ids(unit.session)
-    if housemate_id in household_ids and household_ids[housemate_id] == household_ids.get(party_id):
-        return
-    remove_from_household(unit, party_id)
-    if housemate_id is not None:
-        group_into_household(unit, (party_id, housemate_id))
 
 
 def _set_journal_label(unit: WriteUnit, rows: Sequence[Party], messages: tuple[str, str]) -> None:

@@ -71,7 +71,7 @@ class HouseholdAndGuardianFields(QObject):
             guardian.add_choice(NameChoice(detail.guardian.party_id, detail.guardian.name))
 
         housemate.setClearButtonEnabled(True)
-        form.add("housemate_id", _("Same household as…"), housemate, 8, check=self._describe_household)
+        form.add("housemate_id", _("Same family as…"), housemate, 8, check=self._describe_household)
         form.add("guardian", _("Legal guardian"), guardian, 5, check=self._describe_guardian)
         form.add("guardian_email", _("Guardian’s e-mail"), FormattedCodeEdit(check_email), 4)
         form.add("guardian_phone", _("Guardian’s phone"), build_phone_edit(data.setting.territory), 3)
