@@ -80,10 +80,6 @@ class NewMemberRoute(MembersRoute):
     is_prospect: bool = False
 
 
-class UndatedMembersRoute(MembersRoute):
-    """List the organisations whose founding date is unknown."""
-
-
 @dataclass(frozen=True)
 class SavedListRoute(MembersRoute):
     """List the members that match a saved list."""

@@ -29,7 +29,6 @@ from reportlab.pdfgen.canvas import Canvas
 from sqlalchemy import func, select
 
 import secretariat.features.bank.reading.sandboxed_statement_reader
-import secretariat.features.dues.service.declared_headcounts
 import secretariat.features.events.service.participant_import
 import secretariat.features.member_import.service
 import secretariat.formats.bounce_parser
@@ -49,7 +48,6 @@ from secretariat.core.sandbox import SandboxProcess
 from secretariat.db.checksum import compute_checksum_in_worker
 from secretariat.features.bank.reading.statement_file import propose_statement_columns
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.commands import RecordHeadcounts
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.evoting.rules.import_analysis import preview_vote_import
 from secretariat.features.evoting.rules.import_preview import VoteImportOptions
@@ -268,17 +266,8 @@ def _prepare_ticket_import(app: Application) -> ImportCase:
     return "\n".join((tickets_sample.HELLOASSO, *tickets_sample.TWELVE_TICKETS[:4])), import_table
 
 
-def _prepare_headcount_import(app: Application) -> ImportCase:
-    prepare(app)
-    table = "N° adhérent;Nom;Effectif\n;atelier brume;30\n2;;10 salariés\n;Inconnue;5\n;Nacelle;6\n"
-    return table, lambda file: app.dues.record_headcounts(
-        RecordHeadcounts(counts=app.dues.read_headcount_file(file).counts)
-    )
-
-
 TABLE_IMPORTS = {
     secretariat.features.events.service.participant_import: _prepare_ticket_import,
-    secretariat.features.dues.service.declared_headcounts: _prepare_headcount_import,
 }
 
 

@@ -21,14 +21,14 @@ from secretariat.features.association.rules.enums import MeetingKind
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.campaign_todos import load_campaign_todos
-from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
+from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.events.rules.events import EventKind
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.evoting.rules.import_preview import VoteImportOptions
 from secretariat.features.evoting.service import EvotingService
-from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.rules.entries import TargetKind
@@ -223,11 +223,8 @@ def invoice_dues(app: Application, smtp: MailServer) -> None:
 def correct_headcount(app: Application, smtp: MailServer) -> None:
     service = app.service(InvoicesService)
     borea = find_member_id(app, "Borea")
-    app.dues.record_headcounts(RecordHeadcounts(counts={borea: 25}))
-
-    (invoice,) = (row for row in service.invoices().rows if row.party_id == borea)
-    service.credit_invoice(CreditInvoice(id=invoice.id, reason="25 salariés"))
-    app.dues.correct_calls(AdjustDuesToHeadcounts(changes={due_of(app, borea).id: Decimal(300)}))
+    app.dues.save_enrolment(SaveEnrolment(party_ids=(borea,), year=2027, headcount=25))
+    assert app.members.member(borea).headcounts[0].count == 25
     assert due_of(app, borea).invoice_sent_on is None
 
     assert send_invoices(app, smtp, issue(app, borea)) == [BERENICE]

@@ -15,9 +15,9 @@ from secretariat.core.questions import ActionQuestion
 from secretariat.core.routes import HandoverRoute, MembersImportRoute, StatutesRoute
 from secretariat.db.journal_actions import JournalAction
 from secretariat.db.missing_actions import MissingActionsReport
+from secretariat.features.bank.reading.fields import STATEMENT_FIELDS
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.importing.headcount_spreadsheet import HEADCOUNT_FIELDS
 from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute
 from secretariat.features.dues.rows.deposits import PaymentBatchLine
 from secretariat.features.dues.ui.activity_prices_dialog import ActivityPricesDialog, open_activities_dialog
@@ -328,7 +328,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
             window,
             window.context,
             "a.csv",
-            propose_columns(["Effectif"], [["1"]], HEADCOUNT_FIELDS),
+            propose_columns(["Montant"], [["1"]], STATEMENT_FIELDS),
             print,
         )
     ),

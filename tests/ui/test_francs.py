@@ -18,8 +18,6 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.accounts_tab.ui.accountant_page import AccountingExportView
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import (
-    AdjustDuesToHeadcounts,
-    RecordHeadcounts,
     RecordPayment,
 )
 from secretariat.features.dues.documents.letter_blocks import build_payment_instructions
@@ -43,6 +41,7 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.table_delegate import PADDING
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.accounting_sample import files_in, read_worksheet_rows
+from tests.helpers.services.headcounts import correct_headcount
 from tests.helpers.setup_cache import build_file_once
 from tests.helpers.ui.screens import get_app, show
 from tests.helpers.ui.screens_steps import editors, tabs, walk
@@ -58,13 +57,10 @@ def _create_demonstration(file: Path) -> None:
     app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
     build_demo(app, profile="caledonie", members=40)
 
-    smallest = min(app.dues.headcount_detail().rows, key=lambda row: row.known or 0)
-    app.dues.record_headcounts(RecordHeadcounts(counts={smallest.id: 300}))
-    app.dues.correct_calls(
-        AdjustDuesToHeadcounts(changes={e.due_id: e.change for e in app.dues.headcount_detail().to_correct})
-    )
+    smallest = min((due for due in app.dues.campaign_detail().rows if due.bracket), key=lambda due: due.headcount or 0)
+    correct_headcount(app, smallest.party_id, 300, smallest.year)
 
-    due = next(debt for debt in app.dues.debts() if debt.party_id == smallest.id)
+    due = next(debt for debt in app.dues.debts() if debt.party_id == smallest.party_id)
     cheque = RecordPayment(
         party_id=due.party_id,
         paid_on=app.today,
@@ -116,7 +112,7 @@ def assert_francs(name: str, text: str) -> None:
 def test_no_screen_shows_a_decimal_or_a_euro(demo_window: MainWindow) -> None:
     # The imported statement gives the bank screen amounts to show.
     assert sorted(line.amount for line in get_app(demo_window).service(BankService).lines()) == [-1237, 15001]
-    for name in ("home", "debts", "dues", "payments", "pile", "bank", "scales", "headcounts", "accountant"):
+    for name in ("home", "debts", "dues", "payments", "pile", "bank", "scales", "accountant"):
         page = show(demo_window, name)
         if isinstance(page, AccountingExportView):
             # In January it shows last year, whose only amounts are in this list.
@@ -137,7 +133,6 @@ def _iter_documents(app: Application) -> Iterator[tuple[str, bytes]]:
         dues_letters.prepare_calls(year),
         dues_letters.prepare_reminders(),
         dues_letters.prepare_formal_notices(),
-        dues_letters.prepare_corrections(),
         dues_letters.prepare_certificates(year),
         dues_letters.prepare_receipts([app.dues.payments()[0].id]),
         app.service(InvoicesService).prepare_invoices([invoice]),

@@ -40,7 +40,7 @@ from tests.helpers.ui.windows import settle
 pytestmark = pytest.mark.leaves_home
 
 GROUPS = {
-    "dues": ("dues", "debts", "payments", "pile", "headcounts", "scales"),
+    "dues": ("dues", "debts", "payments", "pile", "scales"),
     "accounts": ("accountant", "transactions", "receivables", "accounts", "finance categories", "bank"),
     "funding": ("subsidy", "subsidies", "gifts", "tax receipts", "financial report"),
     "events": ("events", "event list", "projects", "pledges", "letter", *(key for key in SCREENS if "press" in key)),

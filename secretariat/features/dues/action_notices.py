@@ -18,7 +18,6 @@ from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.models import (
-    Headcount,
     Membership,
     Party,
 )
@@ -27,11 +26,9 @@ from secretariat.features.members.models import (
 def build_dues_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield notices about an action's effect on dues.
 
-    Covers debts of archived members, changed headcount brackets, cancelled invoices still to be posted, and incomes
-    that only look like dues.
+    Covers debts of archived members, cancelled invoices still to be posted, and incomes that only look like dues.
     """
     yield from _build_archived_debt_notices(unit)
-    yield from _build_bracket_notices(unit)
     yield from _build_cancelled_invoice_notices(unit)
     yield from _build_misfiled_income_notices(unit)
 
@@ -53,37 +50,6 @@ def _build_misfiled_income_notices(unit: WriteUnit) -> Iterator[str]:
             "The amount in the category of dues pays no dues of {names}: it is only an income.",
             names=format_list(names),
         )
-
-
-def _build_bracket_notices(unit: WriteUnit) -> Iterator[str]:
-    """Yield a notice if new headcounts change brackets, since calls are not corrected automatically."""
-    if not (headcounts := unit.find_changed_rows(Headcount, "count")):
-        return
-
-    from secretariat.features.dues.queries import load_campaign_rows
-    from secretariat.features.dues.queries.declared_headcounts import load_bracket_changes
-    from secretariat.features.dues.text.journal_messages import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED
-
-    if unit.message in (HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED):
-        return
-    campaigns = load_campaign_rows(unit.session)
-    if not campaigns:
-        return
-
-    latest_campaign = campaigns[0]
-    party_ids = select(Headcount.party_id).where(Headcount.id.between(min(headcounts), max(headcounts))).correlate(None)
-    detail = load_bracket_changes(unit.session, latest_campaign, load_today(unit), Due.party_id.in_(party_ids))
-    rows = [row for row in detail.rows if row.change] if detail.is_open else []
-
-    if len(rows) == 1 and (price := rows[0].price) is not None:
-        yield _(
-            "The {year} dues change bracket: {price} instead of {called}. Correct them in “Dues”, under “Headcounts”.",
-            price=format_money(price, detail.currency),
-            called=format_money(price - rows[0].change, detail.currency),
-            year=latest_campaign.label,
-        )
-    elif rows:
-        yield _("{count} members change bracket. Correct their dues in “Dues”, under “Headcounts”.", count=len(rows))
 
 
 def _build_cancelled_invoice_notices(unit: WriteUnit) -> Iterator[str]:

@@ -16,17 +16,13 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.dues_figure import format_renewal_count
 from secretariat.features.dues.routes import (
     CallMissingDuesRoute,
-    HeadcountsRoute,
     NewCampaignRoute,
     SendDuesCallRoute,
     SendRenewalLettersRoute,
 )
 from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignRow
-from secretariat.features.dues.rows.headcounts import HeadcountTally
-from secretariat.features.dues.rules.headcount_corrections import REQUEST
 from secretariat.features.dues.rules.reminder_schedule import CALL
 from secretariat.features.dues.rules.season_change import is_ending
-from secretariat.features.dues.text.dues_phrases import format_signed_money
 from secretariat.features.mail.rows import MailingRow
 from secretariat.hookspecs.dashboard import (
     TodoItem,
@@ -40,7 +36,7 @@ _PREPARE_DAYS = 45  # how near to a change of season the user is asked to prepar
 
 
 def load_campaign_todos(app: Application, today: date) -> Iterator[TodoItem]:
-    """Yield to-do items for the calls for dues and for the headcounts that they depend on."""
+    """Yield to-do items for a club's change of season, or else for the calls for dues."""
     detail = app.dues.campaign_detail(None, today)
     mailings = app.outbox.mailings()
     if not app.member_kind.has_organisations:
@@ -48,7 +44,6 @@ def load_campaign_todos(app: Application, today: date) -> Iterator[TodoItem]:
         yield from _iter_renewal_todos(app)
         return
     yield from iter_call_todos(detail, app.association.period(), mailings, today)
-    yield from _iter_headcount_todos(detail, app.dues.headcount_tally(), mailings, today)
 
 
 def _iter_season_todos(app: Application, detail: CampaignDetail, today: date) -> Iterator[TodoItem]:
@@ -184,45 +179,6 @@ def _needs_call_letters(campaign: CampaignRow, mailings: Iterable[MailingRow], t
     """Return whether an open campaign is not yet past its due date and no call letter was written."""
     is_written = any(mailing.kind == CALL and mailing.about_id == campaign.id for mailing in mailings)
     return campaign.is_open and campaign.sent_on is None and today <= campaign.due_on and not is_written
-
-
-def _iter_headcount_todos(
-    campaign_detail: CampaignDetail, headcounts: HeadcountTally, mailings: Iterable[MailingRow], today: date
-) -> Iterator[TodoItem]:
-    """Yield a to-do item for dues to correct after headcount changes, or else for missing headcounts.
-
-    Headcounts arrive with payments, so they count as missing from the due date until a request is sent.
-    """
-    if (campaign := campaign_detail.campaign) is None:
-        return
-
-    to_correct = headcounts.to_correct
-    missing_count = headcounts.silent_count
-    is_request_sent = any(mailing.kind == REQUEST and mailing.about_id == campaign.id for mailing in mailings)
-
-    if to_correct.count:
-        title = ngettext(
-            "{count} due to correct: the headcount changed",
-            "{count} dues to correct: the headcounts changed",
-            to_correct.count,
-        )
-        detail = join_details(format_signed_money(to_correct.amount, campaign_detail.currency), campaign.label)
-    elif missing_count and campaign.is_open and campaign.due_on < today <= campaign.ends_on and not is_request_sent:
-        title = ngettext("{count} headcount was not confirmed", "{count} headcounts were not confirmed", missing_count)
-        detail = _("The {year} dues use the previous headcounts", year=campaign.label)
-    else:
-        return
-
-    yield TodoItem(
-        key="headcounts",
-        urgency=Urgency.TODAY if to_correct.count else Urgency.WEEK,
-        icon="people",
-        tone="info",
-        title=title,
-        detail=detail,
-        verb=_("See"),
-        route=HeadcountsRoute(),
-    )
 
 
 def iter_newcomer_call_todos(app: Application) -> Iterator[TodoItem]:

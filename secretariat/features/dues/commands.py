@@ -1,4 +1,4 @@
-"""Define the commands on scales, headcounts, dues and payments; each validates and normalises its fields."""
+"""Define the commands on scales, dues and payments; each validates and normalises its fields."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_br
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.ledger.commands import clean_cheque_number
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
-from secretariat.features.members.commands import SetHeadcount
+from secretariat.features.members.commands import LARGEST_HEADCOUNT
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.season_rows import SeasonChoice
 
@@ -102,6 +102,7 @@ class SaveEnrolment:
         is_choice_only: Enrol nobody.
         changed_on: By default ``refunded_on``, or else today. A season that has ended requires one of the two.
         amount: The total of one member's due, or of her household's, instead of the proposed one.
+        headcount: The headcount of one member on the day of her call, which replaces that of her due and her record.
         refund_method: How the excess that the change leaves was paid back. Without it, that stays as credit.
         refunded_on: When it was paid back, by default today.
         seen_amount: The new total that the user saw. A protected due takes no other.
@@ -114,6 +115,7 @@ class SaveEnrolment:
     is_choice_only: bool = False
     changed_on: date | None = None
     amount: Decimal | None = None
+    headcount: int | None = None
     refund_method: PaymentMethod | None = None
     refunded_on: date | None = None
     seen_amount: Decimal | None = None
@@ -123,6 +125,8 @@ class SaveEnrolment:
         if self.amount is not None and len(self.party_ids) != 1:
             raise ValueError("an amount is set for one member at a time")
         check = FieldValidator(self)
+        if self.headcount is not None:
+            check.check_range("headcount", 0, LARGEST_HEADCOUNT)
         if self.amount is not None and self.amount < 0:
             check.add_error("amount", N_("Dues cannot be negative. Enter 0 if they are free."))
         check.finish()
@@ -150,31 +154,11 @@ class ChangeEnrolment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SimulateScale:
-    """Hold an unsaved scale, with valid brackets, for a forecast; ``id`` is the scale that it would replace."""
+    """Hold an unsaved scale, with valid brackets, whose expected total is wanted."""
 
-    id: int | None = None
     effective_on: date
     lines: tuple[ScaleLineRow, ...]
     reductions: tuple[Reduction, ...] = ()
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RecordHeadcounts:
-    """Record the numbers of employees declared by members, by party id. Raises ``ValidationError``."""
-
-    counts: Mapping[int, int]
-
-    def __post_init__(self) -> None:
-        for party_id, count in self.counts.items():
-            # built only to validate the count
-            SetHeadcount(party_id=party_id, count=count, counted_on=date.min)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AdjustDuesToHeadcounts:
-    """Move dues to the bracket of the declared headcount; ``changes`` are the previewed differences by due id."""
-
-    changes: Mapping[int, Decimal]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -23,7 +23,6 @@ from secretariat.features.dues.service.mailing_follow_up import check_no_concurr
 from secretariat.features.dues.text.letter_template_types import (
     CERTIFICATE,
     DUES_CALL,
-    DUES_CORRECTION,
     DUES_REMINDER,
     FORMAL_NOTICE,
     HEADCOUNT_REQUEST,
@@ -69,9 +68,7 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
         yield from map(letters.prepare_renewals, (year, next_year))
     elif template is RECEIPT:
         yield letters.prepare_receipts([row.id for row in app.dues.payments()[:MAX_SAMPLE_RECIPIENTS]])
-    elif years and template is DUES_CORRECTION:
-        yield letters.prepare_corrections()
-    elif years:
+    else:
         yield letters.prepare_headcount_requests()
 
 
@@ -92,7 +89,6 @@ KINDS = (
         stale_checks={**MEMBERS_ONLY, has_new_headcounts: StaleReason.ANSWERED},
         is_for_organisations=True,
     ),
-    _declare(template=DUES_CORRECTION, stale_checks=_DEBT_CHECKS, is_for_organisations=True),
     _declare(template=DUES_REMINDER, stale_checks=_DEBT_CHECKS, on_queued=check_no_concurrent_reminders),
     _declare(template=FORMAL_NOTICE, stale_checks=_DEBT_CHECKS, on_queued=check_no_concurrent_reminders),
     _declare(template=PAYMENT_REMINDER, stale_checks={has_other_debt_changed: StaleReason.OWED}),

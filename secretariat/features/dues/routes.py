@@ -44,10 +44,6 @@ class DuesScalesRoute(DuesRoute):
     """Show the dues scales."""
 
 
-class HeadcountsRoute(DuesRoute):
-    """Show the headcounts declared for the latest campaign, and the dues to correct."""
-
-
 @dataclass(frozen=True)
 class CampaignYearRoute(DuesRoute):
     """Show the dues campaign of the season that starts in ``year``."""
@@ -96,13 +92,7 @@ class SendDuesCallRoute(ComposerRoute):
 
 
 class RequestHeadcountsRoute(ComposerRoute):
-    """Compose the request to members that have not declared their headcount."""
-
-    permission = Permission.MONEY
-
-
-class SendDuesCorrectionsRoute(ComposerRoute):
-    """Compose the letter to members whose dues changed with their headcount."""
+    """Compose the letter that asks members for their headcount."""
 
     permission = Permission.MONEY
 

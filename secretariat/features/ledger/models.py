@@ -193,7 +193,7 @@ class VatLiability(Receivable):
 
 
 class ReceivableAdjustment(Record):
-    """Store a dated increase or decrease of a receivable; ``former_headcount`` is set for a headcount correction."""
+    """Store a dated increase or decrease of a receivable."""
 
     __tablename__ = "due_line"
     __caused_by__ = (Membership, MembershipState)
@@ -203,7 +203,6 @@ class ReceivableAdjustment(Record):
     amount: Mapped[Decimal] = mapped_column(Cents)
     reason: Mapped[str] = mapped_column(default="")
     noted_on: Mapped[date]
-    former_headcount: Mapped[int | None] = mapped_column(default=None)
     # It follows from a scale or a price; no user entered it.
     is_automatic: Mapped[bool] = mapped_column(default=False, server_default=false())
     # The amount was really owed, and is given up.

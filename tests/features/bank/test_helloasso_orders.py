@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -11,11 +10,11 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.member_import.commands import ImportMembers
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.dues_sample import prepare_with_dues
+from tests.helpers.services.headcounts import correct_headcount
 
 pytestmark = pytest.mark.both_databases
 
@@ -54,14 +53,13 @@ def test_a_firm_without_a_headcount_is_called_in_the_bracket_that_it_paid(app: A
     assert row.proposals[0].shares[0].is_called
     assert not row.is_certain
     accept_first_proposals(app, row)
-    (due,) = (row for row in app.dues.headcount_detail().rows if row.name == "Sureau SAS")
-    assert (due.price, due.known, app.dues.payments()[0].credit) == (300, None, 0)
+    (due,) = (row for row in app.dues.campaign_detail().rows if row.name == "Sureau SAS")
+    assert (due.called, due.headcount, app.dues.payments()[0].credit) == (300, None, 0)
 
     # The firm's real headcount, entered later, moves the due to the next bracket.
-    app.dues.record_headcounts(RecordHeadcounts(counts={due.id: 12}))
-    app.dues.correct_calls(AdjustDuesToHeadcounts(changes={due.due_id: Decimal(300)}))
-    (due,) = (row for row in app.dues.headcount_detail().rows if row.name == "Sureau SAS")
-    assert (due.price, due.change, due.outcome.name) == (600, 300, "CORRECTED")
+    correct_headcount(app, due.party_id, 12)
+    (due,) = app.dues.member_dues(due.party_id)
+    assert (due.called, due.balance, due.headcount) == (600, 300, 12)
 
 
 def test_an_order_is_not_imported_again_once_paid_out(app: Application, orders: Path) -> None:

@@ -44,7 +44,7 @@ def test_an_activitys_total_counts_each_pupil_after_discounts(app: Application) 
 
     # A simulation of the scale counts the sisters, Bea, and also Luc, whose due was cancelled.
     simulation = app.dues.simulate_scale(copy_fields(SimulateScale, app.dues.scale_detail().scales[0]))
-    assert simulation.total.amount == 620 + 338 + 320
+    assert simulation.amount == 620 + 338 + 320
 
 
 def test_late_joining_does_not_reduce_prices_marked_as_never_reduced(app: Application) -> None:

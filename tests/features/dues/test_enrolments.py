@@ -411,12 +411,12 @@ def test_a_season_that_began_with_the_former_rates_can_still_be_changed(
     assert app.dues.season_draft().period.label == "2028-2029"
 
 
-def test_the_forecast_counts_a_household_rate_once(app: Application, rates: dict[str, int]) -> None:
+def test_the_expected_total_counts_a_household_rate_once(app: Application, rates: dict[str, int]) -> None:
     add_couple(app, rates)
     add_person(app, "Yves Briand", category_id=rates["Normal"])
     scale = app.dues.scale_detail().scales[0]
-    detail = app.dues.simulate_scale(SimulateScale(id=scale.id, effective_on=scale.effective_on, lines=scale.lines))
-    assert detail.total.amount == 65 + 40
+    total = app.dues.simulate_scale(SimulateScale(effective_on=scale.effective_on, lines=scale.lines))
+    assert total.amount == 65 + 40
 
 
 def test_a_credit_is_used_by_the_enrolment_and_not_by_the_start_of_the_season(

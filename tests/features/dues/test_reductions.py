@@ -73,7 +73,7 @@ def test_a_call_with_reductions_has_the_total_of_its_simulation_and_its_preview(
     update_party(app, members["Nacelle"], parent_id=members["Caillou"])
     command = build_scale(GROUP, YOUNG)
 
-    forecast = app.dues.simulate_scale(copy_fields(SimulateScale, command))
+    expected = app.dues.simulate_scale(copy_fields(SimulateScale, command))
     call = build_dues_call(app.dues.save_scale(command))
     preview = app.dues.preview_campaign(call)
     assert_undoable(app, lambda: app.dues.call_dues(call))
@@ -84,7 +84,7 @@ def test_a_call_with_reductions_has_the_total_of_its_simulation_and_its_preview(
         (210, "Sociétés d’un même groupe, à partir de la 2e, −30 %"),
         (840, "Sociétés d’un même groupe, à partir de la 2e, −30 %"),
     ]
-    assert forecast.total.amount == preview.total == detail.figures.called.amount == 1350
+    assert expected.amount == preview.total == detail.figures.called.amount == 1350
     assert (preview.reductions.count, preview.reductions.amount) == (3, 750)
 
 

@@ -137,8 +137,8 @@ def test_letters_about_the_next_season_give_its_whole_amount(
 
 
 def test_the_expected_total_counts_activities_and_discounts(app: Application, ids: dict[str, int]) -> None:
-    forecast = app.dues.simulate_scale(copy_fields(SimulateScale, app.dues.scale_detail().scales[0]))
-    assert forecast.total.amount == 171 + 65
+    expected = app.dues.simulate_scale(copy_fields(SimulateScale, app.dues.scale_detail().scales[0]))
+    assert expected.amount == 171 + 65
 
 
 def test_a_later_discount_is_not_labelled_as_the_scales_reduction_that_it_replaced(app: Application) -> None:

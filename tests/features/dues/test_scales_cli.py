@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
@@ -19,7 +18,7 @@ def test_every_command_of_the_treasurer_takes_json() -> None:
     commands = get_subcommands(build_parser())
 
     without_json = []
-    for name in ("debts", "payments", "slips", "bank", "invoices", "accounts", "scales", "headcounts"):
+    for name in ("debts", "payments", "slips", "bank", "invoices", "accounts", "scales"):
         parsers = get_subcommands(commands[name]) or {"": commands[name]}
         for action, parser in parsers.items():
             if "--json" not in parser._option_string_actions:
@@ -43,30 +42,6 @@ def test_a_scale_is_simulated_with_dry_run_then_added(run: Run, demo: Path) -> N
     # An unknown category, brackets that do not start at zero and an unreadable amount are refused.
     for wrong in ("Inconnue=5", f"{category}:3=5", f"{category}=x"):
         assert run("--db", demo, *arguments[:4], wrong).code == 1
-
-
-def test_headcounts_are_recorded_and_imported_then_their_dues_are_corrected(
-    run: Run, demo: Path, tmp_path: Path
-) -> None:
-    first, second = sorted(run_json(run, demo, "headcounts", "list"), key=lambda row: row["known"])[:2]
-
-    # A note needs a headcount, and there is nothing to correct yet.
-    assert run("--db", demo, "headcounts", "note", first["number"]).code == 1
-    assert run("--db", demo, "headcounts", "correct").code == 1
-
-    (noted,) = run_json(run, demo, "headcounts", "note", f"{first['number']}=300")
-    assert Decimal(noted["change"]) > 0
-
-    # The import reports the name that it does not know.
-    (tmp_path / "a.csv").write_text(f"Nom;Effectif\n{second['name']};300\nPersonne;4\n", encoding="utf-8")
-    assert "Personne" in run("--db", demo, "headcounts", "import", tmp_path / "a.csv").err
-
-    assert {row["number"] for row in run_json(run, demo, "headcounts", "correct")} == {
-        first["number"],
-        second["number"],
-    }
-    called = {row["number"]: row["called"] for row in run_json(run, demo, "dues", "list")}
-    assert called[first["number"]] == noted["price"]
 
 
 def test_activities_are_added_then_repriced_for_one_season(run: Run, demo: Path) -> None:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
 from secretariat.application import Application
@@ -104,11 +102,6 @@ def test_a_payer_is_known_by_a_former_name_and_address(app: Application) -> None
         (payer,) = load_matching_context(unit.session, app.today).members
     assert payer.former_names == ("Anne Quillon",)
     assert "anne@a.example" in payer.identifiers
-
-
-def test_a_headcount_file_may_use_a_former_name(app: Application, anne: int, tmp_path: Path) -> None:
-    (tmp_path / "effectifs.csv").write_text("Nom;Effectif\nAnne Quillon;3", encoding="utf-8")
-    assert app.dues.read_headcount_file(tmp_path / "effectifs.csv").counts == {anne: 3}
 
 
 def test_a_voter_is_found_by_a_former_name_unless_another_voter_has_it() -> None:

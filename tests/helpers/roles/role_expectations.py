@@ -22,7 +22,6 @@ _PERFORMERS = {
     "committees/": SECRETARY,
     "dues/": TREASURER,
     "dues/service/enrolments:save_enrolment": BOTH,
-    "dues/service/declared_headcounts:record_headcounts": BOTH,
     "events/": SECRETARY,
     "events/service/tickets:delete_payment": TREASURER,
     "events/service/tickets:keep_overpaid": TREASURER,

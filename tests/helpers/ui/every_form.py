@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 from datetime import date, time
 from decimal import Decimal
 from typing import Any
@@ -36,8 +35,7 @@ from secretariat.features.charters.ui.forms import SignatureForm, build_charter_
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.committees.ui.committee_editor import CommitteeEditor
 from secretariat.features.committees.ui.mandate_editor import MandateEditor
-from secretariat.features.dues.routes import HeadcountsRoute, LateDuesRoute, NewCampaignRoute
-from secretariat.features.dues.ui.headcount_entry_form import HeadcountEntryForm
+from secretariat.features.dues.routes import LateDuesRoute, NewCampaignRoute
 from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.request_dues_dialogs import RequestDuesDialog
@@ -221,17 +219,6 @@ def in_scales(window: MainWindow) -> None:
     page.show_subtab("scale")
     settle(window)
     choose_new(window)
-
-
-def in_headcounts(window: MainWindow) -> None:
-    window.go_to(HeadcountsRoute())
-    settle(window)
-    page = window.current_page()
-    assert isinstance(page, DuesPage)
-    entry = page.headcounts.entry
-    rows = page.headcounts.list.model.rows
-    if not entry.member.text():  # one for whom what is typed here is no surprise
-        entry.begin_entry(next(replace(row, declared=None) for row in rows if 12 < row.known < 60))
 
 
 def edit_a_due(window: MainWindow) -> None:
@@ -491,7 +478,6 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, exchange": [(build_debtor_note_form, an_exchange)],
     "dues, invoice": [(build_invoice_form, an_invoice)],
     "dues, call": [(RequestDuesDialog, lambda window: window.go_to(NewCampaignRoute()))],
-    "dues, headcounts": [(HeadcountEntryForm, in_headcounts)],
     "dues, scale": [(ScaleView, in_scales)],
     "dues, rate": [(NewRateDialog, lambda window: NewRateDialog(window, window.context, "EUR", None).open())],
     "dues, unlocking": [(open_unlock_dialog, unlocking)],

@@ -27,7 +27,7 @@ from secretariat.features.accounts_tab.transaction_routes import (
 from secretariat.features.bank.service import BankService
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.closing.routes import AccountingRoute
-from secretariat.features.dues.routes import DuesScalesRoute, HeadcountsRoute, LateDuesRoute, NewDepositSlipRoute
+from secretariat.features.dues.routes import DuesScalesRoute, LateDuesRoute, NewDepositSlipRoute
 from secretariat.features.gifts.routes import GiftsRoute, TaxReceiptsRoute
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.ledger.routes import FinancialReportRoute, TransactionsRoute
@@ -132,7 +132,6 @@ SCREENS: dict[str, ScreenOpener] = {
     "receivables": lambda window: window.go_to(ReceivablesRoute()),
     "accounts": lambda window: window.go_to(AccountListRoute()),
     "finance categories": lambda window: window.go_to(FinanceCategoriesRoute()),
-    "headcounts": lambda window: window.go_to(HeadcountsRoute()),
     "bank": _open_bank,
     "scales": lambda window: window.go_to(DuesScalesRoute()),
     **{

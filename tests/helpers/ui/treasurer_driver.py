@@ -31,7 +31,6 @@ _MONEY_TODOS = (
     "bank",
     "call",
     "cheques",
-    "headcounts",
     "kept",
     "late",
     "newcomer",

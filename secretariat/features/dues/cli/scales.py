@@ -20,6 +20,7 @@ from secretariat.features.dues.cli.never_reduced import add_never_reduced_option
 from secretariat.features.dues.commands import SaveScale, SimulateScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, format_bracket
 from secretariat.features.dues.rules.settlement import Prorata
+from secretariat.features.dues.text.scale_phrases import format_expected_total, format_unpriced_count
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
@@ -86,16 +87,11 @@ def list_scales(context: CommandContext, arguments: Namespace) -> None:
 
 
 def add_scale(context: CommandContext, arguments: Namespace) -> None:
-    """Create a dues scale from the latest one and print its income forecast.
+    """Create a dues scale from the latest one and print its expected total.
 
     Reductions and the amounts of categories that are not named are carried over. Raises ``NotFoundError`` if a line or
     an option does not name a category.
     """
-    from secretariat.features.dues.text.income_forecast import (
-        format_forecast_exclusions,
-        format_forecast_total,
-    )
-
     app = context.app
     detail = context.app.dues.scale_detail()
     latest = next(iter(detail.scales), None)
@@ -119,20 +115,19 @@ def add_scale(context: CommandContext, arguments: Namespace) -> None:
         reductions=latest.reductions if latest else (),
     )
 
-    trial = SimulateScale(id=scale.id, effective_on=scale.effective_on, lines=scale.lines, reductions=scale.reductions)
-    forecast = app.dues.simulate_scale(trial)
+    trial = SimulateScale(effective_on=scale.effective_on, lines=scale.lines, reductions=scale.reductions)
+    total = app.dues.simulate_scale(trial)
     if not arguments.dry_run:
         app.dues.save_scale(scale)
 
     if arguments.json:
-        total = {"count": forecast.total.count, "after": forecast.total.amount}
-        echo_json({"total": total, "saved": not arguments.dry_run})
+        echo_json({"total": {"count": total.count, "after": total.amount}, "saved": not arguments.dry_run})
     else:
-        echo(format_forecast_total(forecast))
+        echo(format_expected_total(total))
         if not arguments.dry_run:
             echo(_("Scale {name} added", name=scale.name))
-    for text in format_forecast_exclusions(forecast):
-        echo_error(text)
+    if total.unpriced_count:
+        echo_error(format_unpriced_count(total))
 
 
 def _parse_scale_lines(detail: ScaleDetail, specs: Iterable[str]) -> list[ScaleLineRow]:

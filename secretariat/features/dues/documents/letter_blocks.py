@@ -12,14 +12,13 @@ from secretariat.core.locale_formatting import NOTHING, format_date, format_iban
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules.sepa_qr_code import build_sepa_qr_payload
-from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rows.shares import NamedShare
-from secretariat.features.dues.rules.headcount_corrections import get_headcount_date
 from secretariat.features.dues.rules.shares import sum_shares
 from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.rows import MemberAddressee
 from secretariat.pdf.letter_content import LetterLink, LetterTable, PaymentInstructions, ReplyCoupon
 
 MAX_REFERENCE_LENGTH = 140
@@ -214,13 +213,12 @@ def join_due_references(dues: Sequence[DueRow]) -> str:
     return text
 
 
-def build_headcount_coupon(association: AssociationDetail, debtor: Debtor, due: DueRow) -> ReplyCoupon:
-    """Build the reply coupon on which a member declares its number of employees."""
-    reader = debtor.reader
+def build_headcount_coupon(association: AssociationDetail, reader: MemberAddressee, counted_on: date) -> ReplyCoupon:
+    """Build the reply coupon on which a member declares its number of employees on a date."""
     return ReplyCoupon(
         title=_("Headcount of {name} (member no. {number})", name=reader.name, number=reader.number),
         labels=(
-            _("Number of employees on {date}", date=format_date(get_headcount_date(due.starts_on, due.called_on))),
+            _("Number of employees on {date}", date=format_date(counted_on)),
             _("Name, date and signature"),
         ),
         return_text=_(

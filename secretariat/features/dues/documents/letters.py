@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money
 from secretariat.core.tones import OptionalTone
 from secretariat.features.dues.documents.letter_blocks import (
@@ -20,7 +20,6 @@ from secretariat.features.dues.documents.letter_blocks import (
 from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
-from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
 from secretariat.features.dues.text.dues_phrases import (
@@ -130,14 +129,13 @@ class DuesCallLetters(DebtLetters):
         """Build the headcount coupon for a due with a bracket, or else the inherited block."""
         due = self._get_due(addressee)
         if placeholder == COUPON and due.bracket:
-            return build_headcount_coupon(self.stationery.association, self._get_debtor(addressee), due)
+            return build_headcount_coupon(self.stationery.association, self.readers[addressee.party_id], due.called_on)
         return super().build_placeholder_part(placeholder, addressee)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Add the due's year, amount, period, headcount, reduction and arrears to the template values."""
         debtor = self._get_debtor(addressee)
         due = self._get_due(addressee)
-        count = due.headcount if due.bracket else 0
         enrollees = self.enrollees.get(due.id, ())
 
         return {
@@ -147,7 +145,7 @@ class DuesCallLetters(DebtLetters):
             "year": due.label,
             "called": self._format_money(due.called),
             "period": format_due_period(due),
-            "headcount": ngettext("{count} employee", "{count} employees", count) if count else "",
+            "headcount": _format_headcount(due.headcount) if due.bracket else "",
             "reduction": due.reduction,
             "activities": format_activities_phrase(enrollees, self.activity_names),
             "discount": format_applied_discount(enrollees, due.reduction, self.stationery.association.currency),
@@ -167,51 +165,27 @@ class DuesCallLetters(DebtLetters):
 
 
 @dataclass(frozen=True, kw_only=True)
-class HeadcountRequestLetters(DuesCallLetters):
-    """Render the letters that ask members again for their headcount, without asking for payment."""
+class HeadcountRequestLetters(LetterCorrespondence):
+    """Render the letters that ask members for their headcount on the letter's date.
 
-    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, OptionalTone]:
-        """Return the default status, without the amount to ask for."""
-        return LetterCorrespondence.format_status(self, addressees)
+    ``headcounts`` are the latest known, by party id, and ``season`` is the label of the next season to call.
+    """
 
-    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
-        """Add the date on which employees are counted to the template values."""
-        due = self._get_due(addressee)
-        return {
-            **super().build_extra_values(addressee),
-            "counted_on": format_date(get_headcount_date(due.starts_on, due.called_on)),
-        }
-
-
-@dataclass(frozen=True, kw_only=True)
-class CorrectionLetters(DuesCallLetters):
-    """Render the letters announcing a call corrected for a new headcount; ``credits`` are overpayments by party id."""
-
-    credits: Mapping[int, Decimal]
-
-    def format_variant_name(self, addressee: Addressee) -> str:
-        """Name the letter's variant after the corrected due's state: late, to come, in credit or paid."""
-        due = self._get_due(addressee)
-        if due.balance:
-            return pgettext("dues", "Late") if due.overdue else pgettext("dues", "To come")
-        return _(HeadcountOutcome.CREDIT.label) if addressee.party_id in self.credits else pgettext("dues", "Paid")
+    headcounts: Mapping[int, int | None]
+    season: str
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
-        """Build the inherited block, omitting the payment instructions if the due is settled."""
-        if placeholder == PAYMENT_INSTRUCTIONS and not self._get_due(addressee).balance:
-            return None
-        return super().build_placeholder_part(placeholder, addressee)
+        """Build the headcount coupon, which is this letter's only block."""
+        return build_headcount_coupon(self.stationery.association, self.readers[addressee.party_id], self.stationery.on)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
-        """Add the amount before correction, the balance, credit and lateness to the template values."""
-        due = self._get_due(addressee)
-        credit = self.credits.get(addressee.party_id)
-        last = due.corrections[-1]
-        change = sum(line.amount for line in due.corrections if line.reason == last.reason)  # tax included
+        """Build the template values for the season, the known headcount and the date on which to count."""
         return {
-            **super().build_extra_values(addressee),
-            "called_before": self._format_money(due.called - change),
-            "owed": self._format_money(due.balance) if due.balance else "",
-            "credit": self._format_money(credit) if credit else "",
-            "is_late": bool(due.overdue),
+            "year": self.season,
+            "headcount": _format_headcount(self.headcounts[addressee.party_id]),
+            "counted_on": format_date(self.stationery.on),
         }
+
+
+def _format_headcount(count: int | None) -> str:
+    return ngettext("{count} employee", "{count} employees", count) if count else ""

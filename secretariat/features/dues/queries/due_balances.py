@@ -339,7 +339,6 @@ def _load_adjustments(
             amount=line.amount,
             reason=line.reason,
             noted_on=line.noted_on,
-            former_headcount=line.former_headcount,
             is_automatic=line.is_automatic,
         )
         adjustments[line.receivable_id] = (*adjustments.get(line.receivable_id, ()), change)

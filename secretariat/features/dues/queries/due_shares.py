@@ -117,7 +117,7 @@ def _load_parts(session: Session, due_ids: Sequence[int]) -> dict[int, _DueParts
             parts.entry_fee += change.amount
         elif change.kind is AdjustmentKind.SETTLED:
             parts.settlement += change.amount
-        elif change.is_automatic or change.former_headcount is not None:
+        elif change.is_automatic:
             parts.price += change.amount
 
     stored = select(StoredShare.__table__).where(StoredShare.due_id.in_(by_due)).order_by(StoredShare.id)

@@ -70,7 +70,7 @@ class DueState:
         return any(line.kind is not AdjustmentKind.ENTRY_FEE for line in self._list_manual_lines())
 
     def _list_manual_lines(self) -> list[ReceivableAdjustment]:
-        lines = [line for line in self.lines if not line.is_automatic and line.former_headcount is None]
+        lines = [line for line in self.lines if not line.is_automatic]
         return [line for line in lines if line.kind not in (AdjustmentKind.VAT, AdjustmentKind.SETTLED)]
 
 

@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import has_automatic_dues, has_rolling_seasons, load_currency
 from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries.call_headcounts import load_call_headcounts
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
@@ -100,6 +101,10 @@ def load_season_offer(session: Session, today: date, party_ids: Collection[int],
         plan = plan_enrolments(session, terms, party_ids, with_household=False, with_cancelled=True)
         can_enrol = bool(plan.by_party or plan.unpriced)
 
+    headcount = None
+    if len(choices) == 1 and prices.bracket_rate_ids:
+        (headcount,) = load_call_headcounts(session, terms, choices).values()
+
     return SeasonOffer(
         period=load_season(session, year),
         activity_prices=activity_prices,
@@ -107,6 +112,8 @@ def load_season_offer(session: Session, today: date, party_ids: Collection[int],
         enrolled_ids=frozenset(member.party_id for member in enrolled),
         can_enrol=can_enrol,
         is_over=terms.ends_on < today and all(map(prices.is_over_for, enrolled)),
+        bracket_rate_ids=prices.bracket_rate_ids,
+        headcount=headcount,
     )
 
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import ColumnElement, case, exists, func, select
+from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
@@ -146,18 +146,9 @@ def load_enrollees_by_due(
     return by_due
 
 
-def select_headcount_on(day: date) -> ColumnElement[int]:
-    """Build the SQL expression for a member's headcount on a date, or else the first later one."""
-    counted = Headcount.counted_on
-    return (
-        select(Headcount.count)
-        .where(Headcount.party_id == Membership.party_id)
-        .order_by(
-            case((counted <= day, 0), else_=1),
-            case((counted <= day, counted), else_=None).desc(),
-            counted,
-        )
-        .limit(1)
-        .correlate(Membership)
-        .scalar_subquery()
-    )
+def select_headcount_on(day: date | ColumnElement[date]) -> ColumnElement[int]:
+    """Build the SQL expression for a party's latest headcount on or before a date, or else the first later one."""
+    counts = select(Headcount.count).where(Headcount.party_id == Party.id).limit(1).correlate_except(Headcount)
+    latest = counts.where(Headcount.counted_on <= day).order_by(Headcount.counted_on.desc())
+    first = counts.order_by(Headcount.counted_on)
+    return func.coalesce(latest.scalar_subquery(), first.scalar_subquery())

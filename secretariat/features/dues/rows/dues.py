@@ -23,7 +23,6 @@ class DueChange:
     amount: Decimal
     reason: str
     noted_on: date
-    former_headcount: int | None = None  # set for a headcount correction
     is_automatic: bool = False  # it follows from the enrolment; no user entered it
 
 
@@ -153,11 +152,6 @@ class DueRow:
         # The rule leaves no line if the member's discount was better. Its name ends with its percentage.
         first_line = self.lines[0]
         return first_line.reason if first_line.is_automatic and first_line.reason.endswith("%") else ""
-
-    @property
-    def corrections(self) -> tuple[DueChange, ...]:
-        """Return the adjustments caused by headcount corrections."""
-        return tuple(line for line in self.lines if line.former_headcount is not None)
 
     def list_payable_parts(self) -> list[ScheduledInstalment]:
         """Split what is left to pay by the dates to quote, oldest first. None is before ``due_on``."""

@@ -7,6 +7,7 @@ from decimal import Decimal
 
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
 from secretariat.features.dues.rows.deposits import HeldSurplus
+from secretariat.features.dues.rows.enrolment_plans import CallHeadcount
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.season_rows import SeasonChoice
@@ -22,6 +23,8 @@ class SeasonOffer:
     enrolled_ids: frozenset[int]
     can_enrol: bool  # none of them is enrolled, and some can be
     is_over: bool
+    bracket_rate_ids: frozenset[int]  # the rates whose price depends on the headcount
+    headcount: CallHeadcount | None  # only for one member, if some rate has brackets
 
     @property
     def discounts(self) -> set[Discount | None]:

@@ -39,7 +39,17 @@ class SeasonTerms:
     @property
     def priced_on(self) -> date:
         """Return the date of the headcounts and ages that count."""
-        return self.called_on if self.origin is DuesOrigin.CALL else min(self.today, self.ends_on)
+        if self.origin is DuesOrigin.CALL:
+            return self.called_on
+        return min(self.today if self.origin is DuesOrigin.AUTOMATIC else self.called_on, self.ends_on)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CallHeadcount:
+    """Hold the headcount that prices a member's due, None if it is unknown, and the day of the call."""
+
+    count: int | None
+    counted_on: date
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 
 from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
 from secretariat.features.dues.rules.reductions import Reduction
@@ -50,3 +51,13 @@ class ScaleRow:
     reductions: tuple[Reduction, ...] = ()
     late_percent: int | None = None
     late_from: date | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ExpectedTotal:
+    """Hold the sum and the number of the dues that a scale would ask, without those that it cannot price."""
+
+    amount: Decimal
+    count: int
+    unpriced_count: int  # the rate or the headcount is missing
+    currency: str

@@ -27,9 +27,8 @@ from secretariat.features.dues.models import (
 )
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue, SeasonTerms
-from secretariat.features.dues.rules.headcount_corrections import compute_tax_change
 from secretariat.features.dues.rules.pricing import Enrollee
-from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.dues.rules.settlement import DuesOrigin, compute_vat
 from secretariat.features.dues.rules.shares import ShareKey
 from secretariat.features.dues.service.allocations import apply_credit
 from secretariat.features.dues.service.stored_shares import add_share_by_hand, insert_shares
@@ -184,7 +183,12 @@ def compute_new_total(state: DueState, change: Decimal, currency: Currency) -> D
     """Return a due's total, tax included, once its price has changed by an amount. It is never below zero."""
     net = state.total - state.tax
     change = max(change, -net)
-    return state.total + change + compute_tax_change(net, state.tax, change, currency)
+    if not (state.tax and net and change):
+        return state.total + change
+
+    # The rate is recovered from the amounts, to one decimal because of the overseas rate of 8.5 %.
+    vat_rate = round(state.tax * 100 / net, 1)
+    return net + change + compute_vat(net + change, vat_rate, currency)
 
 
 def find_change_date(unit: WriteUnit, due: Due, on: date | None) -> date:

@@ -2,7 +2,6 @@
 
 from secretariat.features.dues.service.campaigns import CampaignActions
 from secretariat.features.dues.service.collection import DueActions
-from secretariat.features.dues.service.declared_headcounts import HeadcountActions
 from secretariat.features.dues.service.enrolments import EnrolmentActions
 from secretariat.features.dues.service.payment_editing import PaymentEditActions
 from secretariat.features.dues.service.rates import RateActions
@@ -14,7 +13,6 @@ class DuesService(
     CampaignActions,
     DueActions,
     EnrolmentActions,
-    HeadcountActions,
     RefundActions,
     PaymentEditActions,
     RateActions,

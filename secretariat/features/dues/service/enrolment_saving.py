@@ -4,6 +4,8 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
+from sqlalchemy import func, select
+
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.field_copying import Unchanged
 from secretariat.core.i18n import N_, _
@@ -24,8 +26,9 @@ from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.field_checks import check_field_amount
 from secretariat.features.ledger.reversals import refund_on_typed_date
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
-from secretariat.features.members.models import Category, Party
+from secretariat.features.members.models import Category, Headcount, Party
 from secretariat.features.members.mutations.dues_options import check_discount
+from secretariat.features.members.mutations.edit_member import set_headcount
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.rules.discounts import Discount
 
@@ -44,6 +47,7 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment) -> EnrolmentQuote:
     elif offer.can_enrol and not command.is_choice_only:
         waiting_ids -= _enrol(unit, command, offer)
     else:
+        _record_headcount(unit, command, load_today(unit))
         unit.label(N_("Choices for {year} saved"), year=offer.period.label)
 
     quote = snapshot.load_quote()
@@ -86,6 +90,11 @@ def _check_command(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) 
     if isinstance(edit.discount, Discount):
         check_discount(unit.session, edit.discount)
 
+    if command.headcount is not None:
+        rate_ids = {edit.apply_to(choice).category_id for choice in offer.choices.values()}
+        if offer.headcount is None or not rate_ids <= offer.bracket_rate_ids:
+            raise UserError(N_("Enter a headcount for one member at a time, whose rate has brackets."))
+
     if command.amount is not None:
         check_field_amount(unit, "amount", command.amount)
         if not offer.enrolled_ids and (command.is_choice_only or not offer.can_enrol):
@@ -122,6 +131,9 @@ def _change_enrolments(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOff
         former_prices = {id_: price for id_, price in member.activities.items() if id_ in choice.activity_ids}
         activities = repricing.prices.price_activities(choice.activity_ids) | former_prices
         changed = replace(member, category_id=choice.category_id, activities=activities, discount=choice.discount)
+        if command.headcount is not None and offer.headcount is not None:
+            changed = replace(changed, headcount=command.headcount)
+            _record_headcount(unit, command, offer.headcount.counted_on)
         if changed.category_id != member.category_id:
             repricing.prices.plan_due([changed])  # raises if the rate has no price
 
@@ -147,6 +159,7 @@ def _enrol(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> set[i
     terms = load_season_terms(unit.session, load_today(unit), command.year, on)
     check_can_enrol(unit.session, terms)
 
+    _record_headcount(unit, command, terms.priced_on)
     plan = enrol(unit, terms, command.party_ids, with_household=False, with_cancelled=True, edit=command.edit)
     if plan.left_out:
         raise plan.left_out[0].problem
@@ -155,6 +168,17 @@ def _enrol(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> set[i
 
     label_enrolments(unit, [member.name for due in (*plan.dues, *plan.free) for member in due.enrollees], terms.label)
     return set(plan.by_party)
+
+
+def _record_headcount(unit: WriteUnit, command: SaveEnrolment, called_on: date) -> None:
+    """Put the command's headcount, if it has one, on the member's record as that of a call's date."""
+    if command.headcount is None:
+        return
+    (party_id,) = command.party_ids
+
+    # A call that precedes all headcounts used the first one, so that is the one to correct.
+    first_on = unit.session.scalar(select(func.min(Headcount.counted_on)).filter_by(party_id=party_id))
+    set_headcount(unit, party_id, command.headcount, max(called_on, first_on or called_on))
 
 
 def set_enrolment_amount(unit: WriteUnit, party_id: int, year: int, amount: Decimal, on: date | None) -> None:

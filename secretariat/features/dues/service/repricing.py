@@ -16,6 +16,7 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import has_automatic_dues, load_today
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
+from secretariat.features.dues.queries.call_headcounts import load_call_headcounts
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.household_dues import load_related_ids
@@ -111,6 +112,11 @@ class Repricing:
                 self._enrolments[member.party_id] = enrolment
                 self._original[member.party_id] = member
 
+        if self.prices.bracket_rate_ids:
+            headcounts = load_call_headcounts(session, self.terms, self._original.keys())
+            for party_id, member in self._original.items():
+                self._original[party_id] = replace(member, headcount=headcounts[party_id].count)
+
         self.members = dict(self._original)
         self._edited_ids: set[int] = set()
         self._regrouped_ids: set[int] = set()
@@ -128,7 +134,7 @@ class Repricing:
         return {party_id for party_id, member in self.members.items() if not self.prices.is_over_for(member)}
 
     def edit(self, member: Enrollee) -> None:
-        """Replace an enrollee's rate, activities, discount or surcharge."""
+        """Replace an enrollee's rate, headcount, activities, discount or surcharge."""
         if member.discount is not None:
             member = replace(member, discount=replace(member.discount, year=None))
         before = self.members[member.party_id]
@@ -310,8 +316,10 @@ class Repricing:
             party_ids = [member.party_id for member in members]
             if charged and (charged.category_id != members[0].category_id or self._new_rate_ids & set(party_ids)):
                 charged = None
+            is_recounted = members[0].headcount != self._original[members[0].party_id].headcount
             try:
-                group.price = self.prices.plan_due(members, charged=charged)
+                line = self.prices.find_line(members[0]) if is_recounted else None
+                group.price = self.prices.plan_due(members, line, charged)
             except UserError:
                 if self._list_states(party_ids):
                     raise

@@ -14,8 +14,8 @@ from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
-from secretariat.features.dues.queries.income_forecast import load_forecast
-from secretariat.features.dues.rules.income_forecast import Forecast
+from secretariat.features.dues.queries.expected_total import load_expected_total
+from secretariat.features.dues.rows.scales import ExpectedTotal
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import DuesOrigin
@@ -31,10 +31,10 @@ class ScaleActions(BaseService):
 
     scale_detail = query_method(queries.load_scale_detail)
 
-    def simulate_scale(self, command: SimulateScale) -> Forecast:
-        """Forecast the income of a scale from the current members, without saving."""
+    def simulate_scale(self, command: SimulateScale) -> ExpectedTotal:
+        """Compute what a scale would ask of the current members, without saving."""
         with self._store.read() as unit:
-            return load_forecast(unit.session, command, self._today(unit))
+            return load_expected_total(unit.session, command, self._today(unit))
 
     def save_scale(self, command: SaveScale) -> int:
         """Add or update a dues scale and return its id.

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from secretariat.core.i18n import N_
-from secretariat.features.dues.rules.headcount_corrections import CORRECTION, REQUEST
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, OTHER_REMINDER, REMINDER
 from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, Placeholder, TemplateType
@@ -17,7 +16,6 @@ _HEADCOUNT = MergeField(
     if_so=N_("the dues depend on the headcount"),
     if_not=N_("the dues do not depend on the headcount"),
 )
-_HEADCOUNT_FIELDS = {"year": _YEAR, "headcount": _HEADCOUNT}
 _CREDIT = MergeField(
     label=N_("Amount paid in advance"),
     is_personal=True,
@@ -161,31 +159,13 @@ RENEWAL = TemplateType(
     placeholders=(SHARES_TABLE, PAYMENT_INSTRUCTIONS),
 )
 HEADCOUNT_REQUEST = TemplateType(
-    name=REQUEST,
+    name="headcount_request",
     label=N_("Request for the headcount"),
     fields=add_common_fields(
-        _HEADCOUNT_FIELDS | {"counted_on": MergeField(label=N_("Day of the headcount"))}, MergeFieldOrigin.DUES
-    ),
-    placeholders=(COUPON,),
-)
-DUES_CORRECTION = TemplateType(
-    name=CORRECTION,
-    label=N_("Corrected dues request"),
-    fields=add_common_fields(
-        OWED_FIELDS
-        | _HEADCOUNT_FIELDS
-        | {
-            "called": _CALLED,
-            "called_before": MergeField(label=N_("Amount before the correction"), is_personal=True),
-            "credit": _CREDIT,
-            "is_late": MergeField(
-                is_personal=True, if_so=N_("the due date has passed"), if_not=N_("there is time to pay")
-            ),
-        },
+        {"year": _YEAR, "headcount": _HEADCOUNT, "counted_on": MergeField(label=N_("Day of the headcount"))},
         MergeFieldOrigin.DUES,
     ),
-    placeholders=(DUES_TABLE, PAYMENT_INSTRUCTIONS),
-    required_fields=(("called",),),
+    placeholders=(COUPON,),
 )
 DUES_REMINDER = TemplateType(
     name=REMINDER,

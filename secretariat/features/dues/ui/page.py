@@ -5,8 +5,6 @@ An association of persons has no sub-tab of debts, and plain rates instead of th
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from enum import Enum, auto
 from functools import cached_property
 from typing import TypeVar
 
@@ -18,14 +16,12 @@ from secretariat.features.dues.routes import (
     BouncedPaymentRoute,
     CollectReceivableRoute,
     DuesScalesRoute,
-    HeadcountsRoute,
     LateDuesRoute,
     NewDepositSlipRoute,
     PaymentRoute,
     SlipPaymentsRoute,
 )
 from secretariat.features.dues.ui.debts_view import DebtsView
-from secretariat.features.dues.ui.headcounts_view import HeadcountsView
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView
 from secretariat.features.dues.ui.payments_view import PaymentsView
 from secretariat.features.dues.ui.rates_view import RatesView
@@ -39,16 +35,9 @@ from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import add_page, column
 from secretariat.ui.widgets.search_field import SearchField
 
-_ListView = DebtsView | SeasonView | PaymentsView | HeadcountsView
+_ListView = DebtsView | SeasonView | PaymentsView
 _SubView = _ListView | ScaleView | RatesView | PaymentBatchView
 _ViewT = TypeVar("_ViewT", DebtsView, SeasonView, PaymentsView, ScaleView)
-
-
-class _NestedView(Enum):
-    """Name a view that is shown in place of a sub-tab's own view."""
-
-    BATCH = auto()
-    HEADCOUNTS = auto()
 
 
 class DuesPage(Page):
@@ -61,7 +50,7 @@ class DuesPage(Page):
         self.subtab = "dues" if self._is_club else "debts"
         self._stack = QStackedWidget()
         self.setLayout(column(self._stack))
-        self._nested_view: _NestedView | None = None
+        self._is_batch_shown = False
         self._built_lists: dict[str, DebtsView | SeasonView | PaymentsView] = {}  # by key in the settings
         self._stack.setCurrentWidget(self._get_current_view())
 
@@ -72,10 +61,10 @@ class DuesPage(Page):
         view.export_requested.connect(self.export_rows)
         return self._add_view("debts", view)
 
-    def show_subtab(self, key: str, nested_view: _NestedView | None = None) -> None:
-        """Show a sub-tab's own view, or the batch entry or the headcounts in its place."""
+    def show_subtab(self, key: str, *, is_batch: bool = False) -> None:
+        """Show a sub-tab's own view, or the batch entry in its place."""
         super().show_subtab("dues" if self._is_club and key == "debts" else key)
-        self._nested_view = nested_view
+        self._is_batch_shown = is_batch
         self._stack.setCurrentWidget(self._get_current_view())
 
     @cached_property
@@ -87,13 +76,6 @@ class DuesPage(Page):
     def rates(self) -> RatesView:
         """Return the editor of the season's rates, for an association of persons."""
         view = RatesView(self.context)
-        add_page(self._stack, view)
-        return view
-
-    @cached_property
-    def headcounts(self) -> HeadcountsView:
-        """Return the view of the headcounts declared for the latest campaign."""
-        view = HeadcountsView(self.context)
         add_page(self._stack, view)
         return view
 
@@ -121,7 +103,7 @@ class DuesPage(Page):
         open_payment_edit_dialog(self, payment_id)
 
     def _open_batch_entry(self, *, with_waiting_cheques: bool) -> None:
-        self.show_subtab("payments", _NestedView.BATCH)
+        self.show_subtab("payments", is_batch=True)
         is_season_built = "season" in self._built_lists
         self.batch.row.reset_date(asks_date=is_season_built and self.season.is_ended_season_chosen)
         self.batch.new_record()
@@ -152,9 +134,9 @@ class DuesPage(Page):
     # Commands from the main window
 
     def activate(self) -> None:
-        """Focus the list of the current sub-tab, or start an entry in a nested view."""
+        """Focus the list of the current sub-tab, or start an entry in the batch."""
         view = self._get_current_view()
-        if self._nested_view is not None and self.context.can_write(Permission.MONEY):
+        if self._is_batch_shown and self.context.can_write(Permission.MONEY):
             self.new_record()
         elif isinstance(view, _ListView):
             view.list.table.setFocus()
@@ -168,7 +150,7 @@ class DuesPage(Page):
 
     @needs(Permission.MONEY)
     def new_record(self) -> None:
-        """Start a new record in the current view: a scale, headcount or payment."""
+        """Start a new record in the current view: a scale or a payment."""
         view = self._get_current_view()
         if isinstance(view, PaymentsView):
             self.go_to(NewPaymentRoute())
@@ -184,12 +166,9 @@ class DuesPage(Page):
         elif isinstance(view, PaymentsView):
             view.edit_current()
 
-    def get_import_handler(self) -> Callable[[], object] | None:
-        return self.headcounts.import_answers if self._nested_view is _NestedView.HEADCOUNTS else None
-
     def print_rows(self) -> None:
         """Print the current list, or the deposit slip of a cheque batch."""
-        if self._nested_view is _NestedView.BATCH and self.batch.is_cheques:
+        if self._is_batch_shown and self.batch.is_cheques:
             self.batch.print_deposit_slip()
         else:
             super().print_rows()
@@ -204,14 +183,12 @@ class DuesPage(Page):
             self.show_subtab("dues")
             self.season.go_to(route)
         else:
-            self.show_subtab(self._get_tab_key(route), _NestedView.HEADCOUNTS if route == HeadcountsRoute() else None)
+            self.show_subtab(self._get_tab_key(route))
             self._follow_route(route)
 
     def _follow_route(self, route: Route) -> None:
         """Show the record or start the action of a route, once its sub-tab is shown."""
         match route:
-            case HeadcountsRoute():
-                self.headcounts.live.call_when_loaded(self.headcounts.new_record)
             case PaymentRoute(int(shown_id)):
                 self._leave_batch()
                 self.payments.list.clear_filters()
@@ -259,8 +236,8 @@ class DuesPage(Page):
         self._get_current_view().on_escape()
 
     def _get_current_view(self) -> _SubView:
-        if self._nested_view is not None:
-            return self.batch if self._nested_view is _NestedView.BATCH else self.headcounts
+        if self._is_batch_shown:
+            return self.batch
         match self.subtab:
             case "debts":
                 return self.debts

@@ -18,7 +18,7 @@ from secretariat.core.progress import Progress
 from secretariat.features.dues.commands import CallDues, CallMissingDues
 from secretariat.features.dues.rows.campaigns import CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
-from secretariat.features.dues.text.income_forecast import list_prorata_options
+from secretariat.features.dues.text.scale_phrases import list_prorata_options
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext

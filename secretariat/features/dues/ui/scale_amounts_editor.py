@@ -1,9 +1,8 @@
-"""Edit all the amounts and reductions of a dues scale, with inline errors and forecast effects."""
+"""Edit all the amounts and reductions of a dues scale, with inline errors."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from itertools import islice
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QKeyEvent
@@ -13,7 +12,6 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.money import get_currency
 from secretariat.features.dues.rows.scales import ScaleDetail
-from secretariat.features.dues.rules.income_forecast import Forecast
 from secretariat.features.dues.rules.reductions import (
     Reduction,
 )
@@ -51,7 +49,6 @@ class ScaleAmountsEditor(QWidget):
     """
 
     changed = Signal()
-    complete_requested = Signal()
 
     def __init__(self, after: QWidget) -> None:
         """Create the editor, placed ``after`` the given widget in the tab order."""
@@ -95,7 +92,6 @@ class ScaleAmountsEditor(QWidget):
         if self.reductions is not None:
             self._reductions_box.addWidget(self.reductions)
             self.reductions.changed.connect(self._on_edited)
-            self.reductions.complete_requested.connect(self.complete_requested)
 
         show_added_widgets(self._box)
         show_added_widgets(self._reductions_box)
@@ -153,14 +149,6 @@ class ScaleAmountsEditor(QWidget):
             return False
         return True
 
-    def show_forecast(self, forecast: Forecast | None) -> None:
-        """Show the forecast effect beside each amount and rule; None clears the effects."""
-        counts = iter(forecast.line_counts if forecast else ())
-        for card in self.cards:
-            card.show_counts(list(islice(counts, len(card.rows))) if forecast else None)
-        if self.reductions is not None:
-            self.reductions.show_forecast(forecast)
-
     def _on_edited(self) -> None:
         self._update_tab_order()
         self.changed.emit()
@@ -179,7 +167,7 @@ class ScaleAmountsEditor(QWidget):
         if self.reductions is not None:
             controls.append(self.reductions.add_rule)
             for rule in self.reductions.rows:
-                controls += [rule.applied, rule.kind, rule.percent, rule.remove, rule.complete]
+                controls += [rule.applied, rule.kind, rule.percent, rule.remove]
 
         if controls != self._tab_order:
             self._tab_order = controls

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from decimal import Decimal
 
 from PySide6.QtCore import QRegularExpression, Signal
@@ -11,7 +10,6 @@ from PySide6.QtWidgets import QLabel, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import join_details
 from secretariat.core.money import Currency
 from secretariat.features.dues.rows.scales import CategoryChoice
 from secretariat.features.dues.rules.scale_brackets import (
@@ -19,7 +17,6 @@ from secretariat.features.dues.rules.scale_brackets import (
     InvalidBracketError,
     ScaleLineRow,
 )
-from secretariat.features.dues.text.income_forecast import format_members_count
 from secretariat.features.dues.ui.shared.rates_editor import build_never_reduced_box
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -78,9 +75,8 @@ class BracketRow(QWidget):
             widget.setFixedWidth(LEAD_WIDTH)
 
         self.split = icon_button("plus", _("Add a bracket"))
-        self.effect_label = label("", "small")
         buttons = row(self.remove, self.split, spacing=0)
-        cells = row(self._flat_label, self._bounds, self.amount, buttons, self.never_reduced, None, self.effect_label)
+        cells = row(self._flat_label, self._bounds, self.amount, buttons, self.never_reduced, None)
         self.setLayout(column(cells, self.message, spacing=2))
 
         self.to_edit.textEdited.connect(self._on_upper_bound_edited)
@@ -209,17 +205,6 @@ class ScaleCategoryCard(CardPanel):
 
     def lines(self) -> tuple[ScaleLineRow, ...]:
         return tuple(bracket.build_line(self.category) for bracket in self.rows)
-
-    def show_counts(self, counts: Sequence[int] | None) -> None:
-        """Show each bracket's member count; None clears them."""
-        for index, bracket in enumerate(self.rows):
-            if self.category.is_honorary:
-                text = join_details(format_members_count(self.category.member_count), _("exempt"))
-            elif counts is None:
-                text = ""
-            else:
-                text = format_members_count(counts[index])
-            bracket.effect_label.setText(text)
 
     def _append_row(self, bracket: BracketRow) -> None:
         bracket.split.clicked.connect(self.add_row)

@@ -1,4 +1,4 @@
-"""Show the scale sub-tab: choose a dues scale, edit its amounts and see its forecast income."""
+"""Show the scale sub-tab: choose a dues scale, edit its amounts and see its expected total."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.core.i18n import _, for_document
 from secretariat.core.roles import Permission
-from secretariat.core.routes import UndatedMembersRoute
 from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
-from secretariat.features.dues.rows.scales import ScaleDetail, ScaleRow
-from secretariat.features.dues.rules.income_forecast import Forecast
-from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
+from secretariat.features.dues.rows.scales import ExpectedTotal, ScaleDetail, ScaleRow
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import Prorata
-from secretariat.features.dues.text.income_forecast import (
+from secretariat.features.dues.text.scale_phrases import (
+    format_expected_total,
+    format_unpriced_count,
     list_prorata_options,
 )
 from secretariat.features.dues.ui.activity_prices_dialog import open_activities_dialog
@@ -42,8 +42,7 @@ from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 from secretariat.ui.widgets.result_strip import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-_FORECAST_DELAY_MS = 200
-_BUSY_DELAY_MS = 600
+_TOTAL_DELAY_MS = 200
 
 
 def _get_day_in_season(year: int) -> date:
@@ -75,11 +74,10 @@ class ScaleView(QWidget):
 
         # Unsaved input is kept when the scales are reloaded.
         self.live = LiveQuery(self, context, lambda app: app.dues.scale_detail(), self._show_detail)
-        self._forecast_query = LiveQuery(self, context)
-        self._forecast_timer = make_debounce_timer(self, _FORECAST_DELAY_MS, self._request_forecast)
+        self._total_query = LiveQuery(self, context)
+        self._total_timer = make_debounce_timer(self, _TOTAL_DELAY_MS, self._request_total)
 
         self._build()
-        self._busy_timer = make_debounce_timer(self, _BUSY_DELAY_MS, self.frame.mark_total_outdated)
         self._connect()
 
     def _build(self) -> None:
@@ -100,12 +98,10 @@ class ScaleView(QWidget):
 
     def _connect(self) -> None:
         frame = self.frame
-        go = self._context.go_to
         self.form.changed.connect(lambda _key: self._on_edited())
         self.form.submitted.connect(self.save)
         self.name.textChanged.connect(frame.set_draft_name)
         self.amounts.changed.connect(self._on_edited)
-        self.amounts.complete_requested.connect(lambda: go(UndatedMembersRoute()))
         self.amounts.add_rate.clicked.connect(self.open_new_rate_dialog)
         self.amounts.activities_link.clicked.connect(self._edit_activities)
 
@@ -276,36 +272,33 @@ class ScaleView(QWidget):
         self.amounts.set_amounts(self._detail, amounts, is_used=is_used)
         self._initial_amounts = self.amounts.value()
         self.frame.update_buttons(is_saved=self._current_scale is not None, is_used=is_used)
-        self._request_forecast()
+        self._request_total()
 
     def _on_edited(self) -> None:
         self._is_dirty = True
         self.amounts.validate(with_amounts=self._was_validated)
-        self._forecast_query.clear()  # a pending forecast would be for the old amounts
-        self._forecast_timer.start()
+        self._total_query.clear()  # a pending total would be for the old amounts
+        self._total_timer.start()
 
-    # Forecast
+    def _request_total(self) -> None:
+        """Show the total that the scale being typed would ask."""
+        self._total_timer.stop()
+        self._total_query.clear()
+        if not self.frame.can_save:  # a total for today's members would contradict what was asked with this scale
+            self.frame.show_total("")
+        elif problem := self.amounts.describe_bounds_error():
+            self.frame.show_total(_("Correct the brackets first."), problem)
+        else:
+            lines, rules = self.amounts.value()
+            draft = SimulateScale(
+                lines=tuple(line for line in lines if line.amount != MISSING_AMOUNT),
+                reductions=rules,
+                effective_on=self.effective_on.value() or self._context.today(),
+            )
+            self._total_query.set_query(lambda app: app.dues.simulate_scale(draft), self._show_total)
 
-    def _request_forecast(self) -> None:
-        self._forecast_timer.stop()
-        lines, rules = self.amounts.value()
-        if find_bracket_errors(lines):
-            self._show_forecast(None)
-            return
-
-        draft = SimulateScale(
-            id=self._current_scale.id if self._current_scale is not None else None,
-            lines=lines,
-            reductions=rules,
-            effective_on=self.effective_on.value() or self._context.today(),
-        )
-        self._busy_timer.start()
-        self._forecast_query.set_query(lambda app: app.dues.simulate_scale(draft), self._show_forecast)
-
-    def _show_forecast(self, forecast: Forecast | None) -> None:
-        self._busy_timer.stop()
-        self.amounts.show_forecast(forecast)
-        self.frame.show_forecast(forecast, self.amounts.describe_bounds_error())
+    def _show_total(self, total: ExpectedTotal) -> None:
+        self.frame.show_total(format_expected_total(total), format_unpriced_count(total))
 
     # Recording
 

@@ -13,12 +13,6 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission
 from secretariat.features.dues.rows.scales import ScaleRow
-from secretariat.features.dues.rules.income_forecast import Forecast
-from secretariat.features.dues.text.income_forecast import (
-    format_forecast_exclusions,
-    format_forecast_total,
-    format_members_count,
-)
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     button,
@@ -148,25 +142,11 @@ class ScaleFrame(QWidget):
         self.delete.setVisible(is_saved and self.can_save)
         self._update_save_buttons()
 
-    def show_forecast(self, forecast: Forecast | None, problem: str = "") -> None:
-        """Show the expected total and who is not counted in it or, without a forecast, the ``problem`` to correct."""
-        left_out = problem
-        if forecast is None:
-            total = _("Correct the brackets first.")
-        elif self.can_save:
-            total = format_forecast_total(forecast)
-            left_out = "\n".join(format_forecast_exclusions(forecast))
-        else:
-            # A total for today's members would contradict what was asked with this scale.
-            total = format_members_count(forecast.total.count)
+    def show_total(self, total: str, warning: str = "") -> None:
+        """Show the expected total in the bar, and a warning below the amounts."""
         self.total.setText(total)
-        self.total.setEnabled(True)
-        self.left_out.setText(left_out)
-        self.left_out.setVisible(bool(left_out))
-
-    def mark_total_outdated(self) -> None:
-        """Grey out the total until the next forecast is shown."""
-        self.total.setEnabled(False)
+        self.left_out.setText(warning)
+        self.left_out.setVisible(bool(warning))
 
     def _update_save_buttons(self) -> None:
         self._short_save.setVisible(self.can_save and self._is_narrow)

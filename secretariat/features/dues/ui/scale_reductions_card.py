@@ -9,17 +9,15 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import MINUS, format_money, format_percent, join_details
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import MINUS, format_percent
 from secretariat.features.dues.commands import INVALID_PERCENT_MESSAGE
-from secretariat.features.dues.rules.income_forecast import Forecast, ForecastTotal
 from secretariat.features.dues.rules.reductions import (
     REDUCTION_PARAMETERS,
     Reduction,
     ReductionKind,
     format_reduction_rule,
 )
-from secretariat.features.dues.text.income_forecast import format_members_count
 from secretariat.features.dues.ui.scale_category_card import (
     AMOUNT_WIDTH,
     LEAD_WIDTH,
@@ -63,7 +61,7 @@ class PercentEdit(CountEdit):
 
 
 class ReductionRuleRow(QWidget):
-    """Edit one reduction rule; the ``complete`` link leads to the members with missing founding dates."""
+    """Edit one reduction rule."""
 
     edited = Signal()
 
@@ -80,20 +78,9 @@ class ReductionRuleRow(QWidget):
         self.percent.set_value(rule.percent or None)
 
         self.remove = icon_button("x", _("Remove this rule"))
-        self.effect_label = label("", "small")
         self.message = label("", "small", tone="bad", wrap=True)
-        self.complete = button("", "link", compact=True)
-        for widget in (self.message, self.complete):
-            widget.hide()
-
-        self.setLayout(
-            column(
-                row(self.applied, self.kind, self.percent, self.remove, None, self.effect_label),
-                self.message,
-                row(_TICK_WIDTH, self.complete, None),
-                spacing=2,
-            )
-        )
+        self.message.hide()
+        self.setLayout(column(row(self.applied, self.kind, self.percent, self.remove, None), self.message, spacing=2))
 
         for signal in (self.applied.toggled, self.kind.activated, self.percent.textEdited):
             signal.connect(lambda _value: self.edited.emit())
@@ -122,33 +109,11 @@ class ReductionRuleRow(QWidget):
         self.message.setVisible(error is not None)
         set_prop(self.percent, state="error" if error is not None else "")
 
-    def show_effect(self, effect: ForecastTotal, undated: int, currency: str) -> None:
-        """Show the rule's member count and total; omit the count if missing founding dates would falsify it."""
-        kind = self.rule().kind
-        missing = undated if kind is ReductionKind.YOUNG else 0
-        if missing:
-            count = ""
-        elif kind is ReductionKind.FIRST_YEAR and not effect.count:
-            count = _("future members")
-        else:
-            count = format_members_count(effect.count)
-
-        amount = format_money(effect.amount, currency) if effect.amount else ""
-        self.effect_label.setText(join_details(count, amount))
-        self.complete.setText(
-            ngettext("Enter {count} missing founding date", "Enter {count} missing founding dates", missing)
-        )
-        self.complete.setVisible(bool(missing))
-
 
 class ReductionsCard(CardPanel):
-    """Edit a scale's reduction rules.
-
-    Emits ``changed`` on each user edit, and ``complete_requested`` to list members without a founding date.
-    """
+    """Edit a scale's reduction rules; emits ``changed`` on each user edit."""
 
     changed = Signal()
-    complete_requested = Signal()
 
     def __init__(self, rules: Sequence[Reduction], *, is_read_only: bool) -> None:
         super().__init__(margins=(16, 10, 16, 10), spacing=6)
@@ -174,20 +139,11 @@ class ReductionsCard(CardPanel):
         self.changed.emit()
         self.rows[-1].kind.setFocus()
 
-    def show_forecast(self, forecast: Forecast | None) -> None:
-        """Show each rule's effect from a forecast of the current rules; None clears the effects."""
-        for index, rule_row in enumerate(self.rows):
-            if forecast is None:
-                rule_row.effect_label.clear()
-            else:
-                rule_row.show_effect(forecast.rules[index], forecast.undated, forecast.currency)
-
     def _append_row(self, rule: Reduction) -> None:
         rule_row = ReductionRuleRow(rule, is_read_only=self._is_read_only)
         rule_row.edited.connect(lambda: rule_row.show_error(None))
         rule_row.edited.connect(self.changed)
         rule_row.remove.clicked.connect(lambda: self._remove_row(rule_row))
-        rule_row.complete.clicked.connect(self.complete_requested)
         self.rows.append(rule_row)
         self._box.addWidget(rule_row)
         rule_row.show()

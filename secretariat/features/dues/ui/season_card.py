@@ -8,7 +8,6 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_money, join_details
 from secretariat.core.roles import Permission
 from secretariat.features.dues.rows.campaigns import CampaignRow
-from secretariat.features.dues.rows.headcounts import HeadcountTally
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonTotals
 from secretariat.ui.widgets.basic_controls import Pill, button, column, icon_button, label, row
 from secretariat.ui.widgets.card_figure import CardFigure
@@ -22,8 +21,6 @@ class SeasonCard(CardPanel):
     def __init__(self, header: PageHeader, *, has_calls: bool) -> None:
         super().__init__(margins=(16, 10, 16, 10), spacing=6)
         self._has_calls = has_calls
-        self._tally = HeadcountTally()
-        self._is_last_call = False
 
         self.title = header.title
         self.closed = Pill(pgettext("campaign", "Closed"))
@@ -35,7 +32,7 @@ class SeasonCard(CardPanel):
         self.send_calls = button(_("Send the requests"), icon="mail", needs=Permission.MONEY)
         self.remind = button(pgettext("dues", "Remind"), icon="send", needs=Permission.MONEY)
         self.more = icon_button("more", _("Other actions"), kind="secondary")
-        self.headcounts = button("", "link", compact=True)
+        self.ask_headcounts = button(_("Ask for the headcounts"), "link", compact=True, needs=Permission.MONEY)
 
         self.asked = CardFigure(pgettext("dues", "Requested"), "neutral_fill")
         self.received = CardFigure(pgettext("dues", "Received"), "ok_fill")
@@ -50,13 +47,12 @@ class SeasonCard(CardPanel):
         header.add_filters(self.closed, self.seasons)
         header.add_actions(self.more, self.new_season, self.call)
         header.add_main_action(self.send_calls, self.remind)
-        self.add(
-            row(*self._figures, None, self.renewal_letter, (self.headcounts, Qt.AlignmentFlag.AlignVCenter), spacing=32)
-        )
+        link = (self.ask_headcounts, Qt.AlignmentFlag.AlignVCenter)
+        self.add(row(*self._figures, None, self.renewal_letter, link, spacing=32))
         self.add(row((column(self.scope, self.apart, spacing=2), 1), self.missing))
 
         self.late.setVisible(has_calls)
-        for widget in (self.closed, self.seasons, self.headcounts, self.apart, *actions):
+        for widget in (self.closed, self.seasons, self.ask_headcounts, self.apart, *actions):
             widget.hide()
 
     def show_season(self, season: SeasonList) -> None:
@@ -75,15 +71,8 @@ class SeasonCard(CardPanel):
         self.send_calls.setVisible(is_unsent)
         self.remind.setVisible(not is_unsent and any(member.can_be_reminded for member in season.rows))
 
-        self._is_last_call = call in season.calls[:1]
-        self.show_headcounts(self._tally)
+        self.ask_headcounts.setVisible(any(member.due and member.due.bracket for member in season.rows))
         self._show_figures(season)
-
-    def show_headcounts(self, tally: HeadcountTally) -> None:
-        """Update the link to the headcounts, which concern only the last call."""
-        self._tally = tally
-        self.headcounts.setText(_format_headcounts_link(tally))
-        self.headcounts.setVisible(self._is_last_call and tally.asked_count > 0)
 
     def set_compact(self, is_compact: bool) -> None:
         """Move the counts to tooltips, to leave space for the list in a short window."""
@@ -144,11 +133,3 @@ def _list_call_dates(call: CampaignRow | None) -> list[str]:
     if call.closed_on is not None:
         parts.append(_("closed on {day}", day=format_date(call.closed_on)))
     return parts
-
-
-def _format_headcounts_link(tally: HeadcountTally) -> str:
-    if tally.to_correct.count:
-        return _("Headcounts · {count} to correct", count=tally.to_correct.count)
-    if tally.silent_count:
-        return _("Headcounts · {count} without an answer", count=tally.silent_count)
-    return _("Headcounts")

@@ -16,7 +16,7 @@ from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.rows.campaigns import SeasonDraft
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.settlement import Prorata
-from secretariat.features.dues.text.income_forecast import list_prorata_options
+from secretariat.features.dues.text.scale_phrases import list_prorata_options
 from secretariat.features.dues.ui.error_keys import parse_row_key
 from secretariat.features.dues.ui.shared.rates_editor import ActivitiesEditor, RatesEditor
 from secretariat.ui.context import UiContext

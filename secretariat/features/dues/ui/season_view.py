@@ -19,11 +19,11 @@ from secretariat.features.dues.routes import (
     CallMissingDuesRoute,
     CampaignYearRoute,
     DuesScalesRoute,
-    HeadcountsRoute,
     LateDuesRoute,
     MemberDuesRoute,
     NewCampaignRoute,
     RenewalsRoute,
+    RequestHeadcountsRoute,
     SendDuesCallRoute,
     SendDuesCertificatesRoute,
     SendFormalNoticeRoute,
@@ -114,11 +114,6 @@ class SeasonView(QWidget):
 
         self.live = LiveQuery(self, context)
         self.live.find_incremental_query = self._find_partial_reload
-        if self._has_calls:
-            headcounts = LiveQuery(self, context, lambda app: app.dues.headcount_tally(), self.card.show_headcounts)
-            headcounts.is_already_shown = lambda changes: (
-                "payment" in changes.tables and changes.tables.keys() <= PAYMENT_TABLES
-            )
 
         self._connect_list()
         self._connect_card()
@@ -174,7 +169,7 @@ class SeasonView(QWidget):
         card.call.clicked.connect(lambda: self.year_actions.call_year(self.season.year))
         card.missing.clicked.connect(lambda: self.year_actions.call_missing())
         card.send_calls.clicked.connect(lambda: go_to(SendDuesCallRoute(self.season.year)))
-        card.headcounts.clicked.connect(lambda: go_to(HeadcountsRoute()))
+        card.ask_headcounts.clicked.connect(lambda: go_to(RequestHeadcountsRoute()))
         card.remind.clicked.connect(lambda: self._remind(self._get_ticked()))
         card.renewal_letter.clicked.connect(lambda: self._invite_to_renew(self._get_ticked()))
         self.year_actions.scale_requested.connect(self._show_rates)

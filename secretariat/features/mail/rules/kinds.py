@@ -19,7 +19,6 @@ BILLING_MAILING_KINDS = frozenset(
         "invoice",
         "credit_note",
         "headcount_request",
-        "dues_correction",
     }
 )
 """Kinds of mailing that go to the billing contact."""

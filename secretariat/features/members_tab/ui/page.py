@@ -19,7 +19,6 @@ from secretariat.core.routes import (
     NewMemberRoute,
     Route,
     SavedListRoute,
-    UndatedMembersRoute,
 )
 from secretariat.db.change_feed import Changes
 from secretariat.features.mail.rows import MessageRow
@@ -77,7 +76,6 @@ _RUNNING_SEASON_ROUTES = (
     ActivityMembersRoute,
     ApplicantsRoute,
     UnreachableMembersRoute,
-    UndatedMembersRoute,
     SavedListRoute,
     MissingPapersRoute,
 )
@@ -293,8 +291,6 @@ class MembersPage(BaseMembersPage):
                 self.live.call_when_loaded(lambda: self.toolbar.chips.choose(CANDIDATES))
             case UnreachableMembersRoute():
                 self.live.call_when_loaded(lambda: self.filtering.set_field_filter("missing", "address_and_email"))
-            case UndatedMembersRoute():
-                self.live.call_when_loaded(lambda: self.filtering.set_field_filter("missing", "founded_on"))
             case MissingPapersRoute():
                 self.live.call_when_loaded(self.filtering.show_missing_papers)
             case PrintCardsRoute():

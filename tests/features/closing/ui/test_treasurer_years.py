@@ -74,11 +74,6 @@ def treasurer(window: MainWindow, user: SimulatedUser, home: Path) -> Treasurer:
     return Treasurer(window, user, clock, home)
 
 
-def format_headcount_todo(count: int, year: int) -> str:
-    title = f"{count} adhérents n’ont pas confirmé leur nombre de salariés"
-    return f"{title} · Les cotisations {year} sont calculées avec l’ancien nombre de salariés"
-
-
 def confirm_dues_request(treasurer: Treasurer) -> str:
     """Confirm the open dues request dialog, and return the summary that it showed."""
     dialog = QApplication.activeModalWidget()
@@ -198,7 +193,6 @@ def match_first_statement(treasurer: Treasurer) -> None:
             "Cotisations 2026 · 61 % · 2500 reçus sur 4050 · 1550 en retard",
             "4 adhérents en retard de paiement, pas de relance aujourd’hui · 1550 en retard"
             " · Prochaine relance à partir du 15 mars",
-            format_headcount_todo(7, 2026),
         ],
         members=[
             "Cotisation 2026: 300 | 600 | 300 | reste 500 | reste 600 | reste 300 | 900 | reste 150 | rien à payer",
@@ -237,7 +231,6 @@ def correct_two_dues_from_headcounts(treasurer: Treasurer) -> None:
         home=[
             "Cotisations 2026 · 54 % · 2200 reçus sur 4050 · 1550 en retard",
             "4 adhérents en retard à relancer · 1550 en retard · 2026",
-            format_headcount_todo(5, 2026),
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 600 | reste 300 | 600 | reste 150"
@@ -272,7 +265,6 @@ def record_resignation_of_estive(treasurer: Treasurer) -> None:
         home=[
             "Cotisations 2026 · 54 % · 2200 reçus sur 4050 · 1850 en retard",
             "4 adhérents en retard à relancer · 1250 en retard · 2026",
-            format_headcount_todo(4, 2026),
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
@@ -480,7 +472,6 @@ def readmit_estive(treasurer: Treasurer) -> None:
         home=[
             "Cotisations 2027 · 14 % · 620 reçus sur 4320 · 3060 en retard",
             "7 adhérents en retard à relancer · 4760 en retard · 2026, 2027",
-            format_headcount_todo(7, 2027),
             "1 appel de cotisation à envoyer · 2027",
         ],
         members=[
@@ -524,7 +515,6 @@ def record_spring_payments(treasurer: Treasurer) -> None:
         home=[
             "Cotisations 2027 · 70 % · 3040 reçus sur 4320 · 1280 en retard",
             "2 adhérents en retard à relancer · 2080 en retard · 2026, 2027",
-            format_headcount_todo(7, 2027),
         ],
         members=[
             "Cotisation 2027: 320 | 640 | 640 | 1460 au total | 640 | 620 au total | 640 | 160 | rien à payer",
@@ -560,7 +550,6 @@ def call_2028_and_export_2027(treasurer: Treasurer) -> None:
         home=[
             "Cotisations 2028 · 0 % · 0 reçus sur 4320 · 4320 en retard",
             "8 adhérents en retard à relancer · 6400 en retard · 2026, 2027, 2028",
-            format_headcount_todo(7, 2028),
         ],
         members=[
             "Cotisation 2028: reste 320 | reste 640 | reste 640 | 2420 au total | reste 640 | 940 au total"

@@ -1,4 +1,4 @@
-"""Test the scale editor (forecast, brackets, reductions) and the offer to request next year's dues."""
+"""Test the scale editor (total, brackets, reductions) and the offer to request next year's dues."""
 
 from __future__ import annotations
 
@@ -13,14 +13,12 @@ from PySide6.QtWidgets import QApplication, QLabel
 from secretariat.core.routes import DuesRoute
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind
-from secretariat.features.dues.commands import RecordHeadcounts
 from secretariat.features.dues.models import Campaign
-from secretariat.features.dues.routes import DuesScalesRoute, HeadcountsRoute
+from secretariat.features.dues.routes import DuesScalesRoute
 from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.request_dues_dialogs import RequestAnnualDuesDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
-from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_sample import prepare, prepare_with_dues
@@ -52,10 +50,6 @@ def view(screen: Screen, user: SimulatedUser) -> ScaleView:  # noqa: F811
     return screen.page.scale
 
 
-def list_bracket_effects(view: ScaleView) -> list[str]:
-    return [flat(row.effect_label.text()) for row in view.cards[0].rows]
-
-
 def read_total(view: ScaleView) -> str:
     return flat(view.frame.total.text())
 
@@ -73,7 +67,7 @@ def test_a_new_scale_is_shown_as_a_named_draft_until_it_is_saved(view: ScaleView
     assert view.frame.choice.currentText() == "Tarifs 2028"
 
 
-def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleView, user: SimulatedUser) -> None:
+def test_amounts_are_typed_down_the_column_and_the_total_follows(view: ScaleView, user: SimulatedUser) -> None:
     # The focus starts in the amount of the first bracket.
     for amount in ("300", "620", "940"):
         user.type(amount)
@@ -81,22 +75,21 @@ def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleVie
     user.type("1150")
     user.wait(300)
 
-    assert list_bracket_effects(view) == ["1 adhérent", "1 adhérent", "0 adhérent", "1 adhérent"]
     assert read_total(view) == "Total attendu : 2 070,00 € pour 3 adhérents"  # 300 + 620 + 1 150
     assert len(view._app.dues.scale_detail().scales) == 1, "nothing is saved while typing"
     assert_accessible(view)
     assert_no_cut_text(view)
 
 
-def test_the_forecast_omits_a_bracket_without_an_amount(view: ScaleView, user: SimulatedUser) -> None:
+def test_the_total_omits_a_bracket_without_an_amount(view: ScaleView, user: SimulatedUser) -> None:
     # The amount of the first bracket is selected.
     user.press("Del")
     user.wait(300)
     assert read_total(view) == "Total attendu : 1 800,00 € pour 2 adhérents"  # 600 + 1 200
-    assert flat(view.frame.left_out.text()) == "L’adhérent de « Entreprises 0–9 » n’est pas compté : son tarif manque."
+    assert flat(view.frame.left_out.text()) == "1 adhérent n’est pas compté : son tarif ou son effectif manque."
 
 
-def test_the_forecast_has_no_total_while_brackets_overlap(view: ScaleView, user: SimulatedUser) -> None:
+def test_there_is_no_total_while_brackets_overlap(view: ScaleView, user: SimulatedUser) -> None:
     user.press("Del")
     user.wait(300)
 
@@ -104,7 +97,6 @@ def test_the_forecast_has_no_total_while_brackets_overlap(view: ScaleView, user:
     user.type("5")
     user.wait(300)
     assert read_total(view) == "Corrigez d’abord les tranches de tarif."
-    assert set(list_bracket_effects(view)) == {""}
 
 
 def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, user: SimulatedUser) -> None:
@@ -114,7 +106,7 @@ def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, u
     user.type("14")
     user.wait(300)
     assert second.from_edit.text() == "15"
-    assert list_bracket_effects(view)[:2] == ["2 adhérents", "0 adhérent"]
+    assert read_total(view) == "Total attendu : 1 800,00 € pour 3 adhérents"  # 300 + 300 + 1 200
 
 
 def test_an_ambiguous_amount_is_marked_when_its_field_loses_the_focus(view: ScaleView, user: SimulatedUser) -> None:
@@ -133,8 +125,6 @@ def test_a_reduction_is_added_validated_and_saved(view: ScaleView, user: Simulat
     user.click(card.add_rule)
     user.wait(300)
     (rule,) = card.rows
-    assert not rule.effect_label.text()
-    assert flat(rule.complete.text()) == "Saisir la date de création de 3 entreprises"
 
     # A percentage above 100 is refused.
     user.press("Tab")
@@ -209,9 +199,7 @@ def test_calling_the_next_year_is_offered_only_from_the_latest_campaign_once_it_
     assert not is_offered()
 
 
-def test_a_narrow_window_shows_the_total_and_links_to_the_members_without_a_founding_date(
-    demo_window: MainWindow, user: SimulatedUser
-) -> None:
+def test_a_narrow_window_shows_the_total_and_the_amounts_first(demo_window: MainWindow, user: SimulatedUser) -> None:
     demo_window.resize(911, 500)
     view = open_scale_view(demo_window, user)
     user.press("Ctrl+N")
@@ -220,28 +208,19 @@ def test_a_narrow_window_shows_the_total_and_links_to_the_members_without_a_foun
     assert_within_reach(demo_window)
     assert view.amounts.mapTo(view, QPoint()).y() < view.name.mapTo(view, QPoint()).y(), "the amounts come first"
 
-    # The link to the missing dates leads to the list of those members.
-    view.amounts.complete_requested.emit()
-    user.wait()
-    page = demo_window.current_page()
-    assert isinstance(page, MembersPage)
-    assert {row.is_undated for row in page.view.shown_rows()} == {True}
-
 
 def test_francs_have_no_decimals_anywhere(qtbot, app_theme, app, user: SimulatedUser) -> None:  # type: ignore[no-untyped-def]  # noqa: F811
-    party_id = prepare_with_dues(app, currency="XPF")["Brume"]
-    app.dues.record_headcounts(RecordHeadcounts(counts={party_id: 30}))
+    prepare_with_dues(app, currency="XPF")
     shown = Screen(qtbot, app_theme, app)
 
-    for route in (HeadcountsRoute(), DuesScalesRoute()):
-        shown.page.go_to(route)
-        user.wait()
-        shown.page.new_record()
-        user.wait(300)
-        page_text = " ".join(label.text() for label in shown.page.findChildren(QLabel) if label.isVisible())
-        assert "FCFP" in page_text
-        assert "€" not in page_text
-        assert re.search(r"\d,\d+\sF", page_text) is None
+    shown.page.go_to(DuesScalesRoute())
+    user.wait()
+    shown.page.new_record()
+    user.wait(300)
+    page_text = " ".join(label.text() for label in shown.page.findChildren(QLabel) if label.isVisible())
+    assert "FCFP" in page_text
+    assert "€" not in page_text
+    assert re.search(r"\d,\d+\sF", page_text) is None
     shown.close()
 
 

@@ -152,7 +152,6 @@ def test_template_samples_use_a_real_recipient_wherever_the_demonstration_has_on
         "invoice",
         "credit_note",
         "headcount_request",
-        "dues_correction",
         "missing_papers",  # the demonstration requires no paper
         "tax_receipt",
     }
