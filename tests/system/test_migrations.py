@@ -34,6 +34,7 @@ FROZEN = {
     "0072_due_rises.py": "d2b2a83b14d068da",
     "0073_reminded_debts.py": "33d20e24a588ddf3",
     "0074_statement_opening.py": "6bf294b6a68b672f",
+    "0075_amount_index.py": "91226f5fc131912e",
 }
 
 
