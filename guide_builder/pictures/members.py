@@ -6,6 +6,7 @@ from guide_builder.scene import Scene, Subject, picture
 from secretariat.core.routes import MembersRoute
 from secretariat.features.member_import.ui.shared.import_wizard import open_member_import
 from secretariat.features.members.routes import CustomFieldsRoute
+from secretariat.features.members.rules.members import State
 from secretariat.features.members_tab.routes import PrintCardsRoute, PrintLabelsRoute
 from secretariat.features.members_tab.ui.merge_dialogs import merge_records_in_sequence
 from secretariat.features.members_tab.ui.page import MembersPage
@@ -135,7 +136,7 @@ def labels(scene: Scene) -> Subject:
 @picture("depart")
 def departure(scene: Scene) -> Subject:
     page = _open_list(scene)
-    page.actions_.mark_as_left(page.model.shown_rows()[:1])
+    page.actions_.change_state(page.model.shown_rows()[:1], state=State.RESIGNED)
     scene.wait()
     return scene.dialog
 

@@ -4,7 +4,7 @@ from datetime import date
 
 from secretariat.application import Application
 from secretariat.core.questions import ActionQuestion, answering
-from secretariat.features.members.commands import BulkChange
+from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
 
 
@@ -17,5 +17,6 @@ def record_departure(app: Application, *party_ids: int, writes_off: bool, on: da
         return writes_off
 
     with answering(answer):
-        app.members.bulk_change(BulkChange(party_ids=party_ids, state=State.RESIGNED, since=on or app.today))
+        since = on or app.today
+        app.members.change_state(*(ChangeState(party_id=id_, state=State.RESIGNED, since=since) for id_ in party_ids))
     return texts

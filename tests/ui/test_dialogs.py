@@ -68,7 +68,6 @@ from secretariat.features.members_tab.ui.membership_cards_dialog import Membersh
 from secretariat.features.members_tab.ui.merge_dialogs import MergeDialog, open_merge_dialog
 from secretariat.features.members_tab.ui.merge_target_picker import MergeTargetPicker
 from secretariat.features.members_tab.ui.photo_folder_dialog import PhotoFolderDialog
-from secretariat.features.members_tab.ui.removal_dialog import RemovalDialog
 from secretariat.features.members_tab.ui.timeline_entry_dialog import TimelineEntryDialog
 from secretariat.features.members_tab.ui.unmerge_dialog import UnmergeDialog, open_unmerge_dialog
 from secretariat.features.merge.commands import MergeRecords
@@ -259,7 +258,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     BulkEditDialog: on_members(lambda actions, _rows: actions.open_bulk_change("channel")),
     EnrolmentDialog: on_members(lambda actions, rows: actions.change_enrolment(rows)),
     RelatedVotersDialog: on_meeting(lambda page, _detail: page.record_actions.open_step_tool(MeetingStep.ROLL)),
-    FormDialog: on_members(lambda actions, _rows: actions.change_state()),
+    FormDialog: on_members(lambda actions, rows: actions.change_state(rows[:1])),
     MemberConflictDialog: open_conflict_dialog,
     GrantFilesDialog: open_grant_files,
     TimelineEntryDialog: on_members(
@@ -270,7 +269,6 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     MergeDialog: on_members(
         lambda actions, rows: open_merge_dialog(actions.page, *(row.id for row in filter_organisations(rows)[:2]))
     ),
-    RemovalDialog: on_members(lambda actions, rows: actions.choose_removal(rows[:1])),
     MergeTargetPicker: on_members(lambda actions, rows: actions.merge_with(rows[0])),
     UnmergeDialog: on_members(merge_then_open_unmerge_dialog),
     RequestAnnualDuesDialog: lambda window: window.go_to(NewCampaignRoute()),

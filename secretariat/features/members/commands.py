@@ -540,7 +540,6 @@ class AdmitMembers:
 class BulkChange:
     """Change the same fields of many members in one step. Omitted fields stay unchanged.
 
-    ``state`` goes with ``since``, ``decided_by`` and ``reason`` as in :class:`ChangeState`.
     ``custom_value`` is the JSON value to store in the field named ``custom_field``; None empties the field.
     """
 
@@ -551,10 +550,6 @@ class BulkChange:
     departement: str | Unchanged = UNCHANGED
     add_domains: tuple[str, ...] = ()
     remove_domains: tuple[str, ...] = ()
-    state: State | Unchanged = UNCHANGED
-    since: date | None = None
-    decided_by: str = ""
-    reason: str = ""
     custom_field: str = ""
     custom_value: str | float | bool | None = None
     add_activity_ids: tuple[int, ...] = ()
@@ -565,11 +560,8 @@ class BulkChange:
         check.collapse_all_spaces()
         if not self.party_ids:
             check.add_error("party_ids", N_("Select the members to change first."))
-        if not isinstance(self.state, Unchanged):
-            check.require("since", N_("Enter the start date of the new status."))
-            check_decision(check, self.state, self.decided_by, self.reason)
 
-        changes = (self.category_id, self.college_id, self.channel, self.departement, self.state)
+        changes = (self.category_id, self.college_id, self.channel, self.departement)
         lists = (self.add_domains, self.remove_domains, self.add_activity_ids, self.remove_activity_ids)
         if all(value is UNCHANGED for value in changes) and not any(lists) and not self.custom_field:
             check.add_error("category_id", N_("Choose at least one field to change."))

@@ -336,12 +336,11 @@ class AdmissionSummary:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BulkSummary:
-    """Preview a bulk change. ``refused`` names the members whose state forbids it."""
+    """Preview a bulk change."""
 
     member_count: int
     changed_count: int
     lines: tuple[BulkLine, ...]
-    refused: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

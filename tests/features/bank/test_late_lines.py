@@ -24,7 +24,7 @@ from secretariat.features.ledger.bank_match_checks import BankMatchConflictError
 from secretariat.features.ledger.commands import SaveAccount
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentMethod
-from secretariat.features.members.commands import BulkChange
+from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
 from tests.helpers.club_year import record
 from tests.helpers.renewing_club import RenewingClub
@@ -90,7 +90,7 @@ def test_a_typed_payment_renews_for_a_past_season(app: Application, club: Renewi
 
 
 def test_a_member_who_has_left_since_can_pay_a_past_season(app: Application, club: RenewingClub) -> None:
-    app.members.bulk_change(BulkChange(party_ids=(club.anne,), state=State.RESIGNED, since=app.today))
+    app.members.change_state(ChangeState(party_id=club.anne, state=State.RESIGNED, since=app.today))
     pay(app, club.anne, NOVEMBER)
     assert club.balances(club.anne) == {2026: 0, 2027: 0}
 

@@ -16,7 +16,6 @@ from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.members.commands import (
     AddMember,
     AdmitMembers,
-    BulkChange,
     ChangeState,
     EditMember,
     Readmit,
@@ -225,13 +224,13 @@ def test_admission_needs_members_a_date_and_a_decision() -> None:
     assert set(refused.value.errors) == {"party_ids", "admitted_on", "admitted_by"}
 
 
-def test_bulk_change_to_active_needs_the_board_decision(app: Application) -> None:
+def test_a_change_to_active_needs_the_board_decision(app: Application) -> None:
     prepare(app)
     set_rule(app, "admissions_by_board", True)
     candidate = app.members.add_member(newcomer(name="Écume", state=State.CANDIDATE, joined_on=None))
     with pytest.raises(NotAdmittedError):
-        app.members.bulk_change(BulkChange(party_ids=(candidate,), state=State.ACTIVE, since=TODAY))
-    app.members.bulk_change(BulkChange(party_ids=(candidate,), state=State.ACTIVE, since=TODAY, decided_by="CA"))
+        app.members.change_state(ChangeState(party_id=candidate, state=State.ACTIVE, since=TODAY))
+    app.members.change_state(ChangeState(party_id=candidate, state=State.ACTIVE, since=TODAY, decided_by="CA"))
 
 
 def test_readmission_needs_the_board_decision(app: Application) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, datetime
 from decimal import Decimal
@@ -16,7 +15,7 @@ from secretariat.core.date_parsing import InvalidDateError
 from secretariat.core.questions import answering
 from secretariat.features.dues.commands import CallDues, SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.members.commands import AddMember, BulkChange, ChangeState, SaveCategory
+from secretariat.features.members.commands import AddMember, ChangeState, SaveCategory
 from secretariat.features.members.models import Membership
 from secretariat.features.members.rules.errors import WrongStateError
 from secretariat.features.members.rules.members import PartyKind, State, list_next_states
@@ -45,22 +44,10 @@ def change_state(app: Application, member: int, **changes: object) -> None:
     app.members.change_state(ChangeState(**values))  # type: ignore[arg-type]
 
 
-@pytest.mark.parametrize(
-    "record",
-    [
-        pytest.param(change_state, id="one member"),
-        pytest.param(
-            lambda app, member: app.members.bulk_change(
-                BulkChange(party_ids=(member,), state=State.RESIGNED, since=LAST_DAY)
-            ),
-            id="bulk change",
-        ),
-    ],
-)
 def test_a_resignation_for_the_end_of_the_year_takes_effect_on_its_day(
-    app: Application, member: int, clock: FixedClock, record: Callable[[Application, int], object]
+    app: Application, member: int, clock: FixedClock
 ) -> None:
-    record(app, member)
+    change_state(app, member)
     membership = app.members.member(member).membership
     assert membership is not None
     assert (membership.state, membership.left_on) == (State.ACTIVE, LAST_DAY)

@@ -454,16 +454,13 @@ def test_a_bulk_change_is_previewed_and_applied_as_one_undo_step(app: Applicatio
         channel=Channel.PAPER,
         add_domains=("Cloud", "Data"),
         remove_domains=("Audit",),
-        state=State.SUSPENDED,
-        since=date(2027, 5, 1),
     )
 
     summary = app.members.preview_bulk_change(command)
-    assert (summary.member_count, summary.changed_count, summary.refused) == (3, 3, ())
+    assert (summary.member_count, summary.changed_count) == (3, 3)
     assert [(line.field, line.changed_count, line.same_count) for line in summary.lines] == [
         ("category_id", 2, 1),
         ("channel", 3, 0),
-        ("state", 3, 0),
         ("add_domains", 2, 1),
         ("add_domains", 3, 0),
         ("remove_domains", 0, 3),
@@ -473,19 +470,18 @@ def test_a_bulk_change_is_previewed_and_applied_as_one_undo_step(app: Applicatio
     for party in ids:
         detail = app.members.member(party)
         assert detail.membership is not None
-        assert (detail.membership.category, detail.membership.state) == ("Écoles", State.SUSPENDED)
+        assert detail.membership.category == "Écoles"
         assert (detail.channel, detail.domains) == (Channel.PAPER, ("Cloud", "Data"))
 
 
-def test_a_bulk_change_names_those_whose_state_forbids_it(app: Application, category_id: int) -> None:
+def test_no_state_changes_if_one_member_cannot_take_it(app: Application, category_id: int) -> None:
     ids = tuple(app.members.add_member(build_member(category_id, name=name)) for name in ("Alpilo", "Baliza"))
     app.members.change_state(ChangeState(party_id=ids[0], state=State.RESIGNED, since=date(2027, 1, 1)))
-    command = BulkChange(party_ids=ids, state=State.SUSPENDED, since=date(2027, 5, 1))
-    assert app.members.preview_bulk_change(command).refused == ("Alpilo",)
+    commands = [ChangeState(party_id=id_, state=State.SUSPENDED, since=date(2027, 5, 1)) for id_ in reversed(ids)]
 
     before = dump_tables(app.store)
     with pytest.raises(WrongStateError):
-        app.members.bulk_change(command)
+        app.members.change_state(*commands)
     assert dump_tables(app.store) == before
 
 
@@ -494,10 +490,6 @@ def test_a_bulk_change_names_those_whose_state_forbids_it(app: Application, cate
     [
         pytest.param({"party_ids": (), "channel": Channel.PAPER}, id="no member"),
         pytest.param({"party_ids": (1,)}, id="nothing to change"),
-        pytest.param(
-            {"party_ids": (1,), "state": State.STRUCK_OFF, "since": date(2027, 1, 1)},
-            id="striking off without a decision",
-        ),
     ],
 )
 def test_an_incomplete_bulk_change_is_refused(values: dict[str, Any]) -> None:

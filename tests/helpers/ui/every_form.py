@@ -91,7 +91,7 @@ from secretariat.features.members_tab.ui.employer_change_dialog import open_empl
 from secretariat.features.members_tab.ui.guardian_dialog import open_guardian_dialog
 from secretariat.features.members_tab.ui.headcount_dialog import open_headcount_dialog
 from secretariat.features.members_tab.ui.saved_list_dialog import open_saved_list_dialog
-from secretariat.features.members_tab.ui.state_dialogs import open_departure_dialog
+from secretariat.features.members_tab.ui.state_dialogs import open_state_change_dialog
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui import NewsletterPage
 from secretariat.features.press.routes import PressRoute
@@ -154,7 +154,7 @@ def the_limits(window: MainWindow) -> None:
 
 def open_a_departure(window: MainWindow) -> None:
     window.context.choose = lambda _parent, _question: False  # unpaid dues stay owed
-    open_departure_dialog(get_members_page(window), [company(window)])
+    open_state_change_dialog(get_members_page(window), [company(window)], state=State.RESIGNED)
 
 
 def edit_a_person_who_is_no_member(window: MainWindow) -> None:
@@ -297,7 +297,7 @@ def admission(window: MainWindow) -> None:
 def of_many(window: MainWindow) -> None:
     page = get_members_page(window)
     dialog = BulkEditDialog(page, page.view.shown_rows()[:4], "add_domains").begin()
-    dialog.form.set_values({"add_domains": ("Apiculture",), "state": State.SUSPENDED})
+    dialog.form.set_values({"add_domains": ("Apiculture",)})
     dialog.refresh_preview()
 
 
@@ -451,7 +451,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     ],
     "members, guardian and departure": [
         (open_guardian_dialog, edit_a_person_who_is_no_member),
-        (open_departure_dialog, open_a_departure),
+        (open_state_change_dialog, open_a_departure),
     ],
     "members, notes": [
         (open_objective_dialog, rename_an_objective),

@@ -43,7 +43,6 @@ from secretariat.features.members_tab.ui.become_contact_dialog import open_becom
 from secretariat.features.members_tab.ui.state_dialogs import (
     open_departure_correction_dialog,
     open_readmission_dialog,
-    open_state_change_dialog,
 )
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.control_values import set_control_value
@@ -192,7 +191,6 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     ],
     "gifts": GIFT_OPENERS,
     "members, rare": [
-        (open_state_change_dialog, _make_member_opener(open_state_change_dialog, lambda row: row.state == "active")),
         (open_readmission_dialog, _make_member_opener(open_readmission_dialog, lambda row: row.has_left)),
         (
             open_departure_correction_dialog,

@@ -57,7 +57,7 @@ from secretariat.features.dues.ui.side_forms import (
     submit_due_command,
 )
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.commands import BulkChange
+from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
 from secretariat.ui.actions import act
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
@@ -458,8 +458,8 @@ class SeasonView(QWidget):
         left_on = max(season.on, season.period.starts_on)
         if self._context.ask(self, title, text, verb=_("Record the departure"), is_final=False):
             service = self._context.opened.members
-            command = BulkChange(party_ids=tuple(member.id for member in members), state=State.RESIGNED, since=left_on)
-            act(self._context, lambda _progress: service.bulk_change(command), owner=self)
+            commands = [ChangeState(party_id=member.id, state=State.RESIGNED, since=left_on) for member in members]
+            act(self._context, lambda _progress: service.change_state(*commands), owner=self)
 
     @needs(Permission.MONEY)
     def start_new_season(self) -> None:

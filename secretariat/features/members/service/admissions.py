@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -96,11 +95,3 @@ def _has_admission_decision(membership: Membership) -> bool:
 def _is_too_early(membership: Membership, on: date | None) -> bool:
     """Return whether the admission date precedes the candidacy."""
     return on is not None and membership.state_since is not None and on < membership.state_since
-
-
-def has_pending_admission(unit: ReadUnit, party_ids: Sequence[int]) -> bool:
-    """Return whether any of the parties is a prospect or candidate without an admission decision."""
-    return any(
-        membership.state in AWAITING_ADMISSION and not _has_admission_decision(membership)
-        for _party, membership in load_parties_with_membership(unit, party_ids)
-    )

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import date
 
 from secretariat.core.field_copying import Unchanged
 from secretariat.core.i18n import _
@@ -24,23 +23,19 @@ from secretariat.features.members.models import (
 from secretariat.features.members.mutations.domains import get_or_create_domain_ids
 from secretariat.features.members.mutations.dues_options import set_activities
 from secretariat.features.members.mutations.edit_member import set_departement
-from secretariat.features.members.mutations.membership_states import change_membership_state
 from secretariat.features.members.queries.dues_options import load_member_activity_ids
 from secretariat.features.members.queries.members import load_parties_with_membership
 from secretariat.features.members.rows import BulkLine, BulkSummary
 from secretariat.features.members.rules.extra_fields import format_extra_value
 from secretariat.features.members.rules.members import (
-    TRANSITIONS,
-    adapt_state_to_kind,
     get_category_title,
 )
 
 
 def summarize_bulk_change(unit: ReadUnit, command: BulkChange) -> BulkSummary:
-    """Count the members that a bulk change would affect per field, and name those whose state forbids it."""
+    """Count the members that a bulk change would affect per field."""
     preview = _BulkPreview(unit, command)
     preview.add_field_lines()
-    preview.add_state_line()
     preview.add_custom_field_line()
     preview.add_domain_lines()
     preview.add_activity_lines()
@@ -57,7 +52,6 @@ class _BulkPreview:
         self._parties = [party for party, _membership in self._members]
         self._lines: list[BulkLine] = []
         self._changed_ids: set[int] = set()
-        self._refused_names: list[str] = []
 
     def add_field_lines(self) -> None:
         unit = self._unit
@@ -79,22 +73,6 @@ class _BulkPreview:
         if not isinstance(command.departement, Unchanged):
             ids = [party.id for party in self._parties if party.departement != command.departement]
             self._add_line("departement", _("Département"), command.departement or _("From the address"), ids)
-
-    def add_state_line(self) -> None:
-        wanted = self._command.state
-        if isinstance(wanted, Unchanged):
-            return
-
-        ids = []
-        for party, membership in self._members:
-            state = adapt_state_to_kind(party.kind, wanted)
-            if membership.state == state:
-                continue
-            if state in TRANSITIONS[membership.state]:
-                ids.append(party.id)
-            else:
-                self._refused_names.append(party.name)
-        self._add_line("state", _("State"), _(wanted.label), ids)
 
     def add_custom_field_line(self) -> None:
         if name := self._command.custom_field:
@@ -127,7 +105,6 @@ class _BulkPreview:
             member_count=len(self._members),
             changed_count=len(self._changed_ids),
             lines=tuple(self._lines),
-            refused=tuple(self._refused_names),
         )
 
     def _add_line(self, field: str, label: str, value: str, changed_ids: Sequence[int]) -> None:
@@ -138,11 +115,8 @@ class _BulkPreview:
         )
 
 
-def apply_bulk_change(unit: WriteUnit, command: BulkChange, today: date) -> int:
-    """Apply a bulk change and return how many members actually changed.
-
-    Raises ``WrongStateError`` for the first member whose state forbids it.
-    """
+def apply_bulk_change(unit: WriteUnit, command: BulkChange) -> int:
+    """Apply a bulk change and return how many members actually changed."""
     members = load_parties_with_membership(unit, command.party_ids)
     tags = _load_tags(unit, command.party_ids)
     ids = get_or_create_domain_ids(unit, command.add_domains)
@@ -154,7 +128,6 @@ def apply_bulk_change(unit: WriteUnit, command: BulkChange, today: date) -> int:
         changes = (
             _change_fields(party, membership, command),
             _change_custom_field(party, command),
-            _change_state(unit, party, membership, command, today),
             _change_domains(unit, party.id, tags.get(party.id, {}), added, removed),
         )
         if any(changes):
@@ -184,16 +157,6 @@ def _change_custom_field(party: Party, command: BulkChange) -> bool:
 
     values = party.extra | {command.custom_field: command.custom_value}
     party.extra = {name: value for name, value in values.items() if value is not None}
-    return True
-
-
-def _change_state(unit: WriteUnit, party: Party, membership: Membership, command: BulkChange, today: date) -> bool:
-    state = command.state
-    if isinstance(state, Unchanged) or adapt_state_to_kind(party.kind, state) == membership.state:
-        return False
-
-    assert command.since is not None  # the command requires it with a state
-    change_membership_state(unit, membership, state, command.since, command.decided_by, command.reason, today=today)
     return True
 
 

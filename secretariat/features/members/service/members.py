@@ -222,32 +222,38 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
             unit.label(N_("Headcount of {name} recorded"), name=party.name)
             set_headcount(unit, party.id, command.count, command.counted_on)
 
-    def change_state(self, command: ChangeState) -> None:
-        """Move a party's current membership to another state.
+    def change_state(self, *commands: ChangeState) -> None:
+        """Move the current memberships of one or several parties to another state, in one step.
 
-        Raises ``WrongStateError``, ``NotAdmittedError``, or ``UserError`` if the record changed meanwhile.
+        Raises ``WrongStateError``, ``NotAdmittedError``, or ``UserError`` if a record changed meanwhile.
         """
         with self._store.write(N_("State changed")) as unit:
-            party = unit.get(Party, command.party_id)
-            membership = load_latest_membership(unit, command.party_id)
-            unit.load(Membership, membership.id, command.version)
-            unit.label(N_("{name}: state “{state}”"), name=party.name, state=_(command.state.label))
+            for command in commands:
+                self._change_state(unit, command)
+            if len(commands) > 1:
+                unit.label(N_("{count} members changed"), count=len(commands))
 
-            if command.state is State.ACTIVE and membership.state in AWAITING_ADMISSION:
-                is_decided = bool(command.decided_by or membership.admitted_by or membership.admitted_on)
-                self._check_admission_decided(unit, is_decided)
+    def _change_state(self, unit: WriteUnit, command: ChangeState) -> None:
+        party = unit.get(Party, command.party_id)
+        membership = load_latest_membership(unit, command.party_id)
+        unit.load(Membership, membership.id, command.version)
+        unit.label(N_("{name}: state “{state}”"), name=party.name, state=_(command.state.label))
 
-            today = self._today(unit)
-            if command.since > today:
-                unit.label(
-                    N_("{name} will have the status “{state}” from {day}"),
-                    name=party.name,
-                    state=_(command.state.label),
-                    day=format_short_date(command.since),
-                )
-            membership_states.change_membership_state(
-                unit, membership, command.state, command.since, command.decided_by, command.reason, today=today
+        if command.state is State.ACTIVE and membership.state in AWAITING_ADMISSION:
+            is_decided = bool(command.decided_by or membership.admitted_by or membership.admitted_on)
+            self._check_admission_decided(unit, is_decided)
+
+        today = self._today(unit)
+        if command.since > today:
+            unit.label(
+                N_("{name} will have the status “{state}” from {day}"),
+                name=party.name,
+                state=_(command.state.label),
+                day=format_short_date(command.since),
             )
+        membership_states.change_membership_state(
+            unit, membership, command.state, command.since, command.decided_by, command.reason, today=today
+        )
 
     def apply_scheduled_states(self) -> int:
         """Apply the scheduled membership state changes whose date has come, and return their number."""
@@ -277,7 +283,9 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
 
             last = load_latest_membership(unit, command.party_id)
             if last.state not in ENDED:
-                raise WrongStateError(N_("“{name}” is still a member. Use “Change status” instead."), name=party.name)
+                raise WrongStateError(
+                    N_("“{name}” is still a member. Use “Departure or change of status” instead."), name=party.name
+                )
             if last.left_on is not None and command.joined_on < last.left_on:
                 raise WrongStateError(N_("The return date must be after the leaving date."))
 
@@ -331,19 +339,12 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
             return bulk_changes.summarize_bulk_change(unit, command)
 
     def bulk_change(self, command: BulkChange) -> int:
-        """Change many members in one step and return how many actually changed.
-
-        Raises ``WrongStateError`` or ``NotAdmittedError``.
-        """
+        """Change many members in one step and return how many actually changed."""
         with self._store.write(N_("{count} members changed"), count=len(command.party_ids)) as unit:
-            if command.state is State.ACTIVE and admissions.has_pending_admission(unit, command.party_ids):
-                self._check_admission_decided(unit, bool(command.decided_by))
-            changed = bulk_changes.apply_bulk_change(unit, command, self._today(unit))
+            changed = bulk_changes.apply_bulk_change(unit, command)
 
             if len(command.party_ids) == 1:
-                is_departure = command.state is State.RESIGNED
-                label = N_("Departure of {name} recorded") if is_departure else N_("Member {name} changed")
-                unit.label(label, name=unit.get(Party, command.party_ids[0]).name)
+                unit.label(N_("Member {name} changed"), name=unit.get(Party, command.party_ids[0]).name)
             else:
                 unit.label(N_("{count} members changed"), count=changed)
             return changed

@@ -15,7 +15,7 @@ from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.commands import AdmitMembers
 from secretariat.features.members.rows import AdmissionSummary
 from secretariat.features.members_tab.rows import MemberRow
-from secretariat.features.members_tab.ui.bulk_command_dialog import BulkCommandDialog, format_refused_names
+from secretariat.features.members_tab.ui.bulk_command_dialog import BulkCommandDialog
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import fill_layout
@@ -26,6 +26,8 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 _MAX_MEETINGS = 24
 
 _HELD_STATES = (MeetingState.OPEN, MeetingState.CLOSED, MeetingState.CONVENED)
+
+_MAX_NAMES = 5
 
 
 class AdmissionDialog(BulkCommandDialog):
@@ -94,7 +96,7 @@ class AdmissionDialog(BulkCommandDialog):
     def show_preview(self, summary: AdmissionSummary) -> None:
         """Show how many candidates would be admitted, or name those who cannot be."""
         if summary.refused:
-            names = format_refused_names(summary.refused)
+            names = _format_refused_names(summary.refused)
             self.summary.set_result("bad", _("This decision cannot admit {names}. Deselect them first.", names=names))
             return
 
@@ -121,3 +123,9 @@ class AdmissionDialog(BulkCommandDialog):
         )
         self.summary.set_result("info" if summary.changed_count else "neutral", title, "\n".join(lines))
         self.submit_button.setEnabled(bool(summary.changed_count))
+
+
+def _format_refused_names(names: Sequence[str]) -> str:
+    """Join the first few names, with an ellipsis if there are more."""
+    text = ", ".join(names[:_MAX_NAMES])
+    return f"{text}…" if len(names) > _MAX_NAMES else text

@@ -20,8 +20,6 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DEBOUNCE_MS = 250
 
-_MAX_NAMES = 5
-
 
 class BulkCommandDialog(ModalDialog):
     """Base class of dialogs that preview a command on many members before it can be submitted."""
@@ -75,7 +73,7 @@ class BulkCommandDialog(ModalDialog):
         try:
             self._command = command = self.build_command()
         except ValidationError as error:
-            self.show_incomplete(error)
+            self.summary.set_result("neutral", str(error))
             return
 
         act(
@@ -104,17 +102,7 @@ class BulkCommandDialog(ModalDialog):
             owner=self,
         )
 
-    def show_incomplete(self, validation_error: ValidationError) -> None:
-        """Show in the summary why the form is incomplete."""
-        self.summary.set_result("neutral", str(validation_error))
-
     def show_error(self, error: UserError) -> None:
         """Show the error in the summary and disable the submit button."""
         self.submit_button.setEnabled(False)
         self.summary.set_result("bad", str(error))
-
-
-def format_refused_names(names: Sequence[str]) -> str:
-    """Join the first few names, with an ellipsis if there are more."""
-    text = ", ".join(names[:_MAX_NAMES])
-    return f"{text}…" if len(names) > _MAX_NAMES else text

@@ -7,23 +7,19 @@ from datetime import date
 from typing import Self
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QLineEdit
 
-from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.rows import BulkSummary
-from secretariat.features.members.rules.members import CHANNEL_LABELS, STATE_LABELS, Channel, State
+from secretariat.features.members.rules.members import CHANNEL_LABELS, Channel
 from secretariat.features.members.ui.shared.field_widgets import build_extra_field_widget
-from secretariat.features.members_tab.member_display_status import is_state_offered
 from secretariat.features.members_tab.rows import MemberRow
-from secretariat.features.members_tab.ui.bulk_command_dialog import BulkCommandDialog, format_refused_names
+from secretariat.features.members_tab.ui.bulk_command_dialog import BulkCommandDialog
 from secretariat.features.members_tab.ui.name_choices import describe_member
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.widgets.basic_controls import fill_layout
 from secretariat.ui.widgets.combo_field import ComboField
-from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -78,18 +74,7 @@ class BulkEditDialog(BulkCommandDialog):
                 help_text = _("Leave empty to erase the current values.")
                 form.add(f"extra.{custom_field.name}", custom_field.title, control, 12, help=help_text).hide()
 
-        states = [(state, _(STATE_LABELS[state])) for state in State if is_state_offered(state, setting.member_kind)]
-        form.add("state", _("State"), ComboField([no_change, *states]), 6)
-        self._state_fields = (  # asked for only once a state is chosen
-            form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: setting.today), 6),
-            form.add("decided_by", _("Decided by"), QLineEdit(), 6),
-            form.add("reason", _("Reason"), QLineEdit(), 6),
-        )
-
         form.finish()
-        form.set_values({"since": setting.today})
-        for field in self._state_fields:
-            field.hide()
         return form
 
     def begin(self) -> Self:
@@ -119,27 +104,14 @@ class BulkEditDialog(BulkCommandDialog):
         return BulkChange(party_ids=self.ids, **changes)
 
     def refresh_preview(self) -> None:
-        """Show the state's extra fields and a custom field's value only once chosen, then refresh the preview."""
+        """Show a custom field's value only once chosen, then refresh the preview."""
         for key, field in self.form.fields.items():
             if key.startswith("extra."):
                 field.setVisible(key == f"extra.{self.form.value('custom_field')}")
-        for field in self._state_fields:
-            field.setVisible(self._is_state_chosen())
         super().refresh_preview()
 
-    def _is_state_chosen(self) -> bool:
-        return self.form.value("state") is not None
-
-    def show_incomplete(self, validation_error: ValidationError) -> None:
-        """Show what is missing: as field errors if a state is chosen, otherwise as a hint."""
-        is_wrong = self._is_state_chosen()
-        if is_wrong:
-            for key, error in validation_error.errors.items():
-                self.form.set_error(key, str(error))
-        self.summary.set_result("bad" if is_wrong else "neutral", str(validation_error))
-
     def show_preview(self, summary: BulkSummary) -> None:
-        """Show how many members each change affects, and name those who cannot take the state."""
+        """Show how many members each change affects."""
         lines = []
         for line in summary.lines:
             count = ngettext("{count} member to change", "{count} members to change", line.changed_count)
@@ -154,12 +126,6 @@ class BulkEditDialog(BulkCommandDialog):
             else:
                 text = _("{label}: “{value}” – {count}", label=line.label, value=line.value, count=count)
             lines.append(text)
-
-        if summary.refused:
-            names = format_refused_names(summary.refused)
-            lines.append(_("This status is not possible for {names}. Deselect them first.", names=names))
-            self.summary.set_result("bad", "\n".join(lines))
-            return
 
         title = ngettext("{count} member will change", "{count} members will change", summary.changed_count)
         self.summary.set_result("info" if summary.changed_count else "neutral", title, "\n".join(lines))

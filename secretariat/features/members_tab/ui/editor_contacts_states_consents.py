@@ -83,7 +83,10 @@ class MemberStatesBox(_EditorSection):
 
         ended = membership.state in ENDED
         change = button(
-            _("Readmit…") if ended else _("Change status…"), icon="usercheck", compact=True, on=self._change_state
+            _("Readmit…") if ended else _("Departure or change of status…"),
+            icon="usercheck",
+            compact=True,
+            on=self._change_state,
         )
         self.box.addLayout(row(label(_("State"), "field"), None, change))
 
@@ -100,9 +103,12 @@ class MemberStatesBox(_EditorSection):
 
         membership = self._detail.membership
         member_row = next((member for member in self.page.model.rows if member.id == self._detail.id), None)
-        if membership is not None and member_row is not None:
-            open_dialog = open_readmission_dialog if membership.state in ENDED else open_state_change_dialog
-            open_dialog(self.page, member_row, then=self._on_saved)
+        if membership is None or member_row is None:
+            return
+        if membership.state in ENDED:
+            open_readmission_dialog(self.page, member_row, then=self._on_saved)
+        else:
+            open_state_change_dialog(self.page, [member_row], then=self._on_saved)
 
 
 class ConsentsBox(_EditorSection):

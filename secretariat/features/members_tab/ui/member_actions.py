@@ -111,10 +111,10 @@ class MemberActions(QObject):
 
         menu.addSeparator()
         if self._filtering.is_archived:
-            menu.addAction(_("Unarchive"), partial(self.archive, rows, archived=False))
+            menu.addAction(_("Unarchive"), partial(self.unarchive, rows))
         elif len(rows) <= _MAX_MERGED:
             menu.addAction(_("Merge…"), self.merge)
-        menu.addAction(pgettext("member", "Remove…"), partial(self.choose_removal, rows))
+        menu.addAction(_("Departure or change of status…"), partial(self.change_state, rows))
 
     def _add_feature_actions(self, menu: PlainMenu, rows: Sequence[MemberRow]) -> None:
         context = self.page.context
@@ -127,7 +127,6 @@ class MemberActions(QObject):
             menu.addAction(_("Change college…"), partial(self.open_bulk_change, "college_id"))
             menu.addAction(_("Change delivery method…"), partial(self.open_bulk_change, "channel"))
             menu.addAction(_("Add or remove domains…"), partial(self.open_bulk_change, "domains"))
-        menu.addAction(_("Change status…"), partial(self.open_bulk_change, "state"))
         if any(row.state in AWAITING_ADMISSION for row in rows):
             menu.addAction(_("Admit…"), partial(self.admit, rows))
         menu.addAction(_("Change a custom field…"), self.change_custom_field)
@@ -135,6 +134,7 @@ class MemberActions(QObject):
             menu.addAction(_("Tidy the capitals of names"), partial(self.tidy_names, rows))
         if all(row.kind is PartyKind.PERSON for row in rows):
             menu.addAction(_("Group into one household"), self.group_into_household)
+        menu.addAction(_("Delete (entered by mistake)"), partial(self.delete, rows))
 
     def _add_single_member_actions(self, menu: PlainMenu, row: MemberRow) -> None:
         """Add one member's actions. An action's data holds further keywords for the global search."""
@@ -142,7 +142,7 @@ class MemberActions(QObject):
         menu.addAction(_("Edit"), self.page.edit_record)
         menu.addAction(pgettext("mail", "Write"), partial(self.write_to, rows))
         if self._filtering.is_archived:
-            menu.addAction(_("Unarchive"), partial(self.archive, rows, archived=False))
+            menu.addAction(_("Unarchive"), partial(self.unarchive, rows))
         elif row.state in AWAITING_ADMISSION:
             menu.addAction(_("Admit…"), partial(self.admit, rows))
         elif row.has_left:
@@ -166,8 +166,11 @@ class MemberActions(QObject):
         self._add_record_actions(menu.add_group(pgettext("menu", "Record")), row)
 
         menu.addSeparator()
-        removal = menu.addAction(pgettext("member", "Remove…"), partial(self.choose_removal, rows))
-        removal.setData(_("departure leaves archive delete"))
+        keywords = _("resignation resigns dissolution liquidation strike off exclusion suspension")
+        # For an organisation, a death is recorded on a contact.
+        death_keywords = _("death deceased died") if row.kind is PartyKind.PERSON else ""
+        change = menu.addAction(_("Departure or change of status…"), partial(self.change_state, rows))
+        change.setData(" ".join((_("departure leaves archive"), keywords, death_keywords)))
 
     def _add_dues_actions(self, menu: PlainMenu, rows: Sequence[MemberRow]) -> None:
         if any(map(self._can_be_reminded, rows)):
@@ -188,11 +191,6 @@ class MemberActions(QObject):
         if row.has_left:
             correction = menu.addAction(_("Correct the departure…"), self.correct_departure)
             correction.setData(_("mistake wrong date cancel resignation"))
-        else:
-            keywords = _("resignation resigns dissolution liquidation strike off exclusion suspension")
-            # For an organisation, a death is recorded on a contact.
-            death_keywords = _("death deceased died") if is_person else ""
-            menu.addAction(_("Change status…"), self.change_state).setData(f"{keywords} {death_keywords}")
 
         if not is_person:
             menu.addAction(_("Record a headcount…"), self.record_headcount)
@@ -204,6 +202,7 @@ class MemberActions(QObject):
         menu.addAction(_("Merge with…"), partial(self.merge_with, row)).setData(_("merging duplicates twins twice"))
         menu.addAction(_("Personal data…"), lambda: self.page.context.go_to(PersonalDataRoute(row.id)))
         menu.addAction(_("Copy for Excel"), self.page.view.copy_selection)
+        menu.addAction(_("Delete (entered by mistake)"), partial(self.delete, (row,)))
 
     def _add_contact_submenus(self, menu: QMenu, row: MemberRow) -> None:
         from secretariat.features.members_tab.ui.contact_death_dialog import open_death_dialog
@@ -231,28 +230,10 @@ class MemberActions(QObject):
     # Changing
 
     @needs(Permission.COMMON)
-    def choose_removal(self, rows: Sequence[MemberRow]) -> None:
-        """Explain the ways in which these members can leave the list, and start the one chosen."""
-        from secretariat.features.members_tab.ui.removal_dialog import Removal, RemovalDialog
-
-        ways: dict[Removal, ActionCallback] = {}
-        if not all(row.has_left for row in rows):
-            ways[Removal.DEPARTURE] = partial(self.mark_as_left, rows)
-            ways[Removal.OTHER_REASON] = (
-                self.change_state if len(rows) == 1 else partial(self.open_bulk_change, "state")
-            )
-
-        if not self._filtering.is_archived:
-            ways[Removal.ARCHIVE] = partial(self.archive, rows)
-        ways[Removal.DELETE] = partial(self.delete, rows)
-        RemovalDialog(self.page, rows, ways).open()
-
-    @needs(Permission.COMMON)
-    def archive(self, rows: Sequence[MemberRow], *, archived: bool = True) -> None:
-        """Archive the members, or restore them if ``archived`` is false."""
+    def unarchive(self, rows: Sequence[MemberRow]) -> None:
         ids = [row.id for row in rows]
         members = self.page.app.members
-        act(self.page.context, lambda _progress: members.archive_members(ids, archived=archived))
+        act(self.page.context, lambda _progress: members.archive_members(ids, archived=False))
 
     @needs(Permission.COMMON)
     def tidy_names(self, rows: Sequence[MemberRow]) -> None:
@@ -268,10 +249,13 @@ class MemberActions(QObject):
 
     @needs(Permission.COMMON)
     def delete(self, rows: Sequence[MemberRow]) -> None:
-        """Delete the members. Can be undone."""
+        """Delete the members, after a confirmation. Can be undone."""
         ids = [row.id for row in rows]
         members = self.page.app.members
-        act(self.page.context, lambda _progress: members.delete_members(ids))
+        title = ngettext("Delete the record of {name}?", "Delete {count} records?", len(rows), name=rows[0].name)
+        text = _("Delete only a record created by mistake. For someone who leaves, record a departure.")
+        if self.page.context.ask(self.page, title, text, verb=_("Delete"), is_final=False):
+            act(self.page.context, lambda _progress: members.delete_members(ids))
 
     @needs(Permission.COMMON)
     def open_bulk_change(self, field: str) -> None:
@@ -301,16 +285,6 @@ class MemberActions(QObject):
         ids = [row.id for row in self._selected_rows()]
         members = self.page.app.members
         act(self.page.context, lambda _progress: members.group_into_household(ids))
-
-    @needs(Permission.COMMON)
-    def mark_as_left(self, rows: Sequence[MemberRow]) -> None:
-        """Open the dialog that records the resignation of those who are still members."""
-        from secretariat.features.members_tab.ui.state_dialogs import open_departure_dialog
-
-        if current_members := [row for row in rows if not row.has_left]:
-            open_departure_dialog(self.page, current_members)
-        else:
-            self.page.context.notify(_("These members have already left."), kind="refused")
 
     @needs(Permission.MONEY)
     def mark_paid(self, rows: Sequence[MemberRow]) -> None:
@@ -373,11 +347,12 @@ class MemberActions(QObject):
         AdmissionDialog(self.page, rows).begin()
 
     @needs(Permission.COMMON)
-    def change_state(self) -> None:
-        """Open the dialog that changes the current member's state."""
+    def change_state(self, rows: Sequence[MemberRow], *, state: State | None = None) -> None:
+        """Open the dialog that changes the members' state or archives them, with ``state`` chosen."""
         from secretariat.features.members_tab.ui.state_dialogs import open_state_change_dialog
 
-        self._call_with_current_row(lambda row: open_state_change_dialog(self.page, row))
+        if rows:
+            open_state_change_dialog(self.page, rows, state=state)
 
     @needs(Permission.COMMON)
     def correct_departure(self) -> None:

@@ -24,6 +24,7 @@ from secretariat.db.change_feed import Changes
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.members.routes import ActivityMembersRoute
+from secretariat.features.members.rules.members import State
 from secretariat.features.members_tab.member_filter_fields import ALL, CANDIDATES, FORMER
 from secretariat.features.members_tab.routes import (
     ApplicantsRoute,
@@ -172,7 +173,9 @@ class MembersPage(BaseMembersPage):
         toolbar.columns_requested.connect(view.show_columns_menu)
         toolbar.papers_requested.connect(lambda: actions.ask_for_papers(self._selected_or_visible_rows()))
         toolbar.reminders_requested.connect(self._remind_listed_members)
-        toolbar.departure_requested.connect(lambda: actions.mark_as_left(view.selected_rows() or self.current_rows()))
+        toolbar.departure_requested.connect(
+            lambda: actions.change_state(view.selected_rows() or self.current_rows(), state=State.RESIGNED)
+        )
 
     def _connect_list(self) -> None:
         view = self.view
@@ -184,7 +187,7 @@ class MembersPage(BaseMembersPage):
         view.activated_row.connect(lambda _row: self.page_layout.open_or_enlarge_panel())
         view.clicked.connect(lambda _index: self.page_layout.reopen_hidden_panel())
         view.edit_requested.connect(lambda _row: self.edit_record())
-        view.remove_requested.connect(actions.choose_removal)
+        view.remove_requested.connect(lambda rows: actions.change_state(rows, state=State.RESIGNED))
 
         scope = Qt.ShortcutContext
         for part, context in ((view, scope.WidgetShortcut), (self.empty, scope.WindowShortcut)):

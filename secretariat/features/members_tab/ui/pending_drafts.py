@@ -26,7 +26,7 @@ def list_member_drafts(
         f"member:{detail.id}": (_("Draft: changes to the record"), edit_record),
         f"contact:new:{detail.id}": (_("Draft: new contact"), actions.add_contact),
         f"payment:{detail.id}": (_("Draft: payment"), actions.record_payment),
-        f"state:{detail.id}": (_("Draft: status change"), actions.change_state),
+        f"state:{detail.id}": (_("Draft: status change"), lambda: actions.change_state(page.current_rows())),
         f"departure-correction:{detail.id}": (_("Draft: correction of the departure"), actions.correct_departure),
         f"readmission:{detail.id}": (_("Draft: readmission"), actions.readmit),
         f"task:new:{detail.id}": (_("Draft: task"), partial(open_task_editor, page, party=(detail.id, detail.name))),

@@ -1,87 +1,114 @@
-"""Open the dialogs that change a member's state: to any next state, by resignation, correction or readmission."""
+"""Open the dialogs that change the state of members, correct a departure or readmit a member."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import partial
+from typing import Any
 
 from PySide6.QtCore import QSize
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import join_texts
-from secretariat.features.members.commands import BulkChange, ChangeState, CorrectDeparture, Readmit
+from secretariat.features.members.commands import ChangeState, CorrectDeparture, Readmit
 from secretariat.features.members.rules.members import STATE_LABELS, State, get_category_title, list_next_states
 from secretariat.features.members_tab.member_display_status import is_state_offered
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 DoneCallback = Callable[[], object] | None
 
+_ARCHIVE = "archive"  # offered among the states
 
-def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
-    """Open the dialog that changes a member's state as of a date, which may be in the future."""
-    app = page.app
-    today = page.setting.today
-    possible = [
-        (state, _(STATE_LABELS[state]))
-        for state in list_next_states(row.kind, row.state)
-        if is_state_offered(state, page.setting.member_kind)
-    ]
-    membership = page.member.detail.membership if page.member is not None and page.member.detail.id == row.id else None
-    if membership is not None and membership.scheduled_state is not None:
-        possible.append((row.state, _("{state} (cancel the planned change)", state=_(STATE_LABELS[row.state]))))
+
+def open_state_change_dialog(
+    page: BaseMembersPage, rows: Sequence[MemberRow], then: DoneCallback = None, *, state: State | None = None
+) -> FormDialog:
+    """Open the dialog that archives members, or changes their state as of a date, which may be in the future.
+
+    ``state`` is chosen at first. Former members, and those who have the chosen state already, keep theirs.
+    """
+    members = page.app.members
+    current_rows = [row for row in rows if not row.has_left]
+    choices = ComboField([(None, _("To choose")), *_list_choices(page, current_rows), (_ARCHIVE, _("Archive"))])
 
     form = FormWidget(page.context)
-    states = ComboField([(None, _("To choose")), *possible])
-    form.add("state", _("New status"), states, 6, value=None, required=True)
-    form.add_date("since", _("From"), today, tense=DateTense.EITHER, span=6, required=True)
+    form.add("state", _("New status"), choices, 8, value=state if current_rows else _ARCHIVE, required=True)
+    form.add_date("since", _("From"), page.setting.today, tense=DateTense.EITHER, span=4, required=True)
     form.add_text(
-        "decided_by",
-        _("Decided by"),
-        span=12,
-        help=_("Required to strike off or exclude a member. For example: the board."),
+        "decided_by", _("Decided by"), help=_("Required to strike off or exclude a member. For example: the board.")
     )
-    form.add_text("reason", _("Reason"), span=12)
+    form.add_text("reason", _("Reason"))
+    archive_hint = label(
+        _("The record is hidden from the lists. The filter “Archived records” shows it again."), "small", wrap=True
+    )
+    form.add_widget(archive_hint)
+
+    def show_fields() -> None:
+        is_archiving = choices.value() == _ARCHIVE
+        archive_hint.setVisible(is_archiving)
+        for key in ("since", "decided_by", "reason"):
+            form.fields[key].setVisible(not is_archiving)
+
+    def build_action(values: dict[str, Any]) -> Callable[[], None]:
+        if values["state"] == _ARCHIVE:
+            return partial(members.archive_members, [row.id for row in rows])
+        # For one member, asking for the current state cancels the planned change.
+        changed_rows = [row for row in current_rows if len(current_rows) == 1 or row.state != values["state"]]
+        return partial(members.change_state, *(ChangeState(party_id=row.id, **values) for row in changed_rows))
+
+    subtitle = _("The records and the payments are kept.")
+    if len(rows) == 1:
+        subtitle = _("Current status: {state}", state=_(STATE_LABELS[rows[0].state]))
 
     dialog = FormDialog(
         page,
         form,
-        title=_("Change the status of {name}", name=row.name),
-        subtitle=_("Current status: {state}", state=_(STATE_LABELS[row.state])),
-        verb=_("Change status"),
-        size=QSize(640, 440),
-        make=lambda values: ChangeState(party_id=row.id, **values),
-        send=app.members.change_state,
-        then=then,
-        draft_name=f"state:{row.id}",
-    )
-    dialog.begin()
-    return dialog
-
-
-def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> FormDialog:
-    """Open the dialog that records the resignation of members in one step."""
-    setting = page.setting
-    ids = tuple(row.id for row in rows)
-    form = FormWidget(page.context)
-    form.add_date("since", _("Left on"), setting.today, tense=DateTense.EITHER, span=6, required=True)
-
-    dialog = FormDialog(
-        page,
-        form,
-        title=ngettext("Departure of {name}", "Departure of {count} members", len(rows), name=rows[0].name),
-        subtitle=_("The records stay available under the “Former” filter."),
+        title=ngettext(
+            "Change the status of {name}", "Change the status of {count} members", len(rows), name=rows[0].name
+        ),
+        subtitle=subtitle,
         verb=_("Save"),
-        size=QSize(520, 300),
-        make=lambda values: BulkChange(party_ids=ids, state=State.RESIGNED, **values),
-        send=page.app.members.bulk_change,
-        draft_name=f"departure:{hash(ids)}",
+        size=QSize(640, 440),
+        make=build_action,
+        send=lambda action: action(),
+        then=then,
+        draft_name=f"state:{rows[0].id if len(rows) == 1 else hash(tuple(row.id for row in rows))}",
     )
+    dialog.help_page = "depart"
+    choices.currentIndexChanged.connect(lambda _index: show_fields())
+    show_fields()
     dialog.begin()
     return dialog
+
+
+def _list_choices(page: BaseMembersPage, rows: Sequence[MemberRow]) -> list[tuple[State, str]]:
+    """List the states, with their labels, that each of these current members has or may take. A departure is first."""
+    if not rows:
+        return []
+
+    choices = [(State.RESIGNED, _("Departure (resigns or does not come back)"))]
+    for state in State:
+        is_possible = all(state in (row.state, *list_next_states(row.kind, row.state)) for row in rows)
+        is_change = any(row.state is not state for row in rows)
+        if (
+            is_possible
+            and is_change
+            and state is not State.RESIGNED
+            and is_state_offered(state, page.setting.member_kind)
+        ):
+            choices.append((state, _(STATE_LABELS[state])))
+
+    detail = page.member.detail if page.member is not None else None
+    if detail and [row.id for row in rows] == [detail.id] and detail.membership and detail.membership.scheduled_state:
+        state = rows[0].state
+        choices.append((state, _("{state} (cancel the planned change)", state=_(STATE_LABELS[state]))))
+    return choices
 
 
 def open_departure_correction_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:

@@ -258,7 +258,7 @@ def correct_two_dues_from_headcounts(treasurer: Treasurer) -> None:
 def record_resignation_of_estive(treasurer: Treasurer) -> None:
     """Record Estive's resignation: its 600 stay in every total without reminders. Caillou's 300 are now late."""
     treasurer.advance_to(2026, 6, 30)
-    treasurer.member_menu("Estive", "Changer l’état")
+    treasurer.member_menu("Estive", "Départ ou changement d’état")
     treasurer.user.type("D")
     treasurer.press("Ctrl+Return")
     treasurer.assert_screens(

@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import ActionQuestion
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.members.commands import AddMember, BulkChange
+from secretariat.features.members.commands import AddMember, ChangeState
 from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.features.members_tab.member_filter_fields import NOT_RENEWED
 from secretariat.features.members_tab.ui.page import MembersPage
@@ -178,7 +178,7 @@ def test_ticked_members_are_enrolled_again_with_their_household(club: Club) -> N
 def test_the_footer_keeps_earlier_debts_and_expected_renewals_out_of_what_is_owed(club: Club) -> None:
     club.open_in_september(2027)
     club.app.dues.enrol([club.ids["Ava"]])
-    club.app.members.bulk_change(BulkChange(party_ids=(club.ids["Zoé"],), state=State.RESIGNED, since=club.app.today))
+    club.app.members.change_state(ChangeState(party_id=club.ids["Zoé"], state=State.RESIGNED, since=club.app.today))
     club.wait()
     club.page.footer_controller.update_counts()
     footer = " ".join(club.page.footer.left.text().split())

@@ -356,7 +356,7 @@ def test_striking_off_needs_who_decided_and_why_and_readmission_keeps_the_number
     page.view.select_id(row.id)
     page.context.choose = lambda _parent, _question: False  # unpaid dues stay owed
 
-    dialog = open_state_change_dialog(page, row)
+    dialog = open_state_change_dialog(page, [row])
     dialog.form.set_values({"state": State.STRUCK_OFF})
     dialog.submit()
     assert set(dialog.form.invalid_keys()) == {"decided_by", "reason"}

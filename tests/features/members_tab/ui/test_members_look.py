@@ -94,7 +94,7 @@ def test_the_dialogs_are_accessible_and_uncut(page: MembersPage, qtbot: Any) -> 
     for make in (
         lambda: BulkEditDialog(page, rows, "channel").begin(),
         lambda: open_contact_dialog(page, row.id, row.name, None),
-        lambda: open_state_change_dialog(page, row),
+        lambda: open_state_change_dialog(page, [row]),
         lambda: AddressLabelsDialog(page, rows).begin(),
         lambda: MembershipCardsDialog(page, page.context, [row.id for row in rows]).begin(),
     ):

@@ -32,7 +32,7 @@ from secretariat.features.members.commands import (
 )
 from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.features.members.rules.discounts import Discount
-from secretariat.features.members.rules.members import AddressKind, PartyKind
+from secretariat.features.members.rules.members import AddressKind, PartyKind, State
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.bulk_edit_dialog import BulkEditDialog
 from secretariat.features.members_tab.ui.edit_conflict_dialog import MemberConflictDialog
@@ -424,7 +424,7 @@ def test_unpaid_members_are_filtered_and_leave_in_one_step_without_debt(club: Me
     assert list_first_names(club) == ["Hugo", "Michel"]
 
     club.context.choose = lambda _parent, _question: True
-    club.actions_.mark_as_left(club.view.shown_rows())
+    club.actions_.change_state(club.view.shown_rows(), state=State.RESIGNED)
     find_dialog(club, FormDialog).submit()
     wait(club)
     assert [(row.first_name, row.balance) for row in club.model.rows if row.has_left] == [("Hugo", 0), ("Michel", 0)]

@@ -35,7 +35,6 @@ from secretariat.features.members_tab.ui.admission_dialog import AdmissionDialog
 from secretariat.features.members_tab.ui.bulk_edit_dialog import BulkEditDialog
 from secretariat.features.members_tab.ui.filter_definitions import count_states, format_state_chip
 from secretariat.features.members_tab.ui.page import MembersPage
-from secretariat.features.members_tab.ui.removal_dialog import Removal, RemovalDialog
 from secretariat.features.members_tab.ui.toolbar import MemberFilterBar
 from secretariat.ui.theme import Theme
 from tests.helpers.relative_timing import measure_time_ratio
@@ -234,24 +233,6 @@ def test_a_bulk_change_says_what_it_will_do_then_does_it_in_one_step(
     assert [row.channel for row in page.model.rows if row.id in ids] == [row.channel for row in rows]
 
 
-def test_a_bulk_change_of_state_needs_a_reason_and_names_the_members_that_it_cannot_apply_to(
-    page: MembersPage, qtbot: Any
-) -> None:
-    candidate = next(row for row in page.model.rows if row.state is State.CANDIDATE)
-    dialog = BulkEditDialog(page, [candidate], "state").begin()
-    dialog.form.fields["state"].control.set_value(State.STRUCK_OFF)
-    dialog.refresh_preview()
-    assert dialog.form.fields["reason"].state == "error"
-    assert not dialog.submit_button.isEnabled()
-
-    dialog.form.set_values({"decided_by": "CA", "reason": "Cotisation impayée"})
-    dialog.refresh_preview()
-    settle(page, qtbot)
-    assert candidate.name in dialog.summary.text.text()
-    assert not dialog.submit_button.isEnabled()
-    dialog.reject()
-
-
 def test_the_selected_candidates_are_admitted_by_a_meeting_in_one_step(
     page: MembersPage, app: Application, qtbot: Any
 ) -> None:
@@ -296,9 +277,8 @@ def archive_with_delete_key(page: MembersPage, qtbot: Any) -> None:
     settle(page, qtbot)
     assert list_shown_names(page) == names
     dialog = QApplication.activeModalWidget()
-    assert isinstance(dialog, RemovalDialog)
-    dialog.choices[Removal.ARCHIVE].click()
-    qtbot.keyClick(dialog, Qt.Key.Key_Return)
+    dialog.form.fields["state"].control.set_value("archive")
+    dialog.submit()
 
 
 def test_delete_acts_on_the_current_row_after_a_search_even_when_none_is_selected(

@@ -86,7 +86,7 @@ def test_recording_a_death_offers_to_cancel_what_is_owed(page: MembersPage, qtbo
     owing = next(row for row in page.view.shown_rows() if row.balance > 0)
     page.view.select_id(owing.id)
     settle(page, qtbot)
-    dialog = open_state_change_dialog(page, replace(owing, kind=PartyKind.PERSON))
+    dialog = open_state_change_dialog(page, [replace(owing, kind=PartyKind.PERSON)])
     offered = [dialog.form.fields["state"].control.itemText(position) for position in range(6)]
     assert _("Deceased") in offered
     assert _("Dissolved") not in offered
@@ -104,7 +104,7 @@ def test_a_departure_to_come_is_shown_and_can_be_taken_back(page: MembersPage, q
     page.context.choose = lambda _parent, _question: False  # unpaid dues stay owed
     last_day = page.setting.today + timedelta(days=20)
     for state, is_shown in ((State.RESIGNED, True), (State.ACTIVE, False)):
-        dialog = open_state_change_dialog(page, row)
+        dialog = open_state_change_dialog(page, [row])
         dialog.form.set_values({"state": state, "since": last_day})
         dialog.submit()
         settle(page, qtbot)

@@ -79,7 +79,7 @@ def test_a_search_for_a_departure_opens_the_state_form_with_no_state_chosen(
     app = get_app(demo_window)
     show_active_member(demo_window)
     for text in ("demission", "radier"):
-        assert ask(demo_window, text).results_view.hits[0].title.text == "Changer l’état", text
+        assert ask(demo_window, text).results_view.hits[0].title.text == "Départ ou changement d’état", text
 
     user.press("Return")
     state = QApplication.activeModalWidget().form.fields["state"].control
@@ -124,7 +124,7 @@ def test_on_a_firm_a_search_for_death_records_the_death_of_its_contact(
     for text in ("mort", "deces"):
         action_titles = titles(ask(demo_window, text), SearchGroup.ACTIONS)
         assert action_titles[0] == f"Décès d’un contact\xa0: {contact_person.name}"
-        assert "Changer l’état" not in action_titles
+        assert "Départ ou changement d’état" not in action_titles
 
     user.press("Return")
     until(demo_window, lambda: QApplication.activeModalWidget() is not None, qtbot)
