@@ -7,14 +7,13 @@ from unittest.mock import Mock
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from secretariat.core.routes import MemberRoute
+from secretariat.core.routes import MemberRoute, MembersRoute
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.members import State
 from secretariat.features.members_tab.ui.state_dialogs import open_state_change_dialog
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.form import FormDialog
 from tests.helpers.departures import record_departure
-from tests.helpers.ui.every_form import get_members_page
 from tests.helpers.ui.menus import click_entry, list_entries
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
@@ -55,7 +54,9 @@ def test_one_dialog_records_a_departure_then_archives_the_former_member(
 
 
 def test_ticked_members_are_suspended_and_reinstated_in_one_step(demo_window: MainWindow) -> None:
-    page = get_members_page(demo_window)
+    demo_window.go_to(MembersRoute())
+    settle(demo_window)
+    page = demo_window.current_page()
     ids = [row.id for row in page.model.rows if row.state is State.ACTIVE][:3]
 
     def change(party_ids: list[int], state: State) -> None:
@@ -75,7 +76,9 @@ def test_ticked_members_are_suspended_and_reinstated_in_one_step(demo_window: Ma
 
 
 def test_only_the_states_that_suit_all_ticked_members_are_offered(demo_window: MainWindow) -> None:
-    page = get_members_page(demo_window)
+    demo_window.go_to(MembersRoute())
+    settle(demo_window)
+    page = demo_window.current_page()
     rows = [next(row for row in page.model.rows if row.state is state) for state in (State.ACTIVE, State.CANDIDATE)]
 
     dialog = open_state_change_dialog(page, rows)
