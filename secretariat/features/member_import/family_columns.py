@@ -8,7 +8,7 @@ from functools import cached_property
 
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import normalize
-from secretariat.features.member_import.amount_cells import is_blank, sum_cell
+from secretariat.features.member_import.amount_cells import is_blank
 from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, ColumnRole
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.exported_columns import is_record_export
@@ -71,10 +71,7 @@ class FamilyColumnReader:
             if self._drafts[index].line in split_lines and (couple := self._lines.get_couple(index)):
                 couples.append(couple)
 
-        fee_payers: set[int] = set()
-        for position in self._lines.list_positions(ColumnRole.FEE):
-            fee_payers |= {ref for ref, index in indexes.items() if sum_cell(self._lines.get_cells(index)[position])}
-        links.propose_households([*couples, *self._read_households(links)], self._exported_refs, fee_payers)
+        links.propose_families([*couples, *self._read_households(links)], self._exported_refs)
 
     @cached_property
     def _exported_refs(self) -> set[int]:

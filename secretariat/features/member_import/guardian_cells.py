@@ -17,11 +17,9 @@ from secretariat.core.text_normalization import name_key, normalize, split_words
 from secretariat.features.association.queries import load_territory
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.couples import split_couple_line
-from secretariat.features.member_import.household_detection import (
-    Resident,
-)
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
+from secretariat.features.members.rules.families import Resident
 from secretariat.features.members.rules.name_parsing import UNKNOWN_ORDER, NameOrder, split_full_name
 
 _EMAIL = re.compile(r"[^\s(),;]+@[^\s(),;]+")

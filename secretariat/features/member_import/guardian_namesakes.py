@@ -6,24 +6,25 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from secretariat.core.text_normalization import name_key
-from secretariat.features.member_import.household_detection import Resident, is_same_street
 from secretariat.features.members.commands import NewContact
+from secretariat.features.members.rules.families import Resident, is_same_street
 
 
 @dataclass(eq=False)
 class GuardianFamily:
     """Hold what identifies an adult. A guardian who is no member has no postal address but that of her ``wards``.
 
-    ``person`` is None if the import creates her. ``listed`` holds her details as written on her wards' lines.
+    ``listed`` holds her details as written on her wards' lines.
     """
 
-    person: Resident | None = None
+    person: Resident
+    is_new: bool = False  # whether the import creates her
     wards: list[Resident] = field(default_factory=list)
     listed: list[NewContact] = field(default_factory=list)
 
     @property
     def _residents(self) -> list[Resident]:
-        return [self.person, *self.wards] if self.person else self.wards
+        return [self.person, *self.wards]
 
     def shares_detail(self, parent: NewContact, child: Resident) -> bool:
         """Return whether a parent or her child has an e-mail address, a phone or a postal address of this family."""
@@ -33,12 +34,12 @@ class GuardianFamily:
 
     def contradicts(self, parent: NewContact, child: Resident) -> bool:
         """Return whether a parent who shares no detail with this family must be somebody else."""
-        has_email = (self.person and self.person.email) or any(contact.email for contact in self.listed)
+        has_email = self.person.email or any(contact.email for contact in self.listed)
         has_other_email = bool(parent.email and has_email)
         lives_elsewhere = bool(child.street) and any(resident.street for resident in self._residents)
 
         # A mistake would send one family's mail to another, so one difference is enough.
-        if self.wards or self.person is None:
+        if self.wards:
             return has_other_email or lives_elsewhere
 
         # A member may have two e-mail addresses, or live apart from her child.
@@ -57,7 +58,7 @@ def find_family(parent: NewContact, child: Resident, namesakes: Sequence[Guardia
     if len(possible) == 1:
         return possible[0]
     # Nothing says which of several known persons is meant, but brothers and sisters still share a new one.
-    return next((family for family in possible if family.person is None), None)
+    return next((family for family in possible if family.is_new), None)
 
 
 def _collect_details(persons: Sequence[Resident | NewContact]) -> set[str]:

@@ -408,8 +408,8 @@ class MemberImporter:
 
         first, second = (f"{name.first_name or name.civility} {name.last_name}".strip() for name in draft.couple.names)
         key = f"split:{draft.line}"
-        is_accepted = self._answers.accepts(key)
-        text = _("Two people of one household: {first} and {second}", first=first, second=second)
+        is_accepted = self._answers.accepts(key, by_default=draft.match_key not in self._member_names)
+        text = _("Two people of one family: {first} and {second}", first=first, second=second)
         self._split_proposals.append(ImportProposal(key=key, line=draft.line, text=text, is_accepted=is_accepted))
 
         if is_accepted and draft.match_key in self._member_names:
@@ -443,7 +443,7 @@ class MemberImporter:
             return None
 
         drafts = {ref: self._drafts[index] for ref, index in indexes.items()}
-        links = FamilyLinks(session, drafts, self.prices.default_rate, self._answers, self._today)
+        links = FamilyLinks(session, drafts, len(self._drafts), self.prices.default_rate, self._answers, self._today)
         reader = FamilyColumnReader(self._lines, self._source.member_kind, self._orders, self._options)
         split_lines = {proposal.line for proposal in self._split_proposals}
         reader.plan_links(links, indexes, split_lines, lambda ref: self._changes_address(session, indexes[ref]))

@@ -26,8 +26,8 @@ from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.release  # imports of whole files
 
-ACCEPT_ALL = ImportAnswers(accepts_all=True)
-BABY_JUDO = ImportAnswers(accepts_all=True, rates={"baby judo": RateAnswer(name="Baby judo", amount=Decimal(80))})
+NO_ANSWERS = ImportAnswers()
+BABY_JUDO = ImportAnswers(rates={"baby judo": RateAnswer(name="Baby judo", amount=Decimal(80))})
 
 
 @pytest.fixture(autouse=True)
@@ -35,7 +35,7 @@ def _in_december(app: Application) -> None:
     app.store.clock = FixedClock(datetime(2026, 12, 29, 10, tzinfo=ZoneInfo("Europe/Paris")))
 
 
-def import_workbook(app: Application, tmp_path: Path, text: str, answers: ImportAnswers = ACCEPT_ALL) -> ImportReport:
+def import_workbook(app: Application, tmp_path: Path, text: str, answers: ImportAnswers = NO_ANSWERS) -> ImportReport:
     path = tmp_path / f"liste{abs(hash(text))}.xlsx"
     return app.imports.import_file(path if path.exists() else write_workbook(path, text), answers=answers)
 
@@ -102,7 +102,9 @@ def test_whole_import_is_one_undo_step(app: Application, tmp_path: Path) -> None
     assert_undoable(app, lambda: import_workbook(app, tmp_path, JUDO, BABY_JUDO))
 
 
-@pytest.mark.parametrize("answers", [ACCEPT_ALL, ImportAnswers()], ids=["accepting all", "answering nothing"])
+@pytest.mark.parametrize(
+    "answers", [ImportAnswers(accepts_all=True), NO_ANSWERS], ids=["accepting all", "answering nothing"]
+)
 @pytest.mark.parametrize("is_edited", [False, True], ids=["same list", "edited list"])
 def test_importing_again_records_nothing_twice(
     app: Application, tmp_path: Path, answers: ImportAnswers, *, is_edited: bool
@@ -130,28 +132,26 @@ def test_an_overpayment_is_not_recorded_again_by_a_later_import(app: Application
         assert load_paid(app) == {"Eva ROY": 50, "Paul GUY": 15}
 
 
-@pytest.mark.parametrize(
-    ("text", "proposal_count", "added_count"),
-    [pytest.param(CHOIR, 3, 1, id="choir"), pytest.param(WALKING, 4, 2, id="walking")],
-)
-def test_proposals_change_nothing_until_a_later_import_accepts_them(
-    app: Application, tmp_path: Path, text: str, proposal_count: int, added_count: int
+@pytest.mark.parametrize(("text", "couple_count"), [(CHOIR, 1), (WALKING, 2)], ids=["choir", "walking"])
+def test_unticked_families_are_not_made_and_a_couples_line_can_be_split_later(
+    app: Application, tmp_path: Path, text: str, couple_count: int
 ) -> None:
     if text is CHOIR:
         create_club(app)
     else:
         create_club(app, WALKING_RATES)
 
-    report = import_workbook(app, tmp_path, text, ImportAnswers())
+    unticked = {f"{kind}:{line}": False for kind in ("family", "split") for line in range(20)}
+    import_workbook(app, tmp_path, text, ImportAnswers(proposals=unticked))
     count = len(names(app))
-    assert len(report.proposals) == proposal_count
-    assert load_households(app) == []
-    assert load_guardians(app) == {}
-
     total = sum(load_paid(app).values())
-    import_workbook(app, tmp_path, text)
-    assert len(load_households(app)) == len(report.proposals)
-    assert len(names(app)) == count + added_count
+
+    assert not import_workbook(app, tmp_path, text).to_change
+    assert (load_households(app), load_guardians(app)) == ([], {})
+
+    import_workbook(app, tmp_path, text, ImportAnswers(accepts_all=True))
+    assert len(load_households(app)) == couple_count
+    assert len(names(app)) == count + couple_count
     assert not any(" et " in name or "&" in name for name in names(app))
     assert sum(load_paid(app).values()) == total
 
@@ -175,7 +175,12 @@ def test_judo_list_reads_this_season_and_the_guardians(app: Application, tmp_pat
     leo = next(payment for payment in app.dues.payments() if payment.name == "Léo ROUX")
     assert (leo.paid_on, leo.method) == (date(2026, 9, 5), PaymentMethod.CHEQUE)
 
-    assert load_households(app) == [["Emma ROUX", "Léo ROUX"], ["Marc PETIT", "Tom PETIT", "Zoé PETIT"]]
+    assert load_households(app) == [
+        ["Claire ROUX", "Emma ROUX", "Léo ROUX"],
+        ["Faure", "Noé FAURE"],
+        ["Inès GIRARD", "Paul GIRARD"],
+        ["Marc PETIT", "Tom PETIT", "Zoé PETIT"],
+    ]
     assert load_guardians(app) == {
         "Léo ROUX": "Claire ROUX",
         "Emma ROUX": "Claire ROUX",
@@ -198,7 +203,7 @@ def test_judo_list_reads_this_season_and_the_guardians(app: Application, tmp_pat
 
 def test_walking_list_counts_a_household_once_and_keeps_a_hamlet_apart(app: Application, tmp_path: Path) -> None:
     create_club(app, WALKING_RATES)
-    report = import_workbook(app, tmp_path, WALKING, ImportAnswers(accepts_all=True, paid_on=date(2026, 10, 1)))
+    report = import_workbook(app, tmp_path, WALKING, ImportAnswers(paid_on=date(2026, 10, 1)))
 
     assert len(names(app)) == 11
     assert load_paid(app) == {
@@ -280,7 +285,7 @@ def test_two_names_in_one_cell_become_one_household(
     assert load_households(app) == [expected]
 
 
-def test_newcomer_is_proposed_for_the_household_of_an_existing_member(app: Application, tmp_path: Path) -> None:
+def test_newcomer_joins_the_family_of_an_existing_member(app: Application, tmp_path: Path) -> None:
     create_club(app)
     headers = "Nom|Prénom|Adresse|CP|Tarif|Payé"
     import_workbook(app, tmp_path, f"{headers}\nROY|Eva|3 rue Haute|79000|couple|65")
@@ -296,7 +301,7 @@ def test_contact_cards_are_persons_even_with_an_employer(app: Application, tmp_p
     path = tmp_path / "cartes.vcf"
     path.write_text(card.format("Eva") + card.format("Paul"))
 
-    app.imports.import_file(path, answers=ACCEPT_ALL)
+    app.imports.import_file(path, answers=NO_ANSWERS)
     assert load_households(app) == [["Eva Roy", "Paul Roy"]]
 
 

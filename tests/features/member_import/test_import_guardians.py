@@ -159,14 +159,11 @@ def test_a_payer_with_another_email_is_a_known_guardian_only_if_she_pays_for_her
     assert count_guardians(app) == guardian_count
 
 
-def test_payer_of_children_becomes_their_guardian_once_accepted(app: Application, tmp_path: Path) -> None:
+def test_payer_of_children_becomes_their_guardian(app: Application, tmp_path: Path) -> None:
     report = import_list(app, tmp_path, ORDERS)
     assert [proposal.line for proposal in report.proposals if proposal.is_guardian] == [2]
     assert report.proposals[1].text.endswith("Chloé Petit et David Petit")
     assert not any("payeur" in note for note in report.notes)
-    assert not load_guardians(app)
-
-    import_list(app, tmp_path, ORDERS, accepts_all=True)
     assert load_guardians(app) == dict.fromkeys(("Chloé", "David"), ("Sophie Roux", "sophie@example.org", ""))
     assert [payment.paid_by for payment in app.dues.payments()] == [
         "Zoé Blanc",

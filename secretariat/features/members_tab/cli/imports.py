@@ -53,7 +53,9 @@ def add_import_command(members: Subparsers) -> None:
     import_parser.add_argument("--settled", action="store_true", help=settled_help)
     owing_help = _("like --settled, except for this member, who still owes")
     import_parser.add_argument("--owing", action="append", default=[], metavar=_("NAME"), help=owing_help)
-    households_help = _("accept the proposed households and guardians, and split the lines that name two people")
+    family_help = _("do not make the family that is announced for this line")
+    import_parser.add_argument("--no-family", action="append", default=[], type=int, metavar="N", help=family_help)
+    households_help = _("also accept the family ties that are only proposed for known members")
     import_parser.add_argument("--households", action="store_true", help=households_help)
 
     rate_help = _("say what an unknown rate is: Family=90/household creates it, Teen=Reduced uses an existing one")
@@ -282,6 +284,7 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
         rates=_parse_price_options(app, arguments.rates),
         activities=_parse_price_options(app, arguments.activities),
         year=arguments.year,
+        proposals={f"{kind}:{line}": False for line in arguments.no_family for kind in ("family", "guardian", "split")},
         accepts_all=arguments.households,
         full_prices=dict.fromkeys(arguments.full_prices, True),
         paid_on=paid_on,
@@ -331,9 +334,10 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
 def _iter_record_notes(report: ImportReport, arguments: Namespace, paid_on: date) -> Iterator[str]:
     """Yield the sentences on an import's family ties, new custom fields and payments."""
     for proposal in report.proposals:
-        yield _("Line {line}: {reason}", line=proposal.line, reason=proposal.text)
-    if report.proposals and not arguments.households:
-        yield _("These family ties are only proposed. Run the command again with --households to accept them.")
+        if proposal.is_accepted:
+            yield _("Line {line}: {reason}", line=proposal.line, reason=proposal.text)
+        elif proposal.line not in arguments.no_family:
+            yield _("Line {line}: {tie}. Add --households to accept this.", line=proposal.line, tie=proposal.text)
     if report.new_fields:
         yield _("New custom fields: {names}.", names=", ".join(report.new_fields))
 

@@ -1,23 +1,19 @@
-"""Find the persons who probably live together, and the adult who answers for a minor."""
+"""Find the persons who are one family, and the adult who answers for a minor (decision 068)."""
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
 from secretariat.core.date_arithmetic import add_months
-from secretariat.core.text_normalization import name_key, normalize, split_words
+from secretariat.core.text_normalization import name_key, split_words
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 
-_MAX_HOUSEHOLD_SIZE = 8
-_MAX_NAMES_AT_ADDRESS = 2  # more family names at one number make a block of flats
-_MAX_NAMES_IN_FAMILY = 3  # more people with one e-mail share that of whoever registered them
+_MAX_FAMILY_SIZE = 8
+_MAX_FAMILY_NAMES = 3  # more names share the address of a residence, or the e-mail of whoever registered them
 _MIN_PARENT_AGE = 16
-_SHARED_BUILDING = re.compile(r"\b(?:res|residence|ehpad|foyer|bat|batiment|immeuble|cite|hlm|tour|maison de)\b")
-_FLAT = re.compile(r"\b(?:appt?|apt|appart|appartement|porte)\W*\d")
 _ABBREVIATIONS = {
     "all": "allee",
     "av": "avenue",
@@ -40,7 +36,7 @@ _ARTICLES = frozenset(("d", "de", "des", "du", "l", "la", "le", "les"))
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Resident:
-    """Hold what shows with whom a person lives. ``ref`` is her reference; see ``member_refs``."""
+    """Hold what shows with whom a person lives. ``ref`` is her party id, or another number if she is not saved."""
 
     ref: int
     name: str
@@ -56,6 +52,11 @@ class Resident:
     born_on: date | None = None
     household_rate: str = ""
     """Key of the person's rate if it is owed once by a household."""
+
+    @property
+    def contact_details(self) -> set[str]:
+        """Return the e-mail address, in lower case, and the phone numbers."""
+        return {self.email.lower(), self.phone, self.mobile} - {""}
 
 
 class PersonGroups:
@@ -79,36 +80,50 @@ class PersonGroups:
         return [group for group in dict.fromkeys(self._groups.values()) if len(group) > 1]
 
 
-def iter_probable_households(residents: Sequence[Resident]) -> Iterator[list[int]]:
-    """Yield the references of persons who probably live together. The groups may overlap."""
-    groups = [group for group in _group_by(residents, _get_email) if _count_names(group) <= _MAX_NAMES_IN_FAMILY]
-    groups += _group_by(residents, _build_family_phone_key)
+def iter_family_links(
+    residents: Sequence[Resident], guardian_refs: Mapping[int, int], today: date
+) -> Iterator[list[int]]:
+    """Yield the references of persons who are one family, the surest first. ``PersonGroups`` joins those that overlap.
+
+    ``residents`` are the members and their guardians. ``guardian_refs`` gives each child's guardian.
+    """
+    by_ref = {person.ref: person for person in residents}
+    wards = {ref: guardian for ref, guardian in guardian_refs.items() if ref in by_ref and guardian in by_ref}
+    yield from ([guardian, ref] for ref, guardian in wards.items())
+
+    # A child who lives away from her guardian would make one family of her separated parents.
+    away_refs = {ref for ref, guardian in wards.items() if _live_apart((by_ref[ref], by_ref[guardian]))}
+    residents = [person for person in residents if person.ref not in away_refs]
+
+    child_refs = {person.ref for person in residents if is_younger_than(AGE_OF_MAJORITY, person.born_on, today)}
+    child_refs.update(wards)
+    for group in (*_iter_housemates(residents), *_iter_parents_children(residents, child_refs)):
+        if 1 < len(group) <= _MAX_FAMILY_SIZE and len(set(map(_get_family_key, group))) <= _MAX_FAMILY_NAMES:
+            yield [person.ref for person in group]
+
+
+def _iter_housemates(residents: Sequence[Resident]) -> Iterator[list[Resident]]:
+    """Yield those who share an address and a name. A contact detail or a household rate stands for one of the two."""
     for neighbours in _group_by(residents, _build_address_key):
-        groups += _split_neighbours(neighbours)
+        yield from _group_by(neighbours, _get_family_key)
+        yield from _group_by_contact_detail(neighbours)
+
+        # Two couples of one building have the same rate.
+        for group in _group_by(neighbours, _get_household_rate):
+            if len(_group_by(group, _get_family_key)) < 2:
+                yield group
 
     # A spouse's address is often left blank, and some lists have no addresses.
-    for relatives in _group_by(residents, _build_shared_rate_key):
-        addresses = {_build_address_key(person) for person in relatives} - {()}
-        if len(addresses) <= 1:
-            groups.append(relatives)
-    return ([person.ref for person in group] for group in groups if len(group) <= _MAX_HOUSEHOLD_SIZE)
+    for namesakes in _group_by(residents, _get_family_key):
+        groups = _group_by_contact_detail(namesakes) + _group_by(namesakes, _get_household_rate)
+        yield from (group for group in groups if not _live_apart(group))
 
 
-def _split_neighbours(neighbours: list[Resident]) -> list[list[Resident]]:
-    """Return the households at one address. A hamlet or a residence needs a shared name, rate or telephone."""
-    address = normalize(f"{neighbours[0].street} {neighbours[0].building}")
-    is_one_home = _FLAT.search(address) or (address[0].isdecimal() and not _SHARED_BUILDING.search(address))
-    if is_one_home and _count_names(neighbours) <= _MAX_NAMES_AT_ADDRESS:
-        return [neighbours]
-
-    groups = _group_by(neighbours, _get_family_key)
-    with_relatives = {person.ref for group in groups for person in group}
-    others = [person for person in neighbours if is_one_home or person.ref not in with_relatives]
-    max_names = _MAX_NAMES_IN_FAMILY if is_one_home else _MAX_NAMES_AT_ADDRESS
-    for sharers in _group_by(others, lambda person: person.household_rate):
-        if _count_names(sharers) <= max_names and len(_group_by(sharers, _get_family_key)) < 2:
-            groups.append(sharers)
-    return groups + _group_by(neighbours, lambda person: person.phone)
+def _iter_parents_children(residents: Sequence[Resident], child_refs: set[int]) -> Iterator[list[Resident]]:
+    """Yield the children who have the same parent's e-mail address or phone, with that parent if she lives there."""
+    for group in _group_by_contact_detail(residents):
+        if children := [person for person in group if person.ref in child_refs]:
+            yield children if _live_apart(group) else group
 
 
 def find_guardian(minor: Resident, household: Iterable[Resident], today: date) -> Resident | None:
@@ -117,7 +132,7 @@ def find_guardian(minor: Resident, household: Iterable[Resident], today: date) -
     if len(adults) == 1:
         return adults[0]
 
-    sharers = [person for person in adults if minor.email and _get_email(person) == _get_email(minor)]
+    sharers = [person for person in adults if minor.email and person.email.lower() == minor.email.lower()]
     owners = (person for person in sharers if name_key(person.first_name) in name_key(minor.email))
     return next(owners, sharers[0] if sharers else None)
 
@@ -148,24 +163,26 @@ def _group_by(residents: Iterable[Resident], get_key: Callable[[Resident], Hasha
     return [group for group in groups.values() if len(group) > 1]
 
 
-def _get_email(person: Resident) -> str:
-    return person.email.lower()
+def _group_by_contact_detail(residents: Iterable[Resident]) -> list[list[Resident]]:
+    """Return the groups of several persons who have the same e-mail address or phone."""
+    groups: dict[str, list[Resident]] = defaultdict(list)
+    for person in residents:
+        for detail in sorted(person.contact_details):
+            groups[detail].append(person)
+    return [group for group in groups.values() if len(group) > 1]
+
+
+def _live_apart(persons: Iterable[Resident]) -> bool:
+    housed = [person for person in persons if person.street]
+    return not all(is_same_street(housed[0], person) for person in housed[1:])
 
 
 def _get_family_key(person: Resident) -> str:
     return name_key(person.last_name)
 
 
-def _count_names(group: Iterable[Resident]) -> int:
-    return len(set(map(_get_family_key, group)))
-
-
-def _build_family_phone_key(person: Resident) -> tuple[str, str] | None:
-    return (person.phone, _get_family_key(person)) if person.phone else None
-
-
-def _build_shared_rate_key(person: Resident) -> tuple[str, str] | None:
-    return (person.household_rate, _get_family_key(person)) if person.household_rate else None
+def _get_household_rate(person: Resident) -> str:
+    return person.household_rate
 
 
 def _build_address_key(person: Resident) -> tuple[str, ...]:
