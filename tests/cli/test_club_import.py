@@ -19,7 +19,7 @@ GARNIER;Luc;9 square du Berry;35000;réduit;oui
 """
 
 
-def test_import_asks_about_an_unknown_rate_then_proposes_and_accepts_households(run: Run, tmp_path: Path) -> None:
+def test_import_asks_about_an_unknown_rate_then_makes_the_families(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     source = tmp_path / "liste.csv"
     source.write_text(LIST, encoding="utf-8")
@@ -32,15 +32,14 @@ def test_import_asks_about_an_unknown_rate_then_proposes_and_accepts_households(
     assert "réduit" in refused.err
     assert "--rate" in refused.err
 
-    # Once it is given, the import succeeds, but Monique owes a due of her own.
-    first = run(*command, "--rate", "Réduit=25")
-    assert first.code == 0
-    assert "--households" in first.out
-    assert "--paid-on" in first.out
-    assert "Monique" in run("--db", file, "debts").out
+    # Kept apart, the couple would owe two dues.
+    apart = run(*command, "--rate", "Réduit=25", "--dry-run", "--no-family", "2")
+    assert "Monique" not in apart.out
+    assert "155,00" in apart.out
 
-    # As a household, the couple owes only the due that Paul paid.
-    assert run(*command, "--households", "--dues").code == 0
+    first = run(*command, "--rate", "Réduit=25")
+    assert "Monique" in first.out
+    assert "--paid-on" in first.out
     assert "BARBIER" not in run("--db", file, "debts").out
     payments = json.loads(run("--db", file, "payments", "list", "--json").out)
     assert sorted(Decimal(payment["amount"]) for payment in payments) == [25, 65]

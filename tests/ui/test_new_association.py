@@ -124,7 +124,6 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
 
     (wizard,) = window.findChildren(import_wizard.MemberImportWizard)
     review = wizard.review_step
-    click(review.proposals.accept_all)
     settle(window)
     assert "785,70" in review.totals.text()
 

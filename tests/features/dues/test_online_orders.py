@@ -19,6 +19,7 @@ from secretariat.features.ledger.bank_models import BankLine
 from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.models import Party
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
@@ -106,8 +107,8 @@ def test_members_list_alone_makes_one_payment_and_a_gift_of_the_payer(club: Club
     import_payout(club.app, OCTOBER, 170)
     assert club.figures() == {"Banque": 170, "Cotisations": 160, "Dons": 10}
     with club.app.store.read() as unit:
-        payments = unit.session.execute(select(Payment.amount, Payment.payer).order_by(Payment.id))
-        assert list(map(tuple, payments)) == [(160, ""), (10, "Sophie Roux")]
+        query = select(Payment.amount, Party.name).join(Party, Party.id == Payment.party_id).order_by(Payment.id)
+        assert list(map(tuple, unit.session.execute(query))) == [(160, "Chloé Petit"), (10, "Sophie Roux")]
 
 
 def test_gift_on_a_line_of_its_own_is_no_member(club: Club) -> None:
@@ -567,4 +568,4 @@ def test_the_list_of_members_files_a_matched_payment_under_the_member_ordered_fo
 
     (payment,) = club.app.dues.payments()
     (addressee,) = club.app.dues_letters.prepare_receipts([payment.id]).addressees
-    assert (payment.paid_by, addressee.name) == ("Rémi Petit (David Petit)", "Rémi Petit")
+    assert (payment.paid_by, addressee.family.name) == ("Rémi Petit (David Petit)", "Rémi PETIT")

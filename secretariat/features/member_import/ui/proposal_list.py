@@ -1,4 +1,4 @@
-"""Let the user accept the households and guardians that an import proposes."""
+"""Let the user untick the families and guardians that an import makes."""
 
 from __future__ import annotations
 
@@ -18,24 +18,19 @@ from secretariat.ui.widgets.basic_controls import (
 
 
 class ImportProposalList(QuestionRowsPanel):
-    """List the proposed households and guardians as tick boxes, ticked at first only if the fees prove them."""
+    """List families and guardians as tick boxes. What concerns only known members starts unticked."""
 
     def __init__(self) -> None:
         self.accept_all = button(_("Accept all"), icon="check", compact=True)
-        self._instruction = label("", "strong", wrap=True)
-        self._instruction.setToolTip(_("A household gets one letter, and pays a household rate only once."))
-        super().__init__([self._instruction, self.accept_all], row_height=28)
+        instruction = label(_("Untick the people who are not one family."), "strong", wrap=True)
+        super().__init__([instruction, self.accept_all], row_height=28)
         self.boxes: dict[str, QCheckBox] = {}
         self._ticks: dict[str, bool] = {}
         self._accepts_all = False
         self.accept_all.clicked.connect(self._tick_all)
 
     def show_proposals(self, proposals: Sequence[ImportProposal]) -> None:
-        if any(proposal.is_guardian for proposal in proposals):
-            self._instruction.setText(_("Tick the family ties that are right."))
-        else:
-            self._instruction.setText(_("Tick the people who live together."))
-
+        self.accept_all.setVisible(not all(proposal.is_accepted for proposal in proposals))
         if [proposal.key for proposal in proposals] != list(self.boxes):
             self.boxes = {proposal.key: self._build_box(proposal.key) for proposal in proposals}
             self._show_rows(list(self.boxes.values()))

@@ -697,7 +697,7 @@ def test_a_club_answers_about_rates_households_and_the_date_on_one_page(
     wizard = _open_wizard(qtbot, window, context, write_workbook(tmp_path / "judo.xlsx", JUDO))
     review = wizard.review_step
     assert review.question.text.text() == "Les 6 paiements seront importés."
-    assert [box.isChecked() for box in review.proposals.boxes.values()] == [False, False]
+    assert [box.isChecked() for box in review.proposals.boxes.values()] == [True, True]
     assert_accessible(wizard)
 
     # A club is offered no field that concerns organisations.
@@ -710,7 +710,6 @@ def test_a_club_answers_about_rates_households_and_the_date_on_one_page(
     assert "Baby judo" in wizard.problem.text.text()
 
     qtbot.keyClicks(review.rates.rows[0].amount, "80")
-    review.proposals.accept_all.click()
     review.question.paid_on.setText("01/12/2026")
     context.runner.wait_idle()
     wizard.next.click()
