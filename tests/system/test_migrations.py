@@ -35,6 +35,7 @@ FROZEN = {
     "0073_reminded_debts.py": "33d20e24a588ddf3",
     "0074_statement_opening.py": "6bf294b6a68b672f",
     "0075_amount_index.py": "91226f5fc131912e",
+    "0076_headcount_corrections.py": "1025b318214aab5b",
 }
 
 

@@ -10,11 +10,13 @@ from pathlib import Path
 from typing import NamedTuple
 
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying import UNCHANGED, Unchanged
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.dues.rows.campaigns import SeasonDraft
 from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
 from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction
@@ -77,8 +79,9 @@ class SaveScale:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StartSeason:
-    """Set all the rates of the season that starts in ``year``, before or after it began; None leaves a part as is.
+    """Set all the rates of the season that starts in ``year``, before or after it began.
 
+    None leaves the activities or the rule for late joining as they are, but removes the family discount.
     ``shown`` is the season from which the user started, so that a colleague's later change is not overwritten.
     ``kept_discounts`` says by party id whether a member's discount becomes lasting, or ends with the season before.
     """
@@ -87,6 +90,7 @@ class StartSeason:
     rates: tuple[Rate, ...]
     activities: tuple[PricedActivity, ...] | None = None
     late_joining: LateJoining | None = None
+    family_discount: FamilyDiscount | Unchanged | None = UNCHANGED
     shown: SeasonDraft | None = None
     kept_discounts: Mapping[int, bool] = field(default_factory=dict)
 

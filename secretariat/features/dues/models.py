@@ -4,7 +4,7 @@ from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
-from sqlalchemy import ForeignKey, UniqueConstraint, false
+from sqlalchemy import BigInteger, ForeignKey, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -17,6 +17,7 @@ from secretariat.db.personal_data import (
     ownerless_tables,
 )
 from secretariat.features.dues import FEATURE
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.reductions import ReductionKind
 from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata, format_year_label
 from secretariat.features.ledger.models import Receivable
@@ -54,6 +55,29 @@ class Scale(Record):
     # With ``Prorata.FROM_DATE``: the percentage off, and its first date, which comes back every season.
     late_percent: Mapped[int | None] = mapped_column(default=None)
     late_from: Mapped[date | None] = mapped_column(default=None)
+
+    # The family discount: a percentage or a sum from the second enrolment on, and perhaps another from the third.
+    family_percent: Mapped[int | None] = mapped_column(default=None)
+    family_amount: Mapped[Decimal | None] = mapped_column(Cents, default=None)
+    family_third_percent: Mapped[int | None] = mapped_column(default=None)
+    family_third_amount: Mapped[Decimal | None] = mapped_column(Cents, default=None)
+
+    @property
+    def family_discount(self) -> FamilyDiscount | None:
+        second = Discount(percent=self.family_percent, amount=self.family_amount)
+        third = Discount(percent=self.family_third_percent, amount=self.family_third_amount)
+        if second == Discount():
+            return None
+        return FamilyDiscount(second, None if third == Discount() else third)
+
+    @family_discount.setter
+    def family_discount(self, rule: FamilyDiscount | None) -> None:
+        rule = rule or FamilyDiscount(Discount())
+        third = rule.third or Discount()
+        self.family_percent = rule.second.percent
+        self.family_amount = rule.second.amount
+        self.family_third_percent = third.percent
+        self.family_third_amount = third.amount
 
 
 class ScaleLine(Record):
@@ -165,6 +189,13 @@ class Enrolment(Record):
     surcharge: Mapped[Decimal] = mapped_column(Cents, default=ZERO)
     is_from_payment: Mapped[bool] = mapped_column(default=False)
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
+    enrolled_on: Mapped[date | None] = mapped_column(default=None)  # unknown for some free ones of version 1
+
+    # The sum that the family discount takes off before late joining. It is fixed if a list or an order gave the amount.
+    family_reduction: Mapped[Decimal] = mapped_column(Cents, default=ZERO, server_default="0")
+    is_family_reduction_fixed: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # The family that she left during the season. It may have been deleted since, so this is no foreign key.
+    former_household_id: Mapped[int | None] = mapped_column(BigInteger, index=True, default=None)
 
     @property
     def discount(self) -> Discount | None:
@@ -317,10 +348,12 @@ PERSONAL_DATA_SPECS = (
         N_("Enrolments"),
         (
             kept_column(Enrolment.year, N_("Year")),
+            kept_column(Enrolment.enrolled_on, N_("Date")),
             kept_column(Enrolment.category_id, N_("Category")),
             kept_column(Enrolment.discount_percent, N_("Percentage")),
             kept_column(Enrolment.discount_amount, N_("Discount")),
             erased_column(Enrolment.discount_reason, N_("Reason")),
+            kept_column(Enrolment.family_reduction, N_("Family discount")),
         ),
         whose=(Enrolment.party_id,),
     ),

@@ -14,6 +14,7 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolments import is_not_enrolled, load_later_joiner_ids, load_members
+from secretariat.features.dues.queries.family_reductions import Companions, add_family_reductions
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
@@ -37,6 +38,7 @@ def plan_enrolments(
     with_household: bool = True,
     with_cancelled: bool = False,
     edit: EnrolmentEdit = NO_EDIT,
+    companions: Companions = Companions.CHOSEN,
 ) -> EnrolmentPlan:
     """Plan the enrolment of the active members who have none for a season, from their records.
 
@@ -45,6 +47,7 @@ def plan_enrolments(
         with_household: Also enrol those who share a household rate with them.
         with_cancelled: Also ask again for dues that were cancelled.
         edit: What they take otherwise than their renewal proposes.
+        companions: Who is taken to enrol with each of them, for the family discount.
     """
     wanted_ids = None if party_ids is None else set(party_ids)
     members = _load_members_to_enrol(session, terms, wanted_ids, with_cancelled=with_cancelled)
@@ -55,15 +58,22 @@ def plan_enrolments(
 
     prices = SeasonPrices(session, terms)
     groups = group_by_due(session, prices, members, edit)
-    household_dues = _load_household_dues(session, prices, [group[0] for group in groups.values()])
+    chosen = {
+        key: group
+        for key, group in groups.items()
+        if wanted_ids is None or not wanted_ids.isdisjoint(member.party_id for member in group)
+    }
+    if prices.family_discount is not None:
+        ranked = groups if companions is Companions.FAMILY else chosen
+        groups = add_family_reductions(session, prices, ranked, companions)
+    household_dues = _load_household_dues(session, prices, [group[0] for group in chosen.values()])
 
     planned: list[PlannedDue] = []
     left_out: list[UncallableMember] = []
     unpriced: list[Enrollee] = []
     by_price: dict[tuple[int, Decimal], PlannedDue] = {}
-    for key, group in groups.items():
-        if wanted_ids is not None and wanted_ids.isdisjoint(member.party_id for member in group):
-            continue
+    for key in chosen:
+        group = groups[key]
         try:
             if key in household_dues:
                 planned.append(_plan_joining(prices, household_dues[key], group))
@@ -86,15 +96,21 @@ def plan_enrolments(
 
 
 def load_renewals(
-    session: Session, terms: SeasonTerms, party_ids: Collection[int] | None = None, *, on: date | None = None
+    session: Session,
+    terms: SeasonTerms,
+    party_ids: Collection[int] | None = None,
+    *,
+    on: date | None = None,
+    companions: Companions = Companions.FAMILY,
 ) -> dict[int, PlannedDue]:
     """Load by party id what is expected from the members who are « À renouveler » for a season.
 
     With rolling years, the running season means each member's own year on the date ``on``, by default today.
+    By default a member's amount assumes that her whole family renews.
     """
     if terms.scale_id is None:
         return {}
-    renewals = plan_enrolments(session, terms, party_ids).by_party
+    renewals = plan_enrolments(session, terms, party_ids, companions=companions).by_party
     if not renewals:
         return {}
 
@@ -105,7 +121,7 @@ def load_renewals(
         if waiting_ids:
             renewals = {party_id: due for party_id, due in renewals.items() if party_id not in waiting_ids}
             previous = load_season_terms(session, terms.today, terms.year - 1)
-            renewals |= plan_enrolments(session, previous, waiting_ids).by_party
+            renewals |= plan_enrolments(session, previous, waiting_ids, companions=companions).by_party
 
     # A club's dues are dated from their season, not from the day of the enrolment.
     called_by = None if terms.origin is DuesOrigin.AUTOMATIC else terms.today
@@ -152,10 +168,10 @@ def _is_party_or_housemate(party_ids: Collection[int]) -> ColumnElement[bool]:
 
 
 def _join_in_season(member: Enrollee, terms: SeasonTerms) -> Enrollee:
-    """Give a member whose record is dated after a season the joining date that enrolling her would save."""
+    """Give a member the dates that enrolling her would save: a record dated after the season moves to its start."""
     if member.joined_on is not None and member.joined_on > terms.ends_on:
-        return replace(member, joined_on=terms.starts_on)
-    return member
+        member = replace(member, joined_on=terms.starts_on)
+    return replace(member, enrolled_on=terms.get_enrolment_date(member.joined_on))
 
 
 def group_by_due(
@@ -219,7 +235,15 @@ def _plan_joining(prices: SeasonPrices, state: DueState, joiners: Sequence[Enrol
     joiner_ids = {member.party_id for member in joiners}
     changes = build_shares(after.party_id, differences, added)
     shares = tuple(share for share in changes if share.amount or share.party_id in joiner_ids)
-    return replace(after, enrollees=tuple(joiners), amount=added, taken_off=ZERO, shares=shares, due_id=state.due.id)
+    return replace(
+        after,
+        enrollees=tuple(joiners),
+        amount=added,
+        taken_off=ZERO,
+        family_reduction=after.family_reduction - before.family_reduction,
+        shares=shares,
+        due_id=state.due.id,
+    )
 
 
 def _plan_brackets(prices: SeasonPrices, group: Sequence[Enrollee]) -> dict[tuple[int, Decimal], PlannedDue]:

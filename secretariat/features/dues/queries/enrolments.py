@@ -76,6 +76,7 @@ def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -
             Party.born_on,
             Party.is_archived | Membership.state.not_in(CURRENT_STATES),
             Membership.joined_on,
+            Membership.left_on,
             select_headcount_on(on),
         )
         .select_from(Membership)
@@ -87,7 +88,8 @@ def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -
 
     members = []
     for row in session.execute(query):
-        party_id, membership_id, category_id, number, name, household_id, born_on, has_left, joined_on, headcount = row
+        party_id, membership_id, category_id, number, name, household_id, born_on, has_left, joined_on = row[:9]
+        left_on, headcount = row[9:]
         member = Enrollee(
             party_id=party_id,
             membership_id=membership_id,
@@ -99,6 +101,8 @@ def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -
             has_left=bool(has_left),
             joined_on=joined_on,
             headcount=headcount,
+            born_on=born_on,
+            left_on=left_on,
         )
         members.append(member)
     return members
@@ -124,6 +128,10 @@ def load_enrollees(session: Session, on: date, *conditions: ColumnElement[bool])
             activities=activities.get(enrolment.id, {}),
             discount=enrolment.discount,
             surcharge=enrolment.surcharge,
+            enrolled_on=enrolment.enrolled_on,
+            former_household_id=enrolment.former_household_id,
+            family_reduction=enrolment.family_reduction,
+            is_family_reduction_fixed=enrolment.is_family_reduction_fixed,
         )
         for enrolment in enrolments
         if enrolment.party_id in members

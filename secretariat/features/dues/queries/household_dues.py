@@ -56,17 +56,22 @@ def load_covered_members(session: Session, *conditions: ColumnElement[bool]) -> 
 def load_related_ids(session: Session, year: int, party_ids: Collection[int]) -> set[int]:
     """Return the parties with all who are linked to them by a household or by a shared due.
 
-    Only the dues of the season that starts in ``year`` count.
+    Only the dues of the season that starts in ``year`` count, and a household that they left during it still does.
     """
     related_ids = set(party_ids)
     while True:
-        households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(related_ids))
-        dues = select(Enrolment.due_id).where(Enrolment.year == year, Enrolment.party_id.in_(related_ids))
-        housemates = select(HouseholdMember.party_id).where(
-            HouseholdMember.household_id.in_(households.correlate(None))
+        is_related = (Enrolment.year == year) & Enrolment.party_id.in_(related_ids)
+        present = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(related_ids))
+        former = select(Enrolment.former_household_id).where(is_related)
+        households = present.correlate(None).union(former.correlate(None))
+        dues = select(Enrolment.due_id).where(is_related)
+
+        housemates = select(HouseholdMember.party_id).where(HouseholdMember.household_id.in_(households))
+        leavers = select(Enrolment.party_id).where(
+            Enrolment.year == year, Enrolment.former_household_id.in_(households)
         )
         sharers = select(Enrolment.party_id).where(Enrolment.due_id.in_(dues.correlate(None)))
-        found = set(session.scalars(housemates.union(sharers)))
+        found = set(session.scalars(housemates.union(leavers, sharers)))
         if found <= related_ids:
             return related_ids
         related_ids |= found

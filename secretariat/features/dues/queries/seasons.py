@@ -50,6 +50,7 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
         member_count=count_active_members(session, today),
         currency=load_currency(session).code,
         late_joining=get_late_joining(scale),
+        family_discount=scale.family_discount if scale else None,
         activities=load_activities(session, priced.year),
         discounts=_load_renewable_discounts(session, period.year - 1) if is_new else (),
     )

@@ -12,6 +12,7 @@ from secretariat.core.errors import UserError
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rows.dues import DueRow, DuesTotal
 from secretariat.features.dues.rows.scales import ScaleRow
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata
@@ -156,5 +157,6 @@ class SeasonDraft:
     member_count: int
     currency: str
     late_joining: LateJoining
+    family_discount: FamilyDiscount | None
     activities: tuple[PricedActivity, ...]
     discounts: tuple[RenewableDiscount, ...]  # empty once the season has its own prices

@@ -43,6 +43,10 @@ class SeasonTerms:
             return self.called_on
         return min(self.today if self.origin is DuesOrigin.AUTOMATIC else self.called_on, self.ends_on)
 
+    def get_enrolment_date(self, joined_on: date | None) -> date:
+        """Return the date of a member's enrolment on these terms: never before she joins, unless it is made early."""
+        return self.renewed_on or min(max(self.called_on, joined_on or date.min), self.today)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CallHeadcount:
@@ -58,6 +62,7 @@ class PlannedDue:
 
     The scale's rule named ``reduction`` deducts ``taken_off`` from ``amount``. With ``due_id``, the enrollees join
     their household's existing due and ``amount`` is what they add to it. ``shares`` add up to ``owed``.
+    ``family_reduction`` is what the family discount has taken off ``amount``, after late joining.
     """
 
     enrollees: tuple[Enrollee, ...]
@@ -76,6 +81,7 @@ class PlannedDue:
     reduction: str = ""
     reduction_percent: int | None = None
     taken_off: Decimal = ZERO
+    family_reduction: Decimal = ZERO
     due_id: int | None = None
 
     @property

@@ -1,6 +1,6 @@
-"""Compute the price of enrolments: rate plus activities, then the better reduction, then late joining."""
+"""Compute the price of enrolments: rate plus activities, then the best reduction, then late joining."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -19,7 +19,14 @@ _DIVISION_PRECISION = Decimal("1e-12")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Enrollee:
-    """Hold a member with her rate, activities and discount for one season; ``activities`` gives prices by id."""
+    """Hold a member with her rate, activities and discount for one season; ``activities`` gives prices by id.
+
+    Attributes:
+        former_household_id: The family that she left during the season, which still counts for the family discount.
+        family_reduction: The sum that the family discount takes off her price, before late joining.
+        is_family_reduction_fixed: That sum comes from a list or an order, and does not follow her family.
+        family_rank: Her rank among her family's enrolments, from 1. Only a plan gives it.
+    """
 
     party_id: int
     membership_id: int
@@ -34,6 +41,18 @@ class Enrollee:
     activities: Mapping[int, Decimal] = field(default_factory=dict)
     discount: Discount | None = None
     surcharge: Decimal = ZERO
+    born_on: date | None = None
+    enrolled_on: date | None = None
+    left_on: date | None = None
+    former_household_id: int | None = None
+    family_reduction: Decimal = ZERO
+    is_family_reduction_fixed: bool = False
+    family_rank: int = field(default=1, compare=False)
+
+    @property
+    def household_ids(self) -> frozenset[int]:
+        """Return the families in which she counts for the family discount."""
+        return frozenset(id_ for id_ in (self.household_id, self.former_household_id) if id_ is not None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,6 +125,7 @@ class PriceFormula:
     ends_on: date
     currency: Currency
     never_reduced: NeverReduced = ALL_REDUCIBLE
+    household_rate_ids: Collection[int] = ()  # the family discount leaves these rates whole
 
     def compute(self, rate: Decimal, enrollees: Sequence[Enrollee], reduction_percent: int | None = None) -> Decimal:
         """Return the amount of one due, rounded once, half up, to the cent or franc.
@@ -163,6 +183,12 @@ class PriceFormula:
         reduced = apply_discount(full, reduction_percent)
         if member.discount is not None:
             reduced = min(reduced, member.discount.deduct_from(full))
+
+        if member.family_reduction > full - reduced:
+            if member.category_id in self.household_rate_ids:
+                reducible.pop(None, None)
+            full = sum(reducible.values(), ZERO)
+            reduced = max(full - member.family_reduction, ZERO)
 
         lines = {}
         for activity_id, price in prices.items():

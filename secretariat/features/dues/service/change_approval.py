@@ -6,6 +6,7 @@ from decimal import Decimal
 
 from secretariat.core.i18n import _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_money
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.features.ledger.rules.kinds import ZERO
 
 _MAX_LISTED_CHANGES = 8
@@ -46,6 +47,18 @@ def accept_changes(_changes: Sequence[DuesChange]) -> bool:
 def keep_protected(_changes: Sequence[DuesChange]) -> bool:
     """Refuse all changes to protected dues, without asking."""
     return False
+
+
+def ask_about_family_discount(season: str, changes: Sequence[DuesChange]) -> bool:
+    """Ask whether protected dues follow their family's enrolments. A rise or a credit note is never the default."""
+    title = _("Update the family discount?")
+    text = format_changes(changes, season)
+    keep = _("Keep the amount")
+    update = _("Change the amount")
+    if all(change.after < change.before and not change.is_invoiced for change in changes):
+        return not chooses_alternative(ActionQuestion(title=title, text=text, proposed=update, alternative=keep))
+    question = ActionQuestion(title=title, text=text, proposed=keep, alternative=update, highlights_alternative=True)
+    return chooses_alternative(question)
 
 
 @screen_language()

@@ -52,6 +52,7 @@ from secretariat.features.ledger.queries.receivable_balances import load_amount_
 from secretariat.features.ledger.reallocations import reallocate
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, ReceivableKind
 from secretariat.features.ledger.rules.numbering import format_serial_number
+from secretariat.features.members.rules.discounts import Discount
 
 _DUES_PER_STEP = 5_000  # inserted between two updates of the progress
 
@@ -342,6 +343,7 @@ def redate_due(unit: WriteUnit, due: Due, former_on: date, on: date) -> None:
     due.due_on += called_on - due.called_on
     due.called_on = called_on
     due.renewed_on = on if on < due.starts_on else None
+    redate_enrolments(unit, due, former_on, on)
 
     for line in unit.session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=due.id)):
         line.noted_on = on if line.noted_on == former_on else max(line.noted_on, on)
@@ -358,11 +360,35 @@ def redate_due(unit: WriteUnit, due: Due, former_on: date, on: date) -> None:
         delete_transaction(unit, reallocation)
 
 
+def redate_enrolments(unit: WriteUnit, due: Due, former_on: date, on: date) -> None:
+    """Give another date to those of a due's enrolments that were made on a day."""
+    for enrolment in load_records_by(unit.session, Enrolment.due_id, due.id):
+        if enrolment.enrolled_on == former_on:
+            enrolment.enrolled_on = on
+
+
 def set_holder(unit: WriteUnit, due: Due, holder: Enrollee) -> None:
     """Make one of a due's enrollees the person who is asked to pay it."""
     if due.party_id != holder.party_id:
         reassign_to_party(unit, due, holder.party_id, load_first_unlocked_date(unit.session))
         due.membership_id = holder.membership_id
+
+
+def build_enrolment_values(member: Enrollee, due_id: int | None) -> dict[str, object]:
+    """Build the column values of an enrolment, apart from its season."""
+    discount = member.discount or Discount()
+    return {
+        "party_id": member.party_id,
+        "category_id": member.category_id,
+        "due_id": due_id,
+        "discount_percent": discount.percent,
+        "discount_amount": discount.amount,
+        "discount_reason": discount.reason,
+        "surcharge": member.surcharge,
+        "enrolled_on": member.enrolled_on,
+        "family_reduction": member.family_reduction,
+        "is_family_reduction_fixed": member.is_family_reduction_fixed,
+    }
 
 
 def delete_enrolment(unit: WriteUnit, enrolment: Enrolment) -> None:

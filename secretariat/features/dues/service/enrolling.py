@@ -12,7 +12,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
+from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity, Scale
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
@@ -22,6 +22,7 @@ from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEd
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.due_changes import (
+    build_enrolment_values,
     change_price,
     delete_enrolment,
     insert_dues,
@@ -29,9 +30,9 @@ from secretariat.features.dues.service.due_changes import (
     set_holder,
     use_credits,
 )
+from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.dues.service.stored_shares import add_shares
 from secretariat.features.members.models import Membership
-from secretariat.features.members.rules.discounts import Discount
 
 
 def enrol(
@@ -83,7 +84,17 @@ def enrol(
     use_credits(unit, {due_id: due.party_ids for due_id, due in by_id.items()})
     if terms.is_past_club_season and members:
         _move_joining_dates_back(unit, terms)
+    _follow_relatives(unit, terms, members)
     return plan
+
+
+def _follow_relatives(unit: WriteUnit, terms: SeasonTerms, members: Sequence[Enrollee]) -> None:
+    """Reprice the relatives whom new enrollees may rank before: those who were enrolled on the same day or later."""
+    scale = unit.session.get(Scale, terms.scale_id) if terms.scale_id else None
+    new_ids = {member.party_id for member in members if member.household_ids}
+    if scale is not None and scale.family_discount is not None and new_ids:
+        repricing = Repricing(unit, terms.year, new_ids, is_mistake=True)
+        repricing.follow_family(repricing.list_ids_ranked_from(new_ids) - new_ids)
 
 
 def _join_household_due(
@@ -133,20 +144,6 @@ def _move_joining_dates_back(unit: WriteUnit, terms: SeasonTerms) -> None:
     )
     if memberships and notice not in unit.notices:
         unit.notices.append(notice)
-
-
-def build_enrolment_values(member: Enrollee, due_id: int | None) -> dict[str, object]:
-    """Build the column values of an enrolment, apart from its season."""
-    discount = member.discount or Discount()
-    return {
-        "party_id": member.party_id,
-        "category_id": member.category_id,
-        "due_id": due_id,
-        "discount_percent": discount.percent,
-        "discount_amount": discount.amount,
-        "discount_reason": discount.reason,
-        "surcharge": member.surcharge,
-    }
 
 
 def check_can_enrol(session: Session, terms: SeasonTerms) -> None:

@@ -19,6 +19,7 @@ from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.service.enrolling import check_can_enrol
 from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quote_unenrolled
 from secretariat.features.dues.service.enrolment_saving import set_enrolment_amount
+from secretariat.features.dues.service.family_following import follow_families
 from secretariat.features.dues.service.record_following import follow_record_changes
 from secretariat.features.ledger.field_checks import check_field_amount
 from secretariat.features.members.models import Membership
@@ -84,3 +85,6 @@ def _date_early_enrolment(unit: WriteUnit, party_id: int, terms: SeasonTerms, on
         own_due_ids = select(Enrolment.due_id).filter_by(party_id=party_id, year=terms.year)
         for due in unit.session.scalars(select(Due).where(Due.id.in_(own_due_ids), Due.renewed_on.is_(None))).all():
             due.renewed_on = on
+        for enrolment in unit.session.scalars(select(Enrolment).filter_by(party_id=party_id, year=terms.year)):
+            enrolment.enrolled_on = on
+        follow_families(unit)

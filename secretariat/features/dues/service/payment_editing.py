@@ -31,7 +31,7 @@ from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.season_periods import load_period, load_season
 from secretariat.features.dues.rows.payment_edits import PaymentEditDraft, PaymentEditPreview
 from secretariat.features.dues.service.advances import redo_allocations
-from secretariat.features.dues.service.due_changes import lock_due_creation, redate_due
+from secretariat.features.dues.service.due_changes import lock_due_creation, redate_due, redate_enrolments
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
 from secretariat.features.dues.service.family_dues import offer_amount_to_family
 from secretariat.features.dues.service.later_payments import resplit_payments
@@ -433,6 +433,7 @@ class _PaymentEditor:
         # A locked due keeps the date of its call.
         for due in session.scalars(query.where(Due.renewed_on == former_on)).all():
             due.renewed_on = self._paid_on if self._paid_on < due.called_on else None
+            redate_enrolments(self._unit, due, former_on, min(self._paid_on, due.called_on))
 
     def _update_amount(self) -> None:
         payment = self._payment

@@ -59,7 +59,10 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices, *, is_past: bool) -> N
     has_new_rules = (prices.late_joining, prices.reductions) != (former.late_joining, former.reductions)
     regrouped_ids = prices.household_rate_ids ^ former.household_rate_ids
     has_new_never_reduced = prices.never_reduced != former.never_reduced
-    if not (repriced_ids or activities or has_new_rules or regrouped_ids or has_new_never_reduced):
+    has_new_family_discount = prices.family_discount != former.family_discount
+    if not any(
+        (repriced_ids, activities, has_new_rules, regrouped_ids, has_new_never_reduced, has_new_family_discount)
+    ):
         return
 
     repricing = Repricing(unit, terms.year, is_mistake=True)
@@ -78,6 +81,8 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices, *, is_past: bool) -> N
             repricing.regroup(party_id)
         charged = {id_: activities.get(id_, price) for id_, price in member.activities.items()}
         repricing.edit(replace(member, activities=charged))
+        if has_new_family_discount:
+            repricing.reset_family_reduction(party_id)
 
     _apply_new_prices(unit, repricing, former, prices, may_backdate=not regrouped_ids)
 

@@ -16,6 +16,7 @@ from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.models import Campaign, Enrolment, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.rates import find_year_scale, load_rates
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.renaming import resolve_rate_name
@@ -205,6 +206,19 @@ def check_rates(unit: WriteUnit, rates: Sequence[Rate], categories: dict[int, Ca
         raise ValidationError(errors)
 
 
+def write_family_discount(unit: WriteUnit, period: MembershipPeriod, rule: FamilyDiscount | None) -> None:
+    """Set or remove a season's family discount. Raises ``ValidationError`` for ``family_discount``.
+
+    Dues follow only inside ``following_prices``. A later season that has no prices of its own inherits the rule.
+    """
+    if rule is not None:
+        try:
+            rule.check(load_currency(unit.session))
+        except UserError as error:
+            raise ValidationError({"family_discount": error}) from error
+    find_or_copy_year_scale(unit, period).family_discount = rule
+
+
 def find_or_copy_year_scale(unit: WriteUnit, period: MembershipPeriod) -> Scale:
     """Return the scale to edit for a year: its own, or a copy of one that an earlier year or a call has used."""
     session = unit.session
@@ -227,6 +241,8 @@ def find_or_copy_year_scale(unit: WriteUnit, period: MembershipPeriod) -> Scale:
             late_from=source.late_from,
         )
     )
+    scale.family_discount = source.family_discount
+
     lines = select(ScaleLine).where(ScaleLine.scale_id == source.id).order_by(ScaleLine.id)
     for line in session.scalars(lines).all():
         add_scale_line(unit, scale.id, line)

@@ -9,6 +9,7 @@ from datetime import date
 from sqlalchemy import select
 
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
+from secretariat.core.field_copying import Unchanged
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
@@ -39,6 +40,7 @@ from secretariat.features.dues.service.rate_saving import (
     add_rate_line,
     check_rates,
     find_or_copy_year_scale,
+    write_family_discount,
     write_rates,
 )
 from secretariat.features.dues.service.record_following import follow_record_changes
@@ -134,7 +136,7 @@ class RateActions(BaseService):
     def start_season(self, command: StartSeason) -> None:
         """Set the prices of a season, which opens it if it is the next one or precedes the file; its dues follow.
 
-        Raises like :func:`write_rates` and ``write_activities``, or ``ValidationError`` for ``late_joining``.
+        Raises like :func:`write_rates` and ``write_activities``, or ``ValidationError`` for either rule.
         """
         with self._store.write() as unit, following_prices(unit, command.year):
             period = load_season_to_price(unit, command.year)
@@ -148,6 +150,8 @@ class RateActions(BaseService):
                 _write_late_joining(find_or_copy_year_scale(unit, period), command.late_joining)
             if command.kept_discounts:
                 _renew_discounts(unit, period.year, command.kept_discounts)
+            if not isinstance(command.family_discount, Unchanged):
+                write_family_discount(unit, period, command.family_discount)
 
     def unrenewed_ids(self, on: date | None = None) -> frozenset[int]:
         """Load the party ids of the current members who are not enrolled for the season of a date."""
@@ -227,7 +231,7 @@ def _check_not_stale(unit: WriteUnit, command: StartSeason) -> None:
 
 
 def _get_prices(season: SeasonDraft | StartSeason) -> tuple[object, ...]:
-    return season.rates, season.activities, season.late_joining
+    return season.rates, season.activities, season.late_joining, season.family_discount
 
 
 def _write_late_joining(scale: Scale, rule: LateJoining) -> None:

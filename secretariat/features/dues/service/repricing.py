@@ -26,8 +26,14 @@ from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.rules.shares import ShareKey
 from secretariat.features.dues.service.advances import cover_with_held_surpluses
-from secretariat.features.dues.service.change_approval import ChangeApproval, DuesChange, sum_changes
+from secretariat.features.dues.service.change_approval import (
+    ChangeApproval,
+    DuesChange,
+    ask_about_family_discount,
+    sum_changes,
+)
 from secretariat.features.dues.service.due_changes import (
+    build_enrolment_values,
     change_price,
     change_price_to_total,
     compute_new_total,
@@ -41,7 +47,6 @@ from secretariat.features.dues.service.due_changes import (
     withdraw_due,
 )
 from secretariat.features.dues.service.due_merging import merge_dues
-from secretariat.features.dues.service.enrolling import build_enrolment_values
 from secretariat.features.dues.service.stored_shares import replace_shares
 from secretariat.features.ledger.corrections import (
     ask_if_new_fact,
@@ -121,6 +126,7 @@ class Repricing:
         self._edited_ids: set[int] = set()
         self._regrouped_ids: set[int] = set()
         self._new_rate_ids: set[int] = set()
+        self._reset_ids: set[int] = set()  # they are edited only if their family reduction changes
         self._stopping_ids: set[int] = set()  # their only change is to stop activities
         self._typed_totals: dict[int, Decimal] = {}
 
@@ -132,6 +138,12 @@ class Repricing:
     def list_running_ids(self) -> set[int]:
         """List the party ids of the enrollees for whom the season is not over."""
         return {party_id for party_id, member in self.members.items() if not self.prices.is_over_for(member)}
+
+    def list_ids_ranked_from(self, party_ids: Collection[int]) -> set[int]:
+        """List the enrollees whose rank may depend on some members: those enrolled on the same day as one, or later."""
+        days = {party_id: member.enrolled_on or date.min for party_id, member in self.members.items()}
+        first_on = min((days[party_id] for party_id in party_ids if party_id in days), default=date.max)
+        return {party_id for party_id, day in days.items() if day >= first_on}
 
     def edit(self, member: Enrollee) -> None:
         """Replace an enrollee's rate, headcount, activities, discount or surcharge."""
@@ -165,6 +177,19 @@ class Repricing:
         if with_new_rate:
             self._new_rate_ids.add(party_id)
 
+    def reset_family_reduction(self, party_id: int) -> None:
+        """Let an enrollee's family reduction follow the season's rule, even if a list or an order had fixed it."""
+        self.members[party_id] = replace(self.members[party_id], is_family_reduction_fixed=False)
+        self._reset_ids.add(party_id)
+
+    def follow_joining_date(self, party_id: int, former_on: date | None) -> None:
+        """Move an enrolment that took its date from a joining date which has been corrected."""
+        member = self.members[party_id]
+        if member.enrolled_on == self.terms.get_enrolment_date(former_on):
+            enrolled_on = self.terms.get_enrolment_date(member.joined_on)
+            self.members[party_id] = replace(member, enrolled_on=enrolled_on)
+            self._enrolments[party_id].enrolled_on = enrolled_on
+
     def regroup(self, party_id: int) -> None:
         """Decide again, from her present household, with whom an enrollee shares a due."""
         self._regrouped_ids.add(party_id)
@@ -180,8 +205,58 @@ class Repricing:
         """Save the changes, and return those that were not made because they alter protected dues.
 
         ``approve`` is called once, with all such changes. Unless ``is_quiet``, the action's notices give the amounts.
-        With ``needs_treasurer``, making them needs the permission for money.
+        With ``needs_treasurer``, making them needs the permission for money. The family reductions of the other members
+        follow afterwards, with a question of their own.
         """
+        self._edited_ids |= self._update_family_reductions(self._edited_ids | self._reset_ids)
+        refused = self._apply_edits(approve, is_quiet=is_quiet, needs_treasurer=needs_treasurer)
+
+        household_ids = {id_ for party_id in self._edited_ids for id_ in self._original[party_id].household_ids}
+        relative_ids = {id_ for id_, member in self.members.items() if member.household_ids & household_ids}
+        relative_ids -= {party_id for change in refused for party_id in change.party_ids}
+        if relative_ids and self.prices.family_discount is not None:
+            year = self.terms.year
+            relatives = Repricing(self._unit, year, relative_ids, on=self._changed_on, is_mistake=self._is_mistake)
+            relatives.follow_family(relative_ids)
+        return refused
+
+    def follow_family(self, party_ids: Collection[int]) -> None:
+        """Save the family reductions that the rule now gives to some enrollees, after asking about protected dues."""
+        # The due of somebody who left during the season was settled by her departure.
+        leaver_ids = {
+            party_id
+            for party_id, member in self.members.items()
+            if member.has_left and (member.left_on or date.max) < self.terms.ends_on
+        }
+        changed_ids = self._update_family_reductions(set(party_ids) - leaver_ids)
+        if not changed_ids:
+            return
+
+        # A change that comes from a relative does not confirm an enrolment that a payment made.
+        linked = [enrolment for enrolment in self._enrolments.values() if enrolment.is_from_payment]
+        self._edited_ids |= changed_ids
+        self._apply_edits(partial(ask_about_family_discount, self.terms.label), is_quiet=False, needs_treasurer=False)
+        for enrolment in linked:
+            enrolment.is_from_payment = True
+        self._unit.session.flush()
+
+    def _update_family_reductions(self, party_ids: Collection[int]) -> set[int]:
+        """Compute the family reductions of some enrollees, unless they are fixed; return whose have changed."""
+        charged = {}
+        for party_id in self.members.keys() - self._new_rate_ids:
+            if state := self.find_state(party_id):
+                charged[party_id] = state.due
+        reductions = self.prices.compute_family_reductions(self.members.values(), charged)
+
+        changed_ids = set()
+        for party_id in reductions.keys() & party_ids:
+            member = self.members[party_id]
+            if not member.is_family_reduction_fixed and member.family_reduction != reductions[party_id].amount:
+                self.members[party_id] = replace(member, family_reduction=reductions[party_id].amount)
+                changed_ids.add(party_id)
+        return changed_ids
+
+    def _apply_edits(self, approve: ChangeApproval, *, is_quiet: bool, needs_treasurer: bool) -> list[DuesChange]:
         planned = []
         for party_ids, groups in self._list_affected():
             try:

@@ -15,6 +15,7 @@ from secretariat.features.dues import queries
 from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.expected_total import load_expected_total
+from secretariat.features.dues.queries.rates import find_scale_in_force
 from secretariat.features.dues.rows.scales import ExpectedTotal
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
@@ -124,7 +125,13 @@ def add_scale_reduction(unit: WriteUnit, scale_id: int, rule: ScaleReduction | R
 
 
 def _save_scale_record(unit: WriteUnit, command: SaveScale) -> Scale:
-    scale = Scale() if command.id is None else unit.edit(Scale, command.id, command.version)
+    if command.id is None:
+        scale = Scale()
+        former = find_scale_in_force(unit.session, command.effective_on)
+        scale.family_discount = former.family_discount if former else None
+    else:
+        scale = unit.edit(Scale, command.id, command.version)
+
     scale.name = collapse_spaces(command.name)
     scale.effective_on = command.effective_on
     scale.prorata = command.prorata

@@ -1,0 +1,229 @@
+"""Test that dues get the family discount from who is enrolled, whichever way they are made or changed."""
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.core.questions import answering
+from secretariat.features.dues.commands import CancelDue, CancelPayment, SaveEnrolment, StartSeason
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
+from secretariat.features.dues.rules.pricing import LateJoining
+from secretariat.features.dues.rules.settlement import Prorata
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.members.commands import EditMember
+from secretariat.features.members.rules.discounts import Discount
+from tests.helpers.club import give_discount
+from tests.helpers.departures import record_departure
+from tests.helpers.family_club import TWENTY_OFF, FamilyClub
+
+TEN_PERCENT = FamilyDiscount(Discount(percent=10))
+
+
+@pytest.fixture
+def club(app: Application) -> FamilyClub:
+    return FamilyClub(app)
+
+
+def change(club: FamilyClub, party_id: int, edit: EnrolmentEdit) -> None:
+    club.app.dues.save_enrolment(SaveEnrolment(party_ids=(party_id,), year=2026, edit=edit))
+
+
+def add_course(club: FamilyClub, party_id: int) -> None:
+    change(club, party_id, EnrolmentEdit(added_ids=frozenset({club.activities["Stage"]})))
+
+
+def test_the_second_member_of_a_family_gets_the_discount(club: FamilyClub) -> None:
+    assert club.list_asked(*club.add_siblings(), club.add("Paul Fabre")) == [200, 130, 150]
+
+
+def test_a_dearer_sibling_of_the_same_day_moves_the_discount_to_the_first(club: FamilyClub) -> None:
+    arthur = club.add("Arthur Morel")
+    lucie = club.add("Lucie Morel", "Compétition", arthur)
+
+    assert club.list_asked(lucie, arthur) == [200, 130]
+
+
+@pytest.mark.parametrize(("keeps_amount", "expected"), [(False, 130), (True, 150)])
+def test_a_paid_due_takes_a_discount_only_after_a_question(club: FamilyClub, keeps_amount: bool, expected: int) -> None:
+    arthur = club.add("Arthur Morel")
+    club.app.dues.mark_paid([arthur], PaymentMethod.CASH, club.app.today)
+    with answering(lambda question: keeps_amount and "Arthur Morel" in question.text):
+        lucie = club.add("Lucie Morel", "Compétition", arthur)
+
+    club.go_to(date(2026, 11, 4))
+    zoe = club.add("Zoé Morel", relative=arthur)
+    assert club.list_asked(lucie, arthur, zoe) == [200, expected, 130]
+
+
+def test_a_sibling_who_joins_later_moves_no_other_due(club: FamilyClub) -> None:
+    club.set_rule(TEN_PERCENT)
+    arthur = club.add("Arthur Morel")
+    club.go_to(date(2026, 11, 4))
+    lucie = club.add("Lucie Morel", "Compétition", arthur)
+
+    assert club.list_asked(arthur, lucie) == [150, 185]
+
+
+def test_a_sibling_who_is_typed_late_ranks_by_her_joining_date(club: FamilyClub) -> None:
+    club.go_to(date(2026, 11, 4))
+    lucie = club.add("Lucie Morel", "Compétition")
+    arthur = club.add("Arthur Morel", relative=lucie, joined_on=date(2026, 9, 10))
+
+    assert club.list_asked(arthur, lucie) == [150, 180]
+
+
+def test_a_corrected_joining_date_corrects_the_ranks(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    version = club.app.members.member(arthur).version
+    club.app.members.edit_member(EditMember(party_id=arthur, version=version, joined_on=date(2026, 9, 3)))
+
+    assert club.list_asked(arthur, lucie) == [150, 180]
+
+
+def test_late_joining_applies_after_the_discount(club: FamilyClub) -> None:
+    half_price = LateJoining(Prorata.FROM_DATE, 50, date(2027, 1, 1))
+    club.app.dues.start_season(StartSeason(year=2026, rates=club.app.dues.rates(), late_joining=half_price))
+    lucie = club.add("Lucie Morel")
+    club.go_to(date(2027, 2, 1))
+
+    assert club.list_asked(club.add("Arthur Morel", relative=lucie)) == [65]
+
+
+def test_a_household_rate_is_not_reduced_but_its_classes_are(club: FamilyClub) -> None:
+    club.set_rule(TEN_PERCENT)
+    classes = tuple(club.activities.values())
+    lucie = club.add("Lucie Morel", "Famille", activity_ids=classes)
+    club.add("Arthur Morel", "Famille", lucie, activity_ids=classes)
+
+    assert club.list_asked(lucie) == [60 + 130 + 120]
+
+
+def test_a_member_gets_the_better_of_two_discounts(club: FamilyClub) -> None:
+    _lucie, arthur = club.add_siblings()
+    give_discount(club.app, arthur, Discount(percent=50))
+    assert club.list_asked(arthur) == [75]
+
+    give_discount(club.app, arthur, Discount(percent=10))
+    assert club.list_asked(arthur) == [130]
+
+
+def test_a_change_of_rate_reprices_the_family_as_if_it_had_been_entered_at_once(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    change(club, lucie, EnrolmentEdit(category_id=club.rates["Gratuit"]))
+
+    assert club.list_asked(lucie, arthur) == [None, 150]
+
+
+def test_leaving_the_club_raises_no_due_even_when_it_is_repriced(club: FamilyClub) -> None:
+    lucie = club.add("Lucie Morel")
+    club.go_to(date(2026, 10, 1))
+    arthur = club.add("Arthur Morel", relative=lucie)
+    club.go_to(date(2026, 11, 4))
+    record_departure(club.app, lucie, writes_off=True)
+    assert club.list_asked(arthur) == [130]
+
+    add_course(club, arthur)
+    assert club.list_asked(arthur) == [230]
+
+
+@pytest.mark.parametrize("leaver", [0, 1])
+def test_leaving_the_family_raises_no_due_even_when_it_is_repriced(club: FamilyClub, leaver: int) -> None:
+    lucie = club.add("Lucie Morel")
+    club.go_to(date(2026, 10, 1))
+    arthur = club.add("Arthur Morel", relative=lucie)
+    club.app.members.remove_from_household((lucie, arthur)[leaver])
+    assert club.list_asked(lucie, arthur) == [150, 130]
+
+    add_course(club, arthur)
+    assert club.list_asked(lucie, arthur) == [150, 230]
+
+
+def test_leaving_the_family_before_a_season_ends_its_discount(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    club.open_next_season()
+    club.app.dues.enrol(year=2027)
+    club.app.members.remove_from_household(lucie)
+
+    assert club.list_asked(arthur) == [130]
+    assert club.list_asked(arthur, year=2027) == [150]
+
+
+def test_leaving_the_club_before_a_season_ends_its_discount(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    club.open_next_season()
+    club.app.dues.enrol(year=2027)
+    record_departure(club.app, lucie, writes_off=False)
+
+    assert club.list_asked(arthur) == [130]
+    assert club.list_asked(arthur, year=2027) == [150]
+
+
+def test_a_cancelled_due_does_not_count(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    (due,) = club.app.dues.member_dues(lucie)
+    club.app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Erreur")])
+
+    assert club.list_asked(arthur) == [150]
+
+
+def test_an_enrolment_whose_payment_was_a_mistake_does_not_count(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    club.open_next_season()
+    club.app.dues.mark_paid([lucie], PaymentMethod.CASH, club.app.today, 2027)
+    club.app.dues.enrol([arthur], 2027)
+    assert club.list_asked(arthur, year=2027) == [130]
+
+    (payment,) = club.app.dues.payments()
+    club.app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Erreur"))
+    assert club.list_asked(lucie, arthur, year=2027) == [None, 150]
+
+
+def test_members_who_are_put_in_one_family_get_the_discount(club: FamilyClub) -> None:
+    members = [club.add("Lucie Morel", "Compétition"), club.add("Arthur Morel")]
+    club.app.members.group_into_household(members)
+
+    assert club.list_asked(*members) == [200, 130]
+
+
+def test_dues_follow_a_rule_that_is_set_changed_and_removed(club: FamilyClub) -> None:
+    club.set_rule(None)
+    siblings = club.add_siblings()
+    for rule, expected in [(TWENTY_OFF, 130), (TEN_PERCENT, 135), (None, 150)]:
+        club.set_rule(rule)
+        assert club.list_asked(*siblings) == [200, expected]
+
+
+def test_a_percentage_follows_a_change_of_price(club: FamilyClub) -> None:
+    club.set_rule(TEN_PERCENT)
+    siblings = club.add_siblings()
+    young, *others = club.app.dues.rates()
+    club.app.dues.save_rates([replace(young, amount=Decimal(300)), *others])
+
+    assert club.list_asked(*siblings) == [180, 300]
+
+
+def test_an_impossible_rule_is_refused(club: FamilyClub) -> None:
+    with pytest.raises(ValidationError) as refusal:
+        club.set_rule(FamilyDiscount(Discount(percent=10), Discount(percent=120)))
+    assert refusal.value.errors.keys() == {"family_discount"}
+
+
+def test_the_next_season_inherits_the_rule_and_expects_it_of_whole_families(club: FamilyClub) -> None:
+    club.add_siblings()
+    club.open_next_season()
+
+    assert club.app.dues.season_draft(2027).family_discount == TWENTY_OFF
+    assert club.app.dues.season_totals(2027).expected.amount == 330
+
+
+def test_one_who_returns_alone_pays_the_full_price(club: FamilyClub) -> None:
+    _lucie, arthur = club.add_siblings()
+    club.open_next_season()
+    club.app.dues.enrol([arthur], 2027)
+
+    assert club.list_asked(arthur, year=2027) == [150]
