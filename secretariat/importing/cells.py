@@ -39,7 +39,6 @@ is_date = build_cell_test(
 )
 has_year = build_cell_test(r".*(?:(?:19|20)\d\d|\d{1,2}[/.-]\d{1,2}[/.-]\d\d).*")
 is_amount = build_cell_test(r"[-+−(]?\s?[€$]?\s?\d+(?:[\s.,']\d{3})*(?:[.,]\d+)?\s?(?:€|\$|eur|euros?|xpf|f|chf)?[-)]?")
-is_integer = build_cell_test(r"\d+(?:\s\d{3})*(?:[.,]0+)?")
 is_count = build_cell_test(r"\d[\d\s]{0,8}(?:[.,]0+)?(?:\s*[a-zé]{3,}\.?)?")
 is_staff_count = build_cell_test(r"\d[\d ]*(?:sal|salari[eé]e?s?|etp|employ[eé]e?s?|emplois?|collaborateurs?)\.?")
 is_yes_no = build_cell_test("|".join((*YES_WORDS, *NO_WORDS, "on", "off")))

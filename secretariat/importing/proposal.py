@@ -2,22 +2,17 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.importing.cells import SAMPLE_ROW_COUNT
 from secretariat.importing.fields import ColumnMatch, ImportField
 from secretariat.importing.headers import normalize_header
-from secretariat.importing.matcher import match_columns
 
 PointedColumns = Mapping[str, str]
 """Field keys chosen by the user, by header or by column number from 1. An empty key skips the column."""
 
-# These change the meaning of an amount, and would be lost with the accents and the punctuation.
-_REVERSING_MARKS = re.compile(r"%|\bdû\b|\bN ?- ?\d\b", re.IGNORECASE)
 _MAX_NAMED_COLUMNS = 12
 
 
@@ -78,12 +73,3 @@ class ColumnProposal(NamedTuple):
                 return field
         offered = ", ".join(field.key for field in self.fields)
         raise UserError(N_("There is no field “{field}”: choose one of {fields}."), field=wanted, fields=offered)
-
-
-def propose_columns(
-    headers: Sequence[str], rows: Sequence[Sequence[str]], fields: Sequence[ImportField]
-) -> ColumnProposal:
-    """Match the columns of a table with the fields to import."""
-    sample = rows[:SAMPLE_ROW_COUNT]
-    marked = [_REVERSING_MARKS.sub(" qualified ", header) for header in headers]
-    return ColumnProposal(headers, sample, fields, match_columns(marked, sample, fields))

@@ -279,7 +279,8 @@ def play_first_season(school: School) -> None:
     # The first payments: one cheque for a household, cash, vouchers and two cheques to deposit later.
     app = school.reopen("2026-09-12")
     auberts = [school.find_member_id(name) for name in ("Léo", "Zoé", "Alice")]
-    app.dues.mark_paid(auberts, CHEQUE, app.today, single_payment=True)
+    with answering(lambda _question: True):
+        app.dues.mark_paid(auberts, CHEQUE, app.today)
     school.pay("Carla", 130, method=CASH)
 
     app = school.reopen("2026-09-15")

@@ -17,8 +17,9 @@ from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.bank.service import BankService
 from secretariat.features.charters.commands import RecordSignatures
 from secretariat.features.charters.service import ChartersService
-from secretariat.features.dues.commands import CancelDue, ChangeEnrolment, SetDiscount
+from secretariat.features.dues.commands import CancelDue, SaveEnrolment, SetDiscount
 from secretariat.features.dues.models import Scale
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.rows.events import AttendanceListRow
@@ -204,4 +205,6 @@ def test_activities_and_discounts(app: Application) -> None:
     anne = add_person(app, "Anne Roy")
     app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
     app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=Discount(percent=10), year=2026))
-    app.dues.change_enrolment(ChangeEnrolment(party_id=anne, year=2026, category_id=rates["Réduit"]))
+    app.dues.save_enrolment(
+        SaveEnrolment(party_ids=(anne,), year=2026, edit=EnrolmentEdit(category_id=rates["Réduit"]))
+    )

@@ -73,7 +73,8 @@ from secretariat.features.members_tab.ui.unmerge_dialog import UnmergeDialog, op
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.privacy.ui.erasure_dialog import ErasureDialog, open_erasure_dialog
 from secretariat.features.related_members.ui import RelatedVotersDialog
-from secretariat.importing.proposal import propose_columns
+from secretariat.importing.fields import ColumnMatch
+from secretariat.importing.proposal import ColumnProposal
 from secretariat.importing.ui.column_dialog import ColumnReviewDialog
 from secretariat.startup.ui.about_dialog import AboutDialog
 from secretariat.startup.ui.main_window import MainWindow
@@ -326,7 +327,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
             window,
             window.context,
             "a.csv",
-            propose_columns(["Montant"], [["1"]], STATEMENT_FIELDS),
+            ColumnProposal(["Montant"], [["1"]], STATEMENT_FIELDS, [ColumnMatch("amount")]),
             print,
         )
     ),

@@ -146,17 +146,6 @@ class SetDiscount:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ChangeEnrolment:
-    """Replace a member's rate, activities and discount for the season that starts in ``year``."""
-
-    party_id: int
-    year: int
-    category_id: int
-    activity_ids: frozenset[int] = frozenset()
-    discount: Discount | None = None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class SimulateScale:
     """Hold an unsaved scale, with valid brackets, whose expected total is wanted."""
 

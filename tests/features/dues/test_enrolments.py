@@ -20,7 +20,6 @@ from secretariat.features.dues.commands import (
     AdjustDue,
     CallDues,
     CancelDue,
-    ChangeEnrolment,
     RecordPayment,
     SaveScale,
     SetDiscount,
@@ -676,7 +675,7 @@ def test_activities_with_a_negative_price_a_duplicate_name_or_no_name_are_refuse
 def test_a_discount_that_only_the_enrolment_has_can_be_removed(app: Application, rates: dict[str, int]) -> None:
     anne = add_person(app, "Anne Roy")
     half = Discount(percent=50)
-    app.dues.change_enrolment(ChangeEnrolment(party_id=anne, year=2026, category_id=rates["Normal"], discount=half))
+    app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=replace(half, year=2026), year=2026))
     assert get_debts_by_name(app) == {"Anne Roy": 20}
     app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=None, year=2026))
     assert get_debts_by_name(app) == {"Anne Roy": 40}

@@ -60,7 +60,7 @@ def test_the_cheques_of_a_mother_and_her_child_entered_together_are_no_duplicate
     app: Application, family: Families
 ) -> None:
     app.members.set_guardian(family.hugo, family.monique)
-    app.dues.mark_paid([family.monique, family.hugo], PaymentMethod.CHEQUE, app.today, single_payment=False)
+    app.dues.mark_paid([family.monique, family.hugo], PaymentMethod.CHEQUE, app.today)
 
     assert [payment.amount for payment in app.dues.payments()] == [40, 40]
 

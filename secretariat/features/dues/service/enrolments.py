@@ -7,12 +7,12 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, for_screen
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import has_automatic_dues
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
-from secretariat.features.dues.commands import ChangeEnrolment, SaveEnrolment, SetDiscount
+from secretariat.features.dues.commands import SaveEnrolment, SetDiscount
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import load_due_rows
@@ -162,25 +162,6 @@ class EnrolmentActions(BaseService):
         """
         with self._store.write() as unit:
             return save_enrolment(unit, command)
-
-    def change_enrolment(self, command: ChangeEnrolment) -> None:
-        """Replace an enrolment today, at the proposed amount.
-
-        Raises ``NotFoundError`` if the member is not enrolled, and otherwise like :meth:`save_enrolment`.
-        """
-        member = self.enrolment(command.party_id, command.year)
-        if member is None:
-            raise NotFoundError(N_("This member is not enrolled for {year}."), year=str(command.year))
-
-        edit = EnrolmentEdit(
-            category_id=command.category_id,
-            added_ids=command.activity_ids.difference(member.activities),
-            removed_ids=frozenset(member.activities) - command.activity_ids,
-        )
-        if command.discount != member.discount:
-            discount = replace(command.discount, year=command.year) if command.discount else None
-            edit = replace(edit, discount=discount)
-        self.save_enrolment(SaveEnrolment(party_ids=(command.party_id,), year=command.year, edit=edit))
 
     def set_discount(self, command: SetDiscount) -> None:
         """Give members a discount, or remove theirs, without enrolling them. Raises like :meth:`save_enrolment`."""

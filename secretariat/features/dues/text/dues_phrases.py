@@ -4,21 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from datetime import date
-from decimal import Decimal
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import (
     format_date,
     format_list,
-    format_money,
 )
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.members.rows import MemberAddressee
-
-
-def format_signed_money(amount: Decimal, currency: str) -> str:
-    """Format an amount with an explicit sign, such as « +3 900,00 € » or « −300,00 € »."""
-    return f"{'+' if amount > 0 else ''}{format_money(amount, currency)}"
 
 
 def format_dues_phrase(dues: Collection[DueRow], reader: MemberAddressee) -> str:

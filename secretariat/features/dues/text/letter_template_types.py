@@ -16,6 +16,7 @@ _HEADCOUNT = MergeField(
     if_so=N_("the dues depend on the headcount"),
     if_not=N_("the dues do not depend on the headcount"),
 )
+_HEADCOUNT_FIELDS = {"year": _YEAR, "headcount": _HEADCOUNT}
 _CREDIT = MergeField(
     label=N_("Amount paid in advance"),
     is_personal=True,
@@ -162,7 +163,7 @@ HEADCOUNT_REQUEST = TemplateType(
     name="headcount_request",
     label=N_("Request for the headcount"),
     fields=add_common_fields(
-        {"year": _YEAR, "headcount": _HEADCOUNT, "counted_on": MergeField(label=N_("Day of the headcount"))},
+        _HEADCOUNT_FIELDS | {"counted_on": MergeField(label=N_("Day of the headcount"))},
         MergeFieldOrigin.DUES,
     ),
     placeholders=(COUPON,),

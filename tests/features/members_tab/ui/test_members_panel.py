@@ -13,7 +13,8 @@ from PySide6.QtWidgets import QApplication, QPushButton
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.features.dues.commands import ChangeEnrolment
+from secretariat.features.dues.commands import SaveEnrolment
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.members.commands import EditMember, SaveCustomField
 from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.features.members_tab.ui.page import MembersPage
@@ -59,8 +60,8 @@ def test_the_panel_shows_notes_and_custom_fields_and_folds_long_notes(page: Memb
 def test_the_category_that_decides_the_dues_is_shown(page: MembersPage, qtbot: Any) -> None:
     row = page.view.current_row()
     other = next(category for category in page.app.members.categories() if category.id != row.category_id)
-    page.app.dues.change_enrolment(
-        ChangeEnrolment(party_id=row.id, year=page.setting.season.year, category_id=other.id)
+    page.app.dues.save_enrolment(
+        SaveEnrolment(party_ids=(row.id,), year=page.setting.season.year, edit=EnrolmentEdit(category_id=other.id))
     )
     qtbot.waitUntil(lambda: other.name in page.inspector.identity.pills.accessibleName())
 
