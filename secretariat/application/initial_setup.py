@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.money import get_currency
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind, Territory
 from secretariat.features.dues.rules.rate_validation import find_rate_errors
 from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.dues.rules.settlement import compute_vat
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application
@@ -29,11 +33,14 @@ def get_default_start_month(member_kind: MemberKind) -> int:
 class InitialSetup:
     """Hold a new association and its first rates. Raises ``UserError`` for an invalid rate.
 
-    Legal defaults apply until its statutes are entered.
+    ``brackets`` price the default category, if there are no ``rates``. With a ``vat_rate`` in percent, the amounts are
+    before tax. Legal defaults apply until its statutes are entered.
     """
 
     association: CreateAssociation
     rates: tuple[Rate, ...] = ()
+    brackets: tuple[ScaleLineRow, ...] = ()
+    vat_rate: Decimal = Decimal(0)
 
     def __post_init__(self) -> None:
         if errors := list(find_rate_errors(self.rates).values()):
@@ -70,14 +77,27 @@ class InitialSetup:
 
         Must run on the database thread.
         """
+        from secretariat.features.dues.commands import SaveScale
         from secretariat.features.members.commands import SaveCategory
 
         app.association.create_association(self.association)
         if self.rates:
-            app.dues.save_rates(self.rates)
+            app.dues.save_rates([replace(rate, amount=self._add_vat(rate.amount)) for rate in self.rates])
             return
 
-        app.members.save_category(SaveCategory(name=_("Member"), position=1))
+        category_id = app.members.save_category(SaveCategory(name=_("Member"), position=1))
         if self.association.member_kind.has_organisations:
             honorary = SaveCategory(name=_("Honorary member"), position=2, is_voting=False, is_honorary=True)
             app.members.save_category(honorary)
+
+        if self.brackets:
+            period = app.association.period()
+            lines = tuple(
+                replace(line, category_id=category_id, amount=self._add_vat(line.amount)) for line in self.brackets
+            )
+            name = _("Rates {year}", year=period.label)
+            app.dues.save_scale(SaveScale(name=name, effective_on=period.starts_on, lines=lines))
+
+    def _add_vat(self, amount: Decimal) -> Decimal:
+        """Return a price with its tax, as scales store it."""
+        return amount + compute_vat(amount, self.vat_rate, get_currency(self.association.currency))

@@ -36,6 +36,7 @@ FROZEN = {
     "0074_statement_opening.py": "6bf294b6a68b672f",
     "0075_amount_index.py": "91226f5fc131912e",
     "0076_headcount_corrections.py": "1025b318214aab5b",
+    "0077_family_discount.py": "a5a66845f4706f0e",
 }
 
 

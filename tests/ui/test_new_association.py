@@ -16,8 +16,10 @@ from secretariat.core.clock import SystemClock
 from secretariat.core.errors import UserError
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MembershipYearKind, Territory
+from secretariat.features.dues.commands import CallDues
 from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.queries.rates import load_rates
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.member_import.ui.shared import import_wizard
 from secretariat.features.members.commands import NewMemberData, SaveCollege
 from secretariat.features.members.queries.dues_options import load_discounts
@@ -314,3 +316,51 @@ def test_kind_of_members_cannot_become_persons_while_organisations_are_members(d
     assert "sont des organisations" in section.form.fields["member_kind"].message
     assert demo_window.context.opened.member_kind.has_organisations
     section.window().close()
+
+
+def _type_network(dialog: NewAssociationDialog, amounts: tuple[str, ...]) -> None:
+    dialog.name.edit.setText("Réseau")
+    dialog.member_kind.buttons[MemberKind.ORGANISATIONS].click()
+    for bracket, amount in zip(dialog.brackets.rows, amounts, strict=True):
+        bracket.amount.setText(amount)
+
+
+def test_brackets_typed_before_tax_give_each_company_of_a_list_its_price(
+    window: MainWindow, run_creation: RunCreation, user: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    members = home / "liste.csv"
+    members.write_text("Raison sociale;Effectif\nAlto;9\nBorea;10\nCobalt;220\nDune;900\n", encoding="utf-8")
+    monkeypatch.setattr(window.context, "ask_open", lambda *_given: members)
+
+    def answer(dialog: NewAssociationDialog) -> None:
+        _type_network(dialog, ("300", "600", "1200", "2500"))
+        dialog.vat.set_value(Taxation.VAT)
+        dialog.import_list()
+
+    run_creation(answer)
+    (wizard,) = window.findChildren(import_wizard.MemberImportWizard)
+    user.click(wizard.next)
+    settle(window)
+
+    app = window.context.opened
+    period = app.association.period()
+    (scale,) = app.dues.scale_detail().scales
+    dates = {"starts_on": period.starts_on, "ends_on": period.ends_on, "called_on": app.today, "due_on": app.today}
+    app.dues.call_dues(CallDues(year=period.year, scale_id=scale.id, **dates))
+    asked = {row.name: row.asked for row in app.dues.season_list().rows}
+    assert asked == {"Alto": 360, "Borea": 720, "Cobalt": 1440, "Dune": 3000}
+
+
+@pytest.mark.parametrize(("amounts", "is_created"), [(("", "", "", ""), True), (("300", "", "900", "-1"), False)])
+def test_brackets_are_optional_but_need_all_their_amounts(
+    window: MainWindow, run_creation: RunCreation, amounts: tuple[str, ...], is_created: bool
+) -> None:
+    def answer(dialog: NewAssociationDialog) -> None:
+        _type_network(dialog, amounts)
+        dialog.start_empty()
+        has_errors = [bool(bracket.message.text()) for bracket in dialog.brackets.rows]
+        assert has_errors == [False, not is_created, False, not is_created]
+
+    run_creation(answer)
+
+    assert (window.context.app is not None) is is_created

@@ -71,7 +71,7 @@ class Association(Record):
     reminder_after_days: Mapped[int] = mapped_column(default=15, server_default="15")
     reminder_every_days: Mapped[int] = mapped_column(default=30, server_default="30")
     reminder_count: Mapped[int] = mapped_column(default=3, server_default="3")
-    late_pay_as_guests: Mapped[bool] = mapped_column(default=True, server_default=false())
+    late_pay_as_guests: Mapped[bool] = mapped_column(default=False, server_default=false())
     # The names of optional features.
     enabled_features: Mapped[list[str]] = mapped_column(
         Json, default=list, server_default="[]", info=build_permission_info(Permission.ADMINISTRATION)

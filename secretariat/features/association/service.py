@@ -113,8 +113,6 @@ class AssociationService(BaseService):
             )
             if command.accounts_start_month is not None:
                 association.set_financial_years(FinancialYears.from_month(command.accounts_start_month))
-            # In a club everyone owes from the first day of the season, so lateness must not raise ticket prices.
-            association.late_pay_as_guests = command.member_kind.has_organisations
             self._update_automatic_dues_start(unit, unit.add(association))
 
     def set_feature_enabled(self, name: str, is_enabled: bool) -> None:

@@ -41,7 +41,7 @@ def load_campaign_todos(app: Application, today: date) -> Iterator[TodoItem]:
     mailings = app.outbox.mailings()
     if not app.member_kind.has_organisations:
         yield from _iter_season_todos(app, detail, today)
-        yield from _iter_renewal_todos(app)
+        yield from _iter_renewal_todos(app, today)
         return
     yield from iter_call_todos(detail, app.association.period(), mailings, today)
 
@@ -72,15 +72,16 @@ def _iter_season_todos(app: Application, detail: CampaignDetail, today: date) ->
     )
 
 
-def _iter_renewal_todos(app: Application) -> Iterator[TodoItem]:
+def _iter_renewal_todos(app: Application, today: date) -> Iterator[TodoItem]:
     """Yield a to-do item for the members to renew: for the next season once it is open, else for the current one."""
     next_season = app.dues.next_season()
     totals = app.dues.season_totals(next_season.year if next_season else None)
     if totals.expected.count:
         expected = _("{amount} expected", amount=format_money(totals.expected.amount, totals.currency))
+        has_just_begun = (today - app.association.period(today).starts_on).days <= _PREPARE_DAYS
         yield TodoItem(
             key="renewals",
-            urgency=Urgency.WEEK,
+            urgency=Urgency.TODAY if has_just_begun else Urgency.WEEK,
             icon="people",
             tone="info",
             title=format_renewal_count(totals),

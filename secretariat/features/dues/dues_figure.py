@@ -59,16 +59,23 @@ def build_dues_figure(totals: SeasonTotals, *, has_calls: bool) -> KeyFigure:
     else:
         remainder = ""
 
-    shares = (
+    shares = [
         ChartShare(value=float(totals.received), token="ok_fill"),
         ChartShare(value=float(figures.to_come.amount), token="info_fill", text="" if late else remainder),
         ChartShare(value=float(late), token="bad_fill", text=remainder if late else ""),
-    )
+    ]
+    figure = format_percent(figures.share)
+    if totals.expected.amount and not has_calls:
+        # A percentage would leave out those who have yet to renew: 100 % with a few members back.
+        figure = format_money(totals.received, currency)
+        expected = _("{amount} expected", amount=format_money(totals.expected.amount, currency))
+        shares.append(ChartShare(value=float(totals.expected.amount), token="neutral_fill", text=expected))
+
     return KeyFigure(
         title=_("Dues {year}", year=totals.label),
-        figure=format_percent(figures.share),
+        figure=figure,
         sentence=sentence,
-        chart=ShareChart(shares=shares, description=join_details(sentence, remainder)),
+        chart=ShareChart(shares=tuple(shares), description=join_details(sentence, remainder)),
         route=DuesRoute(),
     )
 

@@ -145,7 +145,7 @@ def build_events_figure(events: Iterable[EventRow], today: date, season: Members
         if season.starts_on <= event.starts_on <= season.ends_on and event.status not in _IGNORED_EVENT_STATUSES
     ]
     held = [event for event in season_events if event.status is EventStatus.HELD]
-    attendance_count = sum(event.counts.present for event in held)
+    attendance_count = sum(event.attendance for event in held)
 
     monthly_counts = [0] * 12
     for event in season_events:

@@ -43,7 +43,7 @@ def _export_events(archive: ExportArchive) -> None:
             N_("Place"): format_event_venue,
             N_("Activity"): lambda event: event.activity,
             N_("Number registered"): lambda event: event.row.counts.registered,
-            N_("Number present"): lambda event: event.row.counts.present,
+            N_("Number present"): lambda event: event.row.attendance,
             N_("Member price"): lambda event: event.member_price,
             N_("Guest price"): lambda event: event.guest_price,
             N_("Received"): lambda event: event.money.received,

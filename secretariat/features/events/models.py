@@ -57,6 +57,7 @@ class Event(Record):
     """Store an event organised by the association.
 
     The dates of a repeated event share a ``series_uid``. With ``activity_id``, it is meant for that activity's members.
+    ``attendance_total`` is a typed number of people present, which includes those who are checked in by name.
     """
 
     __tablename__ = "event"
@@ -88,6 +89,7 @@ class Event(Record):
     body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"), default=None, index=True)
     series_uid: Mapped[str | None] = mapped_column(default=None)
     activity_id: Mapped[int | None] = mapped_column(ForeignKey("activity.id"), default=None, index=True)
+    attendance_total: Mapped[int | None] = mapped_column(default=None)
 
     @property
     def first_day(self) -> date:

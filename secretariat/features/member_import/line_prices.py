@@ -343,5 +343,8 @@ class LinePriceReader:
         )
         if self._has_rate_column:
             return note
-        advice = _("If a column gives the rates, import it as “Category”.")
+        advice = _(
+            "If a column gives the rates, import it as “Category”. If the dues depend on the headcount, "
+            "enter brackets in the scale instead."
+        )
         return f"{note} {advice}"

@@ -25,7 +25,9 @@ from secretariat.features.members_tab.routes import (
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
+    ChartShare,
     KeyFigure,
+    ShareChart,
     TodoItem,
     TrendChart,
     Urgency,
@@ -43,6 +45,8 @@ class MemberFigures:
     """Hold the active member count, arrivals and departures since the year began, and the monthly trend."""
 
     count: int = 0
+    enrolled_count: int = 0
+    to_renew_count: int = 0
     joined_count: int = 0
     left_count: int = 0
     candidates: tuple[str, ...] = ()
@@ -80,6 +84,8 @@ def compute_member_figures(
     counts = _count_members_by_day(counted_rows, trend_days)
     return MemberFigures(
         count=counts[-1],
+        enrolled_count=sum(row.is_enrolled and not row.has_left for row in counted_rows),
+        to_renew_count=sum(row.is_to_renew for row in counted_rows),
         joined_count=count_in_year(row.joined_on for row in counted_rows if row.state is State.ACTIVE),
         left_count=count_in_year(row.left_on for row in counted_rows if row.state is not State.ACTIVE),
         candidates=tuple(candidates),
@@ -140,6 +146,21 @@ def build_members_figure(figures: MemberFigures) -> KeyFigure:
         figure=locale_formatting.format_number(figures.count),
         sentence=sentence,
         chart=TrendChart(values=trend, description=description),
+        route=MembersRoute(),
+    )
+
+
+def build_renewals_figure(figures: MemberFigures) -> KeyFigure:
+    """Build the card that a club sees instead of its number of members, as long as some have yet to renew."""
+    sentence = ngettext("{count} renewal awaited", "{count} renewals awaited", figures.to_renew_count)
+    enrolled = ChartShare(value=figures.enrolled_count, token="ok_fill")
+    return KeyFigure(
+        title=_("Enrolled members"),
+        figure=locale_formatting.format_number(figures.enrolled_count),
+        sentence=sentence,
+        chart=ShareChart(
+            shares=(enrolled,), total=figures.enrolled_count + figures.to_renew_count, description=sentence
+        ),
         route=MembersRoute(),
     )
 

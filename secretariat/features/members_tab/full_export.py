@@ -21,9 +21,7 @@ def _export_members(archive: ExportArchive) -> None:
 
 
 def _add_records(archive: ExportArchive, title: str, party_ids: list[int] | None) -> None:
-    write = partial(
-        export_members, archive.session, on=archive.today, only=party_ids, with_dues=True, progress=archive.progress
-    )
+    write = partial(export_members, archive.session, on=archive.today, only=party_ids, progress=archive.progress)
     result = archive.add_document((_("Members"), f"{title}.xlsx"), write)
     if result is not None and result.notes:
         # Excel's format may have cut a text, which this one keeps whole. Contacts beyond the last column are in the

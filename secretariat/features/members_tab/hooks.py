@@ -239,9 +239,16 @@ MEMBER_RECORD_SECTIONS.add(FEATURE, MemberRecordSection(N_("Other amounts owed")
 
 
 def _load_members_figure(app: Application, now: datetime) -> KeyFigure:
-    from secretariat.features.members_tab.dashboard import build_members_figure, load_member_figures
+    from secretariat.features.members_tab.dashboard import (
+        build_members_figure,
+        build_renewals_figure,
+        load_member_figures,
+    )
 
-    return build_members_figure(load_member_figures(app, now.date()))
+    figures = load_member_figures(app, now.date())
+    if figures.to_renew_count and not app.member_kind.has_organisations:
+        return build_renewals_figure(figures)
+    return build_members_figure(figures)
 
 
 KEY_FIGURES.add(FEATURE, KeyFigureSource("members", _load_members_figure), order=10)

@@ -97,7 +97,6 @@ def export_members(
     only: Collection[int] | None = None,
     with_former: bool = True,
     year: int | None = None,
-    with_dues: bool = False,
 ) -> MemberExportResult:
     """Export all fields of the members under headers that the import recognises, or as vCards for ``.vcf``.
 
@@ -106,8 +105,7 @@ def export_members(
 
     Args:
         only: Party ids to export; by default all members that match ``search``.
-        year: The starting year of the season whose states, rates and activities are exported, if not that of the date.
-        with_dues: Add the amounts of that season's dues.
+        year: The starting year of the season whose states, rates and dues are exported, if not that of the date.
     """
     if target.suffix.lower() not in (*EXTENSIONS, VCARD_EXTENSION):
         raise UnknownExtensionError(
@@ -141,7 +139,7 @@ def export_members(
         *_iter_linked_columns(session, on, member_kind),
         *_iter_season_columns(session, day, in_season),
     ]
-    dues_columns = list(_iter_dues_columns(session, on, year)) if with_dues else []
+    dues_columns = list(_iter_dues_columns(session, on, year))
     if dues_columns:
         computed_columns += dues_columns
         computed_columns += _iter_price_columns(session, day, in_season)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from decimal import Decimal
 from pathlib import Path
 
 from PySide6.QtCore import QSize, Qt, Signal
@@ -17,7 +18,9 @@ from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
 from secretariat.features.association.rules import Territory
+from secretariat.features.dues.ui.shared.brackets_editor import BracketsEditor
 from secretariat.features.dues.ui.shared.rates_editor import RatesEditor
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.startup.ui.cloud_backups import format_online_notice
 from secretariat.startup.ui.unsafe_database_location_banner import format_new_file_warning, get_default_database_folder
 from secretariat.ui.context import UiContext
@@ -120,6 +123,13 @@ class NewAssociationDialog(ModalDialog):
         self.member_kind = MemberKindField()
         self.month = ComboField([(month, locale_formatting.format_month_number(month)) for month in range(1, 13)])
         self.rates = RatesEditor(has_discounts=False, min_rows=3)
+        self.brackets = BracketsEditor()
+        self.has_brackets = ComboField([(False, _("By category")), (True, _("By headcount"))])
+        self.vat = ComboField()
+        with_accessible_name(self.has_brackets, _("Rates"))
+        with_accessible_name(self.vat, _("VAT"))
+        self._network_choices = wrap_layout(row(self.has_brackets, (self.vat, 1), margins=(0, 0, 0, 6)))
+        self._vat_hint = label(_("The tax will be added: rates and dues are then shown with it."), "muted", wrap=True)
         self._rates_hint = label(_("Optional if your list gives the rates and the amounts."), "muted", wrap=True)
         self.actor = RequiredTextField(context.settings.actor, _("Type your name."))
         self.more = button(_("More options"), "link", compact=True, on=self._show_options)
@@ -134,6 +144,7 @@ class NewAssociationDialog(ModalDialog):
 
         self._connect_signals()
         self._set_tab_order()
+        self._follow_territory()
         self._follow_member_kind()
         self._initial_input = self._get_input()
         self.name.setFocus()
@@ -165,12 +176,13 @@ class NewAssociationDialog(ModalDialog):
         grid.setVerticalSpacing(12)
         grid.setColumnStretch(1, 1)
         self.month.setMinimumWidth(180)
+        prices = column(self._network_choices, self.rates, self.brackets, self._rates_hint, self._vat_hint, spacing=2)
 
         lines = (
             (_("Name of the association"), self.name, self.name.edit),
             (_("Your members are"), self.member_kind, self.member_kind),
             (_("The year starts in"), wrap_layout(row(self.month, None)), self.month),
-            (_("Rates"), wrap_layout(column(self.rates, self._rates_hint, spacing=2)), self.rates),
+            (_("Rates"), wrap_layout(prices), self.rates),
             (_("Your name"), self.actor, self.actor.edit),
         )
 
@@ -190,11 +202,15 @@ class NewAssociationDialog(ModalDialog):
         self.member_kind.value_changed.connect(self._follow_member_kind)
         self.month.activated.connect(self._on_month_chosen)
         self.rates.finished.connect(self.actor.edit.setFocus)
+        self.has_brackets.currentIndexChanged.connect(self._show_prices)
+        self.vat.currentIndexChanged.connect(self._show_prices)
+        self.brackets.changed.connect(self._set_tab_order)
         self.caledonia_box.toggled.connect(self._follow_territory)
         self.name.edit.textChanged.connect(self._show_location)
 
     def _set_tab_order(self) -> None:
         stops: list[QWidget] = [self.name.edit, *self.member_kind.buttons.values(), self.month]
+        stops += [self.has_brackets, self.vat, *self.brackets.list_tab_stops()]
         for line in self.rates.lines:
             stops += [line.name, line.amount, line.payer]
         stops += [self.rates.add_button, self.actor.edit]
@@ -269,13 +285,17 @@ class NewAssociationDialog(ModalDialog):
 
     def _validate(self) -> bool:
         # From the bottom up, so that the first error keeps the focus.
-        answers = [field.validate() for field in (self.actor, self.rates, self.name)]
+        prices = self.brackets if self.has_brackets.value() else self.rates
+        answers = [field.validate() for field in (self.actor, prices, self.name)]
         return all(answers)
 
     def _finish(self, member_list: Path | None) -> None:
+        rates = () if self.has_brackets.value() else self.rates.rates()
+        brackets = self.brackets.brackets() if self.has_brackets.value() else ()
         setup = InitialSetup.from_answers(
-            self.name.value(), self.member_kind.value(), self.month.value(), self._get_territory(), self.rates.rates()
+            self.name.value(), self.member_kind.value(), self.month.value(), self._get_territory(), rates
         )
+        setup = replace(setup, brackets=brackets, vat_rate=self._get_vat_rate())
         self.request = NewAssociationRequest(
             self.file(),
             setup,
@@ -287,13 +307,25 @@ class NewAssociationDialog(ModalDialog):
         self.accept()
 
     def _get_input(self) -> tuple[object, ...]:
-        return self.name.value(), self.rates.rates(), self.actor.value()
+        return self.name.value(), self.rates.rates(), self.brackets.brackets(), self.actor.value()
+
+    def _get_vat_rate(self) -> Decimal:
+        taxation = self.vat.value()
+        return taxation.rate if taxation and self.member_kind.value().has_organisations else Decimal(0)
 
     def _get_territory(self) -> Territory:
         return Territory.CALEDONIE if self.caledonia_box.isChecked() else Territory.METROPOLE
 
     def _follow_territory(self) -> None:
-        self.rates.set_currency(get_currency(CURRENCIES[self._get_territory()]))
+        territory = self._get_territory()
+        currency = get_currency(CURRENCIES[territory])
+        self.rates.set_currency(currency)
+        self.brackets.set_currency(currency)
+
+        taxes = [taxation for taxation in Taxation if taxation.rate and taxation.territory is territory]
+        options = [(taxation, _("Prices before tax, plus {tax}", tax=_(taxation.label))) for taxation in taxes]
+        self.vat.set_value(None)
+        self.vat.set_options([(None, _("Prices with tax included, or without any tax")), *options])
 
     def _follow_member_kind(self) -> None:
         kind = self.member_kind.value()
@@ -301,6 +333,18 @@ class NewAssociationDialog(ModalDialog):
         self._rates_hint.setVisible(kind is MemberKind.PERSONS)
         if not self._is_month_chosen:
             self.month.set_value(get_default_start_month(kind))
+
+        self._network_choices.setVisible(kind.has_organisations)
+        if not kind.has_organisations:
+            self.has_brackets.set_value(False)
+        elif kind is MemberKind.ORGANISATIONS and not self.rates.rates():
+            self.has_brackets.set_value(True)
+        self._show_prices()
+
+    def _show_prices(self) -> None:
+        self.brackets.setVisible(self.has_brackets.value())
+        self.rates.setVisible(not self.has_brackets.value())
+        self._vat_hint.setVisible(bool(self._get_vat_rate()))
 
     def _on_month_chosen(self) -> None:
         self._is_month_chosen = True

@@ -6,10 +6,13 @@ from datetime import UTC, date, datetime
 import pytest
 
 from secretariat.application import Application
+from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.clock import FixedClock
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import answering
+from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import StartSeason
-from secretariat.features.members.commands import SaveCategory
+from secretariat.features.members.commands import AddMember, SaveCategory
 from tests.helpers.renewing_club import RenewingClub
 
 pytestmark = pytest.mark.both_databases
@@ -110,3 +113,14 @@ def test_a_category_that_nobody_had_is_renamed_without_a_question(app: Applicati
     app.members.save_category(SaveCategory(id=category_id, name="Écoles"))
 
     assert "Écoles" in [category.name for category in app.members.categories()]
+
+
+def test_a_category_is_renamed_without_a_question_in_a_file_without_past_seasons(app: Application) -> None:
+    InitialSetup.from_answers("Réseau", MemberKind.ORGANISATIONS, 1, Territory.METROPOLE, ()).perform(app)
+    category_id = app.members.categories()[0].id
+    app.members.add_member(AddMember(name="Alto", category_id=category_id, joined_on=date(2015, 1, 1)))
+
+    with answering(lambda _question: False):
+        app.members.save_category(SaveCategory(id=category_id, name="Entreprises"))
+
+    assert "Entreprises" in [category.name for category in app.members.categories()]

@@ -1,7 +1,9 @@
 """Test that a place has the same price whether the dues payment is entered before or after the registration."""
 
+from contextlib import closing
 from datetime import date, timedelta
 from decimal import Decimal
+from pathlib import Path
 
 import pytest
 
@@ -9,9 +11,12 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.db.change_feed import Changes
+from secretariat.db.store import Store
 from secretariat.features.dues.commands import CancelPayment, EditPayment, RecordPayment
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import EditRegistration, SetTicketTypes
 from secretariat.features.events.rows.events import RegistrationRow
+from secretariat.features.events.ui.checkin_messages import add_amount_due, build_arrival_message
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.models import Payment
@@ -21,6 +26,7 @@ from tests.helpers.services.event_tickets import again, pay
 from tests.helpers.services.events import register
 from tests.helpers.services.invoices import SIRET, due_of, settle
 from tests.helpers.services.tickets_sample import prepare_workshop
+from tests.helpers.version_1_2_0 import unpack_file
 
 ON_TIME = date(2027, 2, 20)
 
@@ -177,3 +183,32 @@ def test_a_cancelled_payment_raises_the_price_only_if_the_user_agrees(
     with answering(lambda question: agrees and agree_to_guest_price(question)):
         app.dues.cancel_payment(CancelPayment(id=payment_id, version=1, reason="Erreur"))
     assert again(app, place).price == price
+
+
+def test_a_late_member_keeps_the_member_price_in_a_new_association(app: Application) -> None:
+    event_id = prepare_workshop(app)
+
+    result = app.events.add_walk_in(RegisterParticipant(event_id=event_id, name="Atelier Brume"))
+
+    assert (result.left, result.is_late) == (45, False)
+
+
+def test_the_check_in_says_why_a_late_member_pays_the_guest_price(app: Application, place: RegistrationRow) -> None:
+    result = app.events.check_in(place.id)
+
+    message = add_amount_due(build_arrival_message(result), result, "EUR")
+
+    assert result.left == 90
+    assert "sa cotisation est en retard" in message.detail
+
+
+@pytest.mark.parametrize(("guest_price", "is_kept"), [("member_price", False), ("member_price + 100", True)])
+def test_the_upgrade_keeps_the_rule_only_where_it_may_have_set_a_price(
+    tmp_path: Path, guest_price: str, is_kept: bool
+) -> None:
+    changes = (
+        "UPDATE association SET member_kind = 'both', late_pay_as_guests = 1",
+        f"UPDATE event SET guest_price = {guest_price}",
+    )
+    with closing(Application(Store.open(unpack_file("club", tmp_path, *changes)))) as app:
+        assert app.tickets.late_pay_as_guests() is is_kept

@@ -9,8 +9,10 @@ from python_calamine import CalamineWorkbook
 from sqlalchemy import select
 
 from secretariat.application import Application
+from secretariat.core.questions import answering
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.rules.repetition import Frequency
 from secretariat.features.members.commands import ChangeState, EditMember
 from secretariat.features.members.rules.members import State
 from secretariat.features.reports.indicators import get_indicator_key
@@ -20,7 +22,7 @@ from secretariat.features.reports.text import format_figure_definition, format_f
 from tests.helpers.families import add_person
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.renewing_club import RenewingClub
-from tests.helpers.services.events import draft
+from tests.helpers.services.events import draft, edited
 
 pytestmark = pytest.mark.both_databases
 
@@ -128,3 +130,30 @@ def test_a_report_frozen_without_enrolment_figures_stays_as_it_was(app: Applicat
     assert detail.changed == ()
     assert detail.report.get_card_figures(ReportCard.AGES) == ()
     assert "venus au moins une fois" in print_report(app, 2026)
+
+
+@pytest.mark.parametrize(("total", "counted"), [(300, 300), (1, 2), (None, 2)])
+def test_a_typed_attendance_includes_the_people_known_by_name(
+    app: Application, club: RenewingClub, total: int | None, counted: int
+) -> None:
+    forum = app.events.create_event(draft("Forum", app.today, attendance_total=total))
+    for person_id in (club.anne, club.paul):
+        app.events.add_walk_in(RegisterParticipant(event_id=forum, person_id=person_id))
+    club.go_to(date(2028, 10, 1))
+
+    assert app.events.detail(forum).row.attendance == counted
+    assert app.reports.report(2027).value("participations") == counted
+    assert f"{counted} personnes" in print_report(app, 2027)
+
+
+def test_a_typed_attendance_is_not_repeated_on_the_later_dates(app: Application, club: RenewingClub) -> None:
+    until = date(2027, 9, 24)
+    first = app.events.create_event(
+        draft("Forum", app.today, attendance_total=30, frequency=Frequency.WEEKLY, repeat_until=until)
+    )
+    with answering(lambda _question: True):
+        app.events.edit_event(edited(app, first, title="Permanence", attendance_total=40))
+    club.go_to(date(2028, 10, 1))
+
+    report = app.reports.report(2027)
+    assert (report.value("events"), report.value("participations")) == (3, 40)

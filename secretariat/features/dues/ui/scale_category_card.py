@@ -117,6 +117,8 @@ class BracketRow(QWidget):
             return error
         if amount is None:
             return UserError(N_("Enter an amount, or 0 if the dues are free."))
+        if amount < 0:
+            return UserError(N_("Dues cannot be negative. Enter 0 if they are free."))
         return None
 
     def show_error(self, error: UserError | None, *, with_message: bool = True) -> None:
@@ -173,6 +175,8 @@ class ScaleCategoryCard(CardPanel):
         self.rows: list[BracketRow] = []
 
         members = ngettext("{count} active member", "{count} active members", category.member_count)
+        if not category.member_count:
+            members = ""
         self.add_bracket = button(_("Add a bracket"), "link", icon="plus", on=self.add_row, compact=True)
         self._head = wrap_layout(row(label(category.name, "strong"), label(members, "small"), None, self.add_bracket))
         self._box = column(spacing=4)

@@ -83,7 +83,7 @@ def list_events(context: CommandContext, arguments: argparse.Namespace) -> None:
         echo_json_rows(
             rows,
             "id title kind kind_name body state starts_at ends_at place capacity"
-            " registered=counts.registered present=counts.present",
+            " registered=counts.registered present=attendance",
         )
         return
 
@@ -97,7 +97,7 @@ def list_events(context: CommandContext, arguments: argparse.Namespace) -> None:
                 row.title,
                 row.kind_name,
                 row.counts.registered,
-                row.counts.present,
+                row.attendance,
             )
             for row in rows
         ],

@@ -42,6 +42,7 @@ class EventFields:
     link: str = ""
     host: str = ""
     capacity: int | None = None
+    attendance_total: int | None = None
     member_price: Decimal = Decimal(0)
     guest_price: Decimal = Decimal(0)
     description: str = ""
@@ -56,6 +57,8 @@ class EventFields:
             check.add_error(field, N_("The end comes before the start: check the dates and the hours."))
         if self.capacity is not None and self.capacity < 1:
             check.add_error("capacity", N_("Type at least one place, or leave the field empty for no limit."))
+        if self.attendance_total is not None and self.attendance_total < 1:
+            check.add_error("attendance_total", N_("Type a whole number, or leave the field empty."))
         for name, price in (("member_price", self.member_price), ("guest_price", self.guest_price)):
             if price < 0:
                 check.add_error(name, N_("A price cannot be negative."))

@@ -77,6 +77,12 @@ class EventRow:
     host: str
     capacity: int | None
     counts: RegistrationCounts
+    attendance_total: int | None = None
+
+    @property
+    def attendance(self) -> int:
+        """Return the number of people present. A typed total includes those who are checked in by name."""
+        return max(self.attendance_total or 0, self.counts.present)
 
     @property
     def group(self) -> EventGroup:
@@ -322,7 +328,8 @@ class YearCounts:
 class EventCheckInResult:
     """Hold the result of a check-in; ``arrived_at`` is local time, or None if recorded after the event.
 
-    ``had_waited`` means that the person was on the waiting list. ``left`` is the amount still to pay.
+    ``had_waited`` means that the person was on the waiting list. ``left`` is the amount still to pay. A member who
+    ``is_late`` with dues pays the guest price.
     """
 
     registration_id: int
@@ -331,6 +338,7 @@ class EventCheckInResult:
     arrived_at: datetime | None
     is_member: bool
     had_waited: bool = False
+    is_late: bool = False
     left: Decimal = ZERO
 
 

@@ -97,6 +97,7 @@ def build_event_values(unit: WriteUnit, details: EventFields, zone: str, currenc
         "link": collapse_spaces(details.link),
         "host": collapse_spaces(details.host),
         "capacity": details.capacity,
+        "attendance_total": details.attendance_total,
         "member_price": prices["member_price"],
         "guest_price": prices["guest_price"],
         "description": details.description.strip(),

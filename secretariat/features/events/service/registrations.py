@@ -100,7 +100,7 @@ class RegistrationActions(BaseService):
 
             return replace(
                 _build_registration_result(unit, row, ()),
-                is_late=load_participant_price_category(unit, event, row) is ParticipantPriceCategory.LATE,
+                is_late=_pays_as_late_member(unit, event, row),
             )
 
     def add_walk_in(self, command: RegisterParticipant) -> EventCheckInResult:
@@ -219,6 +219,10 @@ class RegistrationActions(BaseService):
                     row = _apply_tick(unit, event, line, known, charges_price=charges_price)
                     if half_day and line.is_present:
                         half_day.mark_present(row)
+                    if charges_price and line.is_present and _pays_as_late_member(unit, event, row):
+                        unit.notices.append(
+                            _("{name} pays the guest price because their dues are late.", name=row.name)
+                        )
 
     def cancel_registration(
         self, registration_id: int, version: int | None = None, *, changed_on: date | None = None
@@ -402,6 +406,13 @@ def _build_registration_result(
     )
 
 
+def _pays_as_late_member(unit: WriteUnit, event: Event, row: Registration) -> bool:
+    """Return whether a place has the guest price because the member's dues are late."""
+    if row.tariff or row.price_source is not PriceSource.RATE:
+        return False
+    return load_participant_price_category(unit, event, row) is ParticipantPriceCategory.LATE
+
+
 def _get_arrival_time(unit: WriteUnit, event: Event) -> datetime | None:
     """Return the current time; None after the event, when the real time is unknown."""
     return unit.now if unit.now < event.ends_at else None
@@ -421,4 +432,5 @@ def _finish_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventC
         left=max(ZERO, left.balance - left.held),
         arrived_at=row.arrived_at.astimezone(ZoneInfo(event.time_zone)) if row.arrived_at else None,
         is_member=is_member(unit.session, row),
+        is_late=_pays_as_late_member(unit, event, row),
     )

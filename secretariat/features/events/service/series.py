@@ -70,6 +70,7 @@ def extend_edit_to_series(event: Event, before: Mapping[str, Any], following: Se
 def _list_changed_fields(event: Event, before: Mapping[str, Any]) -> set[str]:
     changed = {name for name, value in Event.column_values(event).items() if value != before[name]}
     fields = changed & EventFields.__dataclass_fields__.keys()
+    fields.discard("attendance_total")  # each date has its own
     if fields & {"kind", "kind_id"}:  # together they name one kind
         fields |= {"kind", "kind_id"}
     return fields

@@ -42,7 +42,8 @@ def build_arrival_message(check_in: EventCheckInResult) -> CheckInMessage:
 def add_amount_due(message: CheckInMessage, check_in: EventCheckInResult, currency: str) -> CheckInMessage:
     """Turn a check-in message into a warning that shows the amount still to pay."""
     left = _("{amount} to pay", amount=locale_formatting.format_money(check_in.left, currency))
-    return CheckInMessage("warn", message.text, f"{left} · {message.detail}")
+    late = _("The guest price applies because their dues are late.") if check_in.is_late else ""
+    return CheckInMessage("warn", message.text, locale_formatting.join_details(left, message.detail, late))
 
 
 def build_registered_message(result: RegistrationResult) -> CheckInMessage:

@@ -309,7 +309,7 @@ class EventPanel(SidePanel):
         is_over = event.status is EventStatus.HELD
         missing = counts.expected + (counts.absent if is_over else 0)
         self._registered.set_count(counts.registered, ngettext("registered", "registered", counts.registered))
-        self._present.set_count(counts.present, ngettext("present", "present", counts.present))
+        self._present.set_count(event.attendance, ngettext("present", "present", event.attendance))
         if is_over:
             self._expected.set_count(missing, ngettext("absent", "absent", missing))
         else:
@@ -319,7 +319,7 @@ class EventPanel(SidePanel):
 
         # A club mostly takes no registrations: it sees the main count, and only those others that add something.
         figures = (self._registered, self._present, self._expected, self._excused, self._waiting)
-        main_figure = self._present if is_over or counts.present else self._registered
+        main_figure = self._present if is_over or event.attendance else self._registered
         for figure in figures:
             is_informative = figure.count > (counts.present if figure is self._registered else 0)
             figure.set_visible(not self._is_club or is_informative or figure is main_figure)

@@ -112,6 +112,7 @@ class EventEditor(FormPanel):
             "link": detail.link,
             "host": event.host,
             "capacity": event.capacity,
+            "attendance_total": event.attendance_total,
             # A zero price is shown as an empty field.
             "member_price": detail.member_price or None,
             "guest_price": detail.guest_price or None,
@@ -137,6 +138,7 @@ class EventEditor(FormPanel):
         self.begin(values, title=title, draft_name=draft_name)
         self._form.remember_start()
         self._form.show_series()
+        self._form.show_attendance_total()
         self._form.venue_autofill.set_venues(agenda.rooms)
         self._form.focus("title")
 

@@ -56,6 +56,7 @@ class EventForm(FormWidget):
         self.venue_autofill = VenueAutofill(self)
         self.show_series()
         self.changed.connect(self.show_series)
+        self.changed.connect(self.show_attendance_total)
 
     def _add_identity_fields(self, *, has_groups: bool) -> None:
         self.add_text("title", _("Title"), required=True)
@@ -93,6 +94,9 @@ class EventForm(FormWidget):
             check=self._check_series,
         )
         self.add_widget(self.series)
+
+        help_text = _("Optional. The total, including the people ticked by name.")
+        self.add("attendance_total", _("Number of people present"), CountEdit(max_digits=6), help=help_text)
 
     def _add_venue_fields(self) -> None:
         self.add_section(_("Where"))
@@ -144,6 +148,13 @@ class EventForm(FormWidget):
         if self._is_new_event:
             new_dates = dates[:1] + new_dates
         self.series.show_dates(new_dates, self.defaults, len(dates) - len(new_dates))
+
+    def show_attendance_total(self) -> None:
+        """Offer the number of people present from the event's first day on."""
+        first = self.value("starts_on")
+        has_begun = first is not None and first <= self._today()
+        field = self.fields["attendance_total"]
+        field.setVisible(has_begun or bool(self.get_control("attendance_total", CountEdit).text()))
 
     def _is_already_planned(self, day: date) -> bool:
         title, place = ((self.value(key) or "").strip() for key in ("title", "place"))

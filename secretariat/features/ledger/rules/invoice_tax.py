@@ -42,9 +42,8 @@ class Taxation(TextChoices):
             return N_("Electronic invoicing does not concern an association of New Caledonia.")
         if self.is_vat or self is Taxation.FRANCHISE:
             return N_(
-                "Electronic invoicing concerns the association: through an approved platform, it must be able to "
-                "receive invoices from 1 September 2026, and send its own from 1 September 2027, which this "
-                "program does not do."
+                "Invoices to companies dated 1 September 2027 or later must go through an approved platform, to which "
+                "this program does not send them. Ask your accountant which one to use."
             )
         return N_("Electronic invoicing does not concern what is outside VAT or exempt: this invoice is enough.")
 

@@ -14,7 +14,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.members.commands import SaveCategory, SaveCollege
 from secretariat.features.members.models import Category, College, FormerVotingRight
-from secretariat.features.members.queries.season_members import is_category_in_past_seasons
+from secretariat.features.members.queries.season_members import has_past_season, is_category_in_past_seasons
 from secretariat.features.members.rules.errors import CollegeWeightsExceededError, NameTakenError
 from secretariat.features.members.service.deletion import check_row_unreferenced
 
@@ -85,7 +85,11 @@ def _resolve_category_name(unit: WriteUnit, command: SaveCategory, today: date) 
     if command.id is None:
         return name
     former = unit.get(Category, command.id).name
-    if normalize(name) == normalize(former) or not is_category_in_past_seasons(unit.session, command.id, today):
+    if normalize(name) == normalize(former):
+        return name
+    if not (
+        has_past_season(unit.session, today, unit.now) and is_category_in_past_seasons(unit.session, command.id, today)
+    ):
         return name
 
     question = ActionQuestion(

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import timedelta
+from hashlib import sha256
 from pathlib import Path
-from typing import BinaryIO, NamedTuple
+from typing import Any, BinaryIO, NamedTuple
 
 from PySide6.QtWidgets import QCheckBox, QWidget
 
@@ -38,6 +39,7 @@ _FIELD_CHOICES = ("first_field", "second_field")
 class _LoadedCards(NamedTuple):
     draft: CardsDraft
     late_ids: set[int]
+    printed_ids: set[int]
     years: list[tuple[int | None, str]]
 
 
@@ -51,6 +53,12 @@ def _load_year_options(app: Application, draft: CardsDraft, chosen_year: int | N
     if chosen_year not in dict(years):
         years.append((chosen_year, draft.year_label))
     return years
+
+
+def _build_printed_key(draft: CardsDraft) -> str:
+    """Return the key of the setting that lists the cards printed for one association and season."""
+    association_hash = sha256(draft.association.card_key.encode()).hexdigest()[:16]
+    return f"printed_{association_hash}_{draft.year_label}"
 
 
 class MembershipCardsDialog(LabelSheetDialog):
@@ -87,11 +95,12 @@ class MembershipCardsDialog(LabelSheetDialog):
         self.draft: CardsDraft | None = None
 
     def add_options(self, form: FormWidget) -> None:
-        """Add the options for the year, one card per contact, members with late dues and the printed fields."""
+        """Add the options for the year, one card per contact, the members to leave out and the printed fields."""
         form.add("year", _("Year"), ComboField([(None, "")]), 12).hide()
         if self.context.member_kind.has_organisations:
             form.add_checkbox("with_contacts", _("For whom"), text=_("One card per contact"), span=12)
         form.add("no_late", _("Late with their dues"), QCheckBox(), 12).hide()
+        form.add("no_printed", _("Already printed on this computer"), QCheckBox(), 12).hide()
         for key, title in zip(_FIELD_CHOICES, (_("Add to the card"), _("Also add")), strict=True):
             choice = ComboField([(None, "")])
             form.add(key, title, choice, 6).hide()
@@ -99,7 +108,7 @@ class MembershipCardsDialog(LabelSheetDialog):
 
     def on_option_changed(self, key: str) -> None:
         """Reload the cards when the year, the holders or the printed fields change."""
-        if key in ("year", "with_contacts", "no_late"):
+        if key in ("year", "with_contacts", "no_late", "no_printed"):
             self.load()
         elif key in _FIELD_CHOICES:
             cards = self._app.cards
@@ -122,14 +131,20 @@ class MembershipCardsDialog(LabelSheetDialog):
         year = self._first_year if self.draft is None else self.form.value("year")
         with_contacts = bool(self.form.values().get("with_contacts"))
         no_late = bool(self.form.value("no_late"))
+        no_printed = bool(self.form.value("no_printed"))
+        saved = dict(self._get_or_create_settings())
 
         def read(_progress: Progress) -> _LoadedCards:
             draft = app.cards.draft(year=year, party_ids=ticked_ids, listed_ids=listed_ids, with_contacts=with_contacts)
             late_ids = {row.id for row in app.overview.rows() if row.status is MemberStatus.LATE}
             late_ids &= {card.party_id for card in draft.cards}
-            if no_late:
-                draft = replace(draft, cards=tuple(card for card in draft.cards if card.party_id not in late_ids))
-            return _LoadedCards(draft, late_ids, _load_year_options(app, draft, year))
+            printed_numbers = set(saved.get(_build_printed_key(draft), ()))
+            printed_ids = {card.party_id for card in draft.cards if card.number in printed_numbers}
+
+            cards = [card for card in draft.cards if not (no_late and card.party_id in late_ids)]
+            cards = [card for card in cards if not (no_printed and card.number in printed_numbers)]
+            years = _load_year_options(app, draft, year)
+            return _LoadedCards(replace(draft, cards=tuple(cards)), late_ids, printed_ids, years)
 
         act(self.context, read, on_done=self._on_loaded, owner=self)
 
@@ -142,9 +157,11 @@ class MembershipCardsDialog(LabelSheetDialog):
                 self._set_options(key, [(None, _("Nothing")), *draft.field_titles.items()])
             self.form.set_values(dict(zip(_FIELD_CHOICES, draft.field_keys, strict=False)))
         self.draft = draft
-        self._update_late_checkbox(len(loaded.late_ids))
+        self._update_checkbox("no_late", len(loaded.late_ids))
+        self._update_checkbox("no_printed", len(loaded.printed_ids))
 
-        excluded_count = len(set(self._party_ids or ()) - {card.party_id for card in draft.cards} - loaded.late_ids)
+        holder_ids = {card.party_id for card in draft.cards} | loaded.late_ids | loaded.printed_ids
+        excluded_count = len(set(self._party_ids or ()) - holder_ids)
         self.set_ready(
             [(card.number, card.year_label) for card in draft.cards],
             today=draft.year_label,
@@ -178,11 +195,17 @@ class MembershipCardsDialog(LabelSheetDialog):
             year=year_label,
         )
 
-    def _update_late_checkbox(self, count: int) -> None:
-        field = self.form.fields["no_late"]
+    def _update_checkbox(self, key: str, count: int) -> None:
+        field = self.form.fields[key]
         field.setVisible(count > 0)
         assert isinstance(field.control, QCheckBox)
         field.control.setText(ngettext("No card for {count} member", "No card for {count} members", count))
+
+    def remember_printed(self, saved: dict[str, Any]) -> None:
+        """Add the numbers of these cards to those printed for their season."""
+        assert self.draft is not None
+        key = _build_printed_key(self.draft)
+        saved[key] = sorted({*saved.get(key, ()), *(card.number for card in self.draft.cards)})
 
     def _set_options(self, key: str, options: Sequence[tuple[object, str]]) -> None:
         """Fill a drop-down list, and show it only if it offers a choice."""

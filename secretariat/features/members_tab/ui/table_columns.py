@@ -125,10 +125,10 @@ def _adapt_columns_to_persons(
         replace(
             general["category"],
             title=lambda: get_category_title(setting().member_kind),
-            width=88,
-            min_width=76,
-            max_width=180,
-            stretch=1,
+            width=160,
+            min_width=150,  # rates often differ only by their last word
+            max_width=240,
+            stretch=2,
         ),
         replace(
             general["status"],

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
 from collections.abc import Iterable, Sequence
 
 from sqlalchemy import select
@@ -13,7 +12,12 @@ from secretariat.core.locale_formatting import NO_BREAK, format_number
 from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.core.text_normalization import normalize
 from secretariat.features.ledger.rules.periods import AccountingPeriod
-from secretariat.features.reports.queries.counted_records import HeldEvent, load_held_events, load_participations
+from secretariat.features.reports.queries.counted_records import (
+    HeldEvent,
+    count_attendance,
+    load_held_events,
+    load_participations,
+)
 from secretariat.features.reports.queries.figure_builders import group_by_key
 from secretariat.features.reports.queries.network_figures import count_actions
 from secretariat.features.reports.queries.report_context import ReportContext
@@ -35,7 +39,7 @@ _MAX_LISTED_DATES = 4  # beyond that, a repeated event is counted
 def format_events_held(context: ReportContext, span: AccountingPeriod) -> str:
     """List the events held by name and date, a repeated event once."""
     events = load_held_events(context.session, span, context.now)
-    attendance = Counter(entry.event.id for entry in load_participations(context.session, span, context.now))
+    attendance = count_attendance(events, load_participations(context.session, span, context.now))
 
     all_series = _group_by_title(events)
     if len(all_series) <= _MAX_LISTED_TITLES:
@@ -48,7 +52,7 @@ def format_events_held(context: ReportContext, span: AccountingPeriod) -> str:
     return "\n\n".join(_format_kind_paragraph(of_kind, attendance) for of_kind in largest_kinds_first)
 
 
-def _format_attendance(series: Sequence[HeldEvent], attendance: Counter[int]) -> str:
+def _format_attendance(series: Sequence[HeldEvent], attendance: dict[int, int]) -> str:
     """Give the attendance of one event, or the mean of a series; events without any attendance do not count."""
     counts = [attendance[event.id] for event in series if attendance[event.id]]
     if not counts:
@@ -59,7 +63,7 @@ def _format_attendance(series: Sequence[HeldEvent], attendance: Counter[int]) ->
     return ngettext("{count} person present on average", "{count} people present on average", mean)
 
 
-def _format_kind_paragraph(events: Sequence[HeldEvent], attendance: Counter[int]) -> str:
+def _format_kind_paragraph(events: Sequence[HeldEvent], attendance: dict[int, int]) -> str:
     """Describe the events of one kind: their totals, then each title with its dates."""
     counts = [ngettext("{count} event", "{count} events", len(events))]
     if total := sum(attendance[event.id] for event in events):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
@@ -36,7 +38,8 @@ _NOT_EXPECTED = (RegistrationState.CANCELLED, RegistrationState.WAITING)
 class HeldEvent:
     """Hold an event that took place, with its kind's key and the association's name for that kind.
 
-    ``expected`` counts registrations, present or not, except cancelled and wait-listed ones.
+    ``expected`` counts registrations, present or not, except cancelled and wait-listed ones. ``attendance_total`` is
+    the number of people present that was typed, or 0.
     """
 
     id: int
@@ -45,6 +48,7 @@ class HeldEvent:
     kind: str
     kind_name: str
     expected: int
+    attendance_total: int
 
 
 class EventParticipation(NamedTuple):
@@ -86,17 +90,33 @@ def load_held_events(session: Session, span: AccountingPeriod, now: datetime) ->
     expected_count = select(func.count()).where(
         Registration.event_id == Event.id, Registration.state.not_in(_NOT_EXPECTED)
     )
-    query = select(Event.id, Event.title, Event.starts_at, Event.kind, Event.kind_id, expected_count.scalar_subquery())
+    query = select(
+        Event.id,
+        Event.title,
+        Event.starts_at,
+        Event.kind,
+        Event.kind_id,
+        expected_count.scalar_subquery(),
+        Event.attendance_total,
+    )
     rows = session.execute(
         query.where(*_build_held_conditions(span, str(zone), now)).order_by(Event.starts_at, Event.id)
     )
 
     events = []
-    for id_, title, starts_at, kind, kind_id, expected in rows:
+    for id_, title, starts_at, kind, kind_id, expected, total in rows:
         key = build_kind_key(kind, kind_id)
         held_on = starts_at.astimezone(zone).date()
         events.append(
-            HeldEvent(id=id_, title=title, held_on=held_on, kind=key, kind_name=names[key], expected=expected)
+            HeldEvent(
+                id=id_,
+                title=title,
+                held_on=held_on,
+                kind=key,
+                kind_name=names[key],
+                expected=expected,
+                attendance_total=total or 0,
+            )
         )
     return tuple(events)
 
@@ -135,6 +155,12 @@ def load_participations(session: Session, span: AccountingPeriod, now: datetime)
         # Two registrations of one record are one person; two checked-in guests with the same name are two.
         by_key.setdefault((event_id, person_id) if person_id else id_, participation)
     return tuple(by_key.values())
+
+
+def count_attendance(events: Iterable[HeldEvent], participations: Iterable[EventParticipation]) -> dict[int, int]:
+    """Count by event id the people present. A typed total includes those who are known by name."""
+    named_counts = Counter(entry.event.id for entry in participations)
+    return {event.id: max(event.attendance_total, named_counts[event.id]) for event in events}
 
 
 def load_membership_dates(session: Session) -> dict[int, MembershipDates]:

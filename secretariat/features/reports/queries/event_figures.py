@@ -14,6 +14,7 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.queries.counted_records import (
     EventParticipation,
     HeldEvent,
+    count_attendance,
     load_held_events,
     load_participations,
 )
@@ -33,7 +34,7 @@ def count_events(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
     """Yield all figures on the events held in a period and their participants."""
     events = load_held_events(context.session, span, context.now)
     attendance = load_participations(context.session, span, context.now)
-    present = Counter(entry.event.id for entry in attendance)
+    present = count_attendance(events, attendance)
     lines = {event.id: _build_event_line(event, present[event.id]) for event in events}
     yield build_count_figure("events", lines.values())
     yield build_sum_figure("participations", sort_by_amount(lines.values()), aside=len(events))
@@ -59,7 +60,12 @@ def count_events(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
         "people", sort_by_amount(FigureSourceLine(entries[-1].name, amount=len(entries)) for entries in people)
     )
     yield build_count_figure("organisations", sort_by_amount(_iter_organisation_lines(context, attendance)))
-    yield build_sum_figure("presence", (lines[event.id]._replace(whole=event.expected) for event in events))
+
+    # The share of registered people who came is known only from the names.
+    named_counts = Counter(entry.event.id for entry in attendance)
+    yield build_sum_figure(
+        "presence", (lines[event.id]._replace(amount=named_counts[event.id], whole=event.expected) for event in events)
+    )
     yield build_count_figure("trainings", (lines[event.id] for event in events if event.kind == EventKind.TRAINING))
 
 

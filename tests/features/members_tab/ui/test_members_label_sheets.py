@@ -159,3 +159,26 @@ def build_one_page_pdf() -> bytes:
     buffer = io.BytesIO()
     write_labels(buffer, [AddressLabel(lines=("Cobalt", "79000 NIORT"))], author="", sheet="L7160")
     return buffer.getvalue()
+
+
+def test_cards_already_printed_for_the_season_can_be_left_out(
+    page: MembersPage, qtbot: Any, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    monkeypatch.setattr(page.context, "ask_save", lambda *_given: tmp_path / "sheets.pdf")
+    party_ids = [card.party_id for card in page.app.cards.draft().cards[:5]]
+    dialog = MembershipCardsDialog(page, page.context, party_ids[:3]).begin()
+    settle(page, qtbot)
+    assert not dialog.form.fields["no_printed"].isVisible()
+    dialog.save_pdf()
+    settle(page, qtbot)
+
+    dialog = MembershipCardsDialog(page, page.context, party_ids).begin()
+    settle(page, qtbot)
+    dialog.form.fields["no_printed"].control.click()
+    settle(page, qtbot)
+    assert [card.party_id for card in dialog.draft.cards] == party_ids[3:]
+
+    choose_next_option(dialog, "year")
+    settle(page, qtbot)
+    assert [card.party_id for card in dialog.draft.cards] == party_ids
+    dialog.reject()

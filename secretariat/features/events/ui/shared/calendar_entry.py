@@ -93,7 +93,7 @@ def build_event_entry(row: EventRow) -> EventCalendarEntry:
         registered=registered,
         registered_count=row.counts.registered if registered else None,
         capacity=row.capacity,
-        present=str(row.counts.present) if row.counts.present else "",
+        present=str(row.attendance or ""),
         state=event_text.build_event_status_pill(row.status),
         search_key=row.search_key,
         is_cancelled=row.status in (EventStatus.CANCELLED, EventStatus.POSTPONED),

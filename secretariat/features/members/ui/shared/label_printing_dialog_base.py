@@ -200,6 +200,9 @@ class LabelSheetDialog(ModalDialog):
     ) -> int:
         """Write the sheets as a PDF and return the number of pages. Runs outside the GUI thread."""
 
+    def remember_printed(self, _saved: dict[str, Any]) -> None:
+        """Note in the workstation's settings for sheets, if it matters, what was just printed or saved in full."""
+
     def on_option_changed(self, _key: str) -> None:
         """Schedule a refresh of the preview."""
         self._preview_timer.start()
@@ -378,6 +381,7 @@ class LabelSheetDialog(ModalDialog):
         saved[f"reprint_until_{sheet}"] = (self.context.today() + _REPRINT_DELAY).isoformat()
         saved[f"start_{sheet}"] = placement.start_cell
         if is_complete:
+            self.remember_printed(saved)
             used = placement.start_cell - 1 + self._count
             saved[f"next_{sheet}"] = used % LABEL_SHEETS[sheet].cell_count + 1
             if self._season:
