@@ -16,7 +16,7 @@ from secretariat.formats.table_reader import ParsedTable
 
 @document_language()
 def format_exported_price(name: str, amount: Decimal, *, is_per_household: bool = False) -> str:
-    """Return a price as one line of a cell: « Famille : 60,00 par foyer »."""
+    """Return a price as one line of a cell: « Famille : 60,00 par famille »."""
     text = f"{name} : " + f"{amount:.2f}".replace(".", ",")
     return text + " " + _("per household") if is_per_household else text
 
@@ -40,7 +40,7 @@ def propose_exported_prices(
     for question in questions:
         price = prices.get(build_rate_key(question.name), "")
         if (amount := sum_cell(price)) is not None:
-            is_per_household = price.endswith(_("per household"))
+            is_per_household = price.endswith((_("per household"), "par foyer"))  # the wording of earlier exports
             question = replace(
                 question, proposed_amount=amount, has_varying_price=False, is_per_household=is_per_household
             )

@@ -89,6 +89,7 @@ class MemberRow:
     guardian_id: int | None
     guardian: str
     guardian_email: str
+    guardian_phone: str
     own_email: str
     parent_phone: str
     is_unreachable: bool  # an active member whom no e-mail or letter reaches, even through a relative

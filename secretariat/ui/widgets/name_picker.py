@@ -372,14 +372,33 @@ class PersonNameEdit(NamePicker[str]):
         self.set_choices(NameChoice(name, name) for name in sorted(names))
 
     def _list_best_matches(self) -> Sequence[NameChoice[str]]:
-        is_full_name = len(self.text().split()) > 1 and not self.text().islower()
-        return self._match().exact if is_full_name else super()._list_best_matches()
+        return self._match().exact if _is_full_name(self.text()) else super()._list_best_matches()
 
     def _suggest(self) -> None:
         if self.text() in self.choices:  # nothing is left to choose, and an open list would take the next click
             self._popup.hide()
         else:
             super()._suggest()
+
+
+class ParentPicker(NamePicker[int]):
+    """Choose a known adult, or take at once the full name of a new one: most children's parents are new."""
+
+    def __init__(self, choices: Iterable[NameChoice[int]]) -> None:
+        super().__init__(choices, Outsiders.ADDED, hint=_("First name and family name"))
+
+    def _list_best_matches(self) -> Sequence[NameChoice[int]]:
+        return self._match().exact if _is_full_name(self.text()) else super()._list_best_matches()
+
+    def _resolve(self) -> NameChoice[int] | str | None:
+        text = collapse_spaces(self.text())
+        if self._chosen is None and " " in text and not self._list_best_matches():
+            return text
+        return super()._resolve()
+
+
+def _is_full_name(text: str) -> bool:
+    return len(text.split()) > 1 and not text.islower()
 
 
 def build_text_picker(names: Iterable[str], hint: str = "") -> NamePicker[str]:

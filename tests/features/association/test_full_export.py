@@ -144,7 +144,7 @@ def test_list_of_rates_marks_a_rate_per_household(tmp_path: Path) -> None:
 
         files = export(club, tmp_path)
 
-    assert read_column(files, "Cotisations/Tarifs.xlsx", "Par foyer") == ["Oui"]
+    assert read_column(files, "Cotisations/Tarifs.xlsx", "Par famille") == ["Oui"]
 
 
 def test_protected_file_exports_in_clear_and_stays_protected(run: Run, tmp_path: Path) -> None:

@@ -27,7 +27,7 @@ from tests.helpers.families import add_families, add_person
 from tests.helpers.services.full_export import MEMBERS, ExportedDemonstration, export, export_demonstration, read_column
 
 COMMON_HEADERS = ("Numéro d’adhérent", "État", "E-mail", "Ville", "Notes", "Inscrit pour la saison")
-CLUB_HEADERS = (*COMMON_HEADERS, "Foyer", "Responsable légal", "E-mail utilisé pour les envois", "Tarif", "Activités")
+CLUB_HEADERS = (*COMMON_HEADERS, "Famille", "Responsable légal", "E-mail utilisé pour les envois", "Tarif", "Activités")
 
 
 class Amounts(NamedTuple):
@@ -204,7 +204,7 @@ def test_families_import_back_and_neighbours_stay_apart(
     assert report.new_fields == ()
     files = export(app, tmp_path)
     again = export(new_club, tmp_path)
-    for header in ("Foyer", "Responsable légal", "E-mail", "E-mail utilisé pour les envois"):
+    for header in ("Famille", "Responsable légal", "E-mail", "E-mail utilisé pour les envois"):
         assert read_column(again, MEMBERS, header) == read_column(files, MEMBERS, header)
 
 

@@ -48,7 +48,7 @@ def test_without_rates_the_first_month_and_categories_follow_the_member_kind(
         (("--rate", "Normal=quarante"), "Normal"),
         (("--rate", "Normal=-4"), "négatif"),
         (("--rate", "Réduit=4", "--rate", "reduit=5"), "Deux tarifs"),
-        (("--members", "organisations", "--rate", "Couple=65/household"), "par foyer"),
+        (("--members", "organisations", "--rate", "Couple=65/household"), "par famille"),
     ],
 )
 def test_a_wrong_rate_is_explained_and_leaves_no_file(

@@ -40,7 +40,7 @@ def test_a_childs_certificate_gives_her_lines_and_the_households_payments(app: A
     assert read_exclusion(app.dues_letters.prepare_certificates(2026), mia) == ""
     assert "Mia Marin Jazz 300,00 € Mia Marin Licence 50,00 € Total 350,00 €" in text
     assert "séparément : 20,00 € pour « Adhésion (Base) »" in text
-    assert "Paiements du foyer" in text
+    assert "Paiements de la famille" in text
     assert "par chèque, à encaisser" in text
     assert "10/08/2027" in text
     assert "Total 620,00 €" in text

@@ -96,7 +96,7 @@ def test_the_member_list_marks_a_households_debt_and_counts_it_once(
     add_couple(app, rates)
     rows = app.overview.rows()
     _echo_persons(app, rows)
-    assert flat(capsys.readouterr().out).count(flat("Le foyer doit 65,00 €")) == 2
+    assert flat(capsys.readouterr().out).count(flat("La famille doit 65,00 €")) == 2
     assert sum(row.own_balance for row in rows) == sum(row.own_called for row in rows) == 65
 
 

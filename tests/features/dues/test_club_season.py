@@ -109,4 +109,4 @@ def test_letters_and_totals_name_a_household_once(app: Application) -> None:
 
     certificates = app.dues_letters.prepare_certificates(2026, [annie])
     assert [row.party_id for row in certificates.addressees] == [annie]
-    assert flat("65,00 € pour le foyer") in read_letter_texts(certificates, annie)[0]
+    assert flat("65,00 € pour la famille") in read_letter_texts(certificates, annie)[0]

@@ -139,7 +139,7 @@ def test_export_names_household_and_guardian(app: Application, families: Familie
         for party_id in (families.monique, families.hugo)
         for section in app.privacy.dossier(party_id).parts
     }
-    assert rows[families.monique, "Foyer"] == (("Jean-Pierre Barbier",),)
+    assert rows[families.monique, "Famille"] == (("Jean-Pierre Barbier",),)
     assert rows[families.hugo, "Responsable légal"] == (("Sophie Martin",),)
 
 

@@ -92,7 +92,7 @@ def read_export(sample: PastSample) -> list[object]:
 
     cells: list[object] = []
     for index, row in enumerate(rows):
-        cells += [(index, title, cell) for title, cell in row.items() if cell and title != "Foyer"]
+        cells += [(index, title, cell) for title, cell in row.items() if cell and title != "Famille"]
     return cells
 
 

@@ -31,6 +31,7 @@ from secretariat.features.members.queries.membership_history_completeness import
 from secretariat.features.members.queries.role_holders import find_contact_name_by_role, load_role_holders
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.age import is_younger_than
+from secretariat.features.members.rules.family_mail import format_guardian_name
 from secretariat.features.members.rules.members import ContactRoleKind, Gender, PartyKind, State, infer_gender
 from secretariat.features.members.season_rows import SeasonMember
 
@@ -47,7 +48,7 @@ def load_children(session: Session, age: int, on: date) -> dict[int, ChildMember
     """Load the members under an age on a date, by party id in order of name; none if members are organisations."""
     guardian = alias(Party, "guardian")
     query = (
-        select(Party.id, Party.name, Party.civility, Party.born_on, guardian.name)
+        select(Party.id, Party.name, Party.civility, Party.born_on, guardian)
         .join(Membership, Membership.party_id == Party.id)
         .outerjoin(Guardianship, Guardianship.minor_id == Party.id)
         .outerjoin(guardian, guardian.id == Guardianship.guardian_id)
@@ -58,11 +59,11 @@ def load_children(session: Session, age: int, on: date) -> dict[int, ChildMember
         .order_by(Party.sort_key, Party.id)
     )
 
-    children = {
-        party_id: ChildMember(name, infer_gender(civility) is Gender.WOMAN, guardian_name or "")
-        for party_id, name, civility, born_on, guardian_name in session.execute(query)
-        if is_younger_than(age, born_on, on)
-    }
+    children = {}
+    for party_id, name, civility, born_on, adult in session.execute(query):
+        if is_younger_than(age, born_on, on):
+            guardian_name = format_guardian_name(adult.civility, adult.first_name, adult.name) if adult else ""
+            children[party_id] = ChildMember(name, infer_gender(civility) is Gender.WOMAN, guardian_name)
     if not children or not load_member_kind(session).has_persons:
         return {}
 

@@ -231,12 +231,13 @@ class FamilyDirectory:
             readers, address_owners = self._find_readers(subject)
 
             mailbox = _find_mailbox(address_owners)
-            parents = (reader.party for reader in readers if reader is not subject)
-            parent = next((party for party in parents if party.mobile or party.phone), None)
+            # A list often gives the parent's phone on the line of one child only.
+            phone_owners = (*readers, *address_owners) if self._is_child(subject) else ()
+            parent = next((owner.party for owner in phone_owners if owner.party.mobile or owner.party.phone), None)
             contact = NO_FAMILY_CONTACT
             if mailbox is not None and mailbox is not subject:
                 contact = FamilyContact(email=mailbox.email, email_owner=mailbox.party.name)
-            if parent is not None:
+            if parent is not None and parent is not subject.party:
                 contact = contact._replace(phone=parent.mobile or parent.phone, phone_owner=parent.name)
             if contact is not NO_FAMILY_CONTACT:
                 contacts[party_id] = contact

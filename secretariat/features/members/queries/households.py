@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.members.models import Guardianship, HouseholdMember, Membership, Party
 from secretariat.features.members.rows import RelativeRow
 from secretariat.features.members.rules.age import is_adult, is_minor
+from secretariat.features.members.rules.family_mail import format_guardian_name
 from secretariat.features.members.rules.members import State
 
 
@@ -86,7 +87,7 @@ def _load_relatives(session: Session, party_ids: Select[Any], on: date) -> list[
         RelativeRow(
             party_id=party.id,
             version=party.version,
-            name=party.name,
+            name=format_guardian_name(party.civility, party.first_name, party.name),
             first_name=party.first_name,
             last_name=party.last_name,
             email=party.email,

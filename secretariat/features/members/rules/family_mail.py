@@ -117,3 +117,8 @@ class FamilyContact(NamedTuple):
 
 
 NO_FAMILY_CONTACT = FamilyContact()
+
+
+def format_guardian_name(civility: str, first_name: str, name: str) -> str:
+    """Return a guardian's display ``name``, with her title if no first name is known: « Mme Blanchard »."""
+    return name if first_name else f"{civility} {name}".strip()

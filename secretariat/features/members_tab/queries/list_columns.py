@@ -18,6 +18,7 @@ from secretariat.features.members.models import (
     Party,
 )
 from secretariat.features.members.rules.age import is_adult
+from secretariat.features.members.rules.family_mail import format_guardian_name
 from secretariat.features.members.rules.members import ContactRoleKind
 
 FETCH_SIZE = 1_000
@@ -29,6 +30,7 @@ class ListedGuardian(NamedTuple):
     party_id: int | None
     name: str
     email: str
+    phone: str
 
 
 def load_household_names(session: Session) -> dict[int, str]:
@@ -43,14 +45,15 @@ def load_household_names(session: Session) -> dict[int, str]:
 def load_guardians(session: Session, on: date) -> dict[int, ListedGuardian]:
     """Return the guardian of each child who is under 18 on a date, by the child's party id."""
     child = Party.__table__.alias("child")
+    columns = (Party.id, Party.civility, Party.first_name, Party.name, Party.email, Party.phone, Party.mobile)
     query = (
-        select(Guardianship.minor_id, child.c.born_on, Party.id, Party.name, Party.email)
+        select(Guardianship.minor_id, child.c.born_on, *columns)
         .join(Party, Party.id == Guardianship.guardian_id)
         .join(child, child.c.id == Guardianship.minor_id)
     )
     return {
-        minor_id: ListedGuardian(guardian_id, name, email)
-        for minor_id, born_on, guardian_id, name, email in session.execute(query)
+        minor_id: ListedGuardian(id_, format_guardian_name(civility, first_name, name), email, mobile or phone)
+        for minor_id, born_on, id_, civility, first_name, name, email, phone, mobile in session.execute(query)
         if not is_adult(born_on, on)
     }
 

@@ -58,7 +58,7 @@ from secretariat.features.members_tab.rows import OTHER_FIELDS, MemberRow, Share
 _MAX_SHARED_VALUES = 8_000
 
 
-_NO_GUARDIAN = ListedGuardian(party_id=None, name="", email="")
+_NO_GUARDIAN = ListedGuardian(party_id=None, name="", email="", phone="")
 
 
 def load_member_rows(
@@ -229,7 +229,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
         college = colleges[college_id] if college_id is not None else ""
         headcount = headcounts.get(id_)
         activities = member.name_activities(activity_names) if member.activity_ids else no_activities
-        guardian_id, guardian, guardian_email = guardians.get(id_, _NO_GUARDIAN)
+        guardian_id, guardian, guardian_email, guardian_phone = guardians.get(id_, _NO_GUARDIAN)
 
         # Equivalent to search_key(), but faster because most texts are already normalized.
         key = name_key_from_normalized(
@@ -291,6 +291,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
                 guardian_id=guardian_id,
                 guardian=guardian,
                 guardian_email=guardian_email,
+                guardian_phone=guardian_phone,
                 own_email=email,
                 parent_phone=family_contact.phone,
                 is_unreachable=state is State.ACTIVE and not is_reached,

@@ -44,7 +44,7 @@ from secretariat.features.members.ui.shared.field_widgets import (
 from secretariat.features.members_tab.member_display_status import is_state_offered
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.editor_data import MemberEditorData
-from secretariat.features.members_tab.ui.family_fields import HouseholdAndGuardianFields
+from secretariat.features.members_tab.ui.family_fields import FamilyFields
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
@@ -87,7 +87,7 @@ class MemberForm(FormWidget):
         self._names = names
         self._territory = data.setting.territory.value
         self._has_organisations = data.setting.member_kind.has_organisations
-        self._relatives: HouseholdAndGuardianFields | None = None
+        self._relatives: FamilyFields | None = None
         self._rare_widgets: list[QWidget] = []
         self.enrolment = None if data.enrolment is None else EnrolmentFields(self, data.enrolment)
         is_person = data.kind is PartyKind.PERSON
@@ -115,6 +115,8 @@ class MemberForm(FormWidget):
             widget.show()
         if rare_widgets:
             self._more_row.hide()
+        if self._relatives is not None:
+            self._relatives.show_own_details()
 
     def focus(self, key: str) -> None:
         """Focus a field, after showing it if it is hidden."""
@@ -190,6 +192,9 @@ class MemberForm(FormWidget):
         self.add_text("first_name", _("First name"), span=3)
         self.add_text("last_name", _("Family name"), span=4, required=True)
         self.add("born_on", BY_KEY["born_on"].label, DateEdit(DateTense.ORIGIN, today=lambda: setting.today), 3)
+        if setting.member_kind.has_persons:
+            self._relatives = FamilyFields(self, self.data, members)
+            self._relatives.add_guardian_fields()
 
         self.add("phone", _("Phone"), self._build_phone_edit(), 3)
         self.add("mobile", _("Mobile"), self._build_phone_edit(), 3)
@@ -199,8 +204,8 @@ class MemberForm(FormWidget):
         if self.enrolment is not None:
             self.enrolment.add_season()
         self._add_category_field(4)
-        if setting.member_kind.has_persons:
-            self._relatives = HouseholdAndGuardianFields(self, self.data, members)
+        if self._relatives is not None:
+            self._relatives.add_housemate_field()
         if self.enrolment is not None:
             self.enrolment.add_activities()
             if setting.has_discounts:

@@ -1,11 +1,11 @@
-"""Provide the household and guardian fields of the member form."""
+"""Provide the family and guardian fields of the member form."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from PySide6.QtCore import QObject
-from PySide6.QtWidgets import QCheckBox, QLineEdit
+from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import _
@@ -21,10 +21,12 @@ from secretariat.features.members_tab.ui.editor_data import MemberEditorData
 from secretariat.features.members_tab.ui.name_choices import describe_member
 from secretariat.ui.widgets.basic_controls import set_shown
 from secretariat.ui.widgets.control_values import set_control_value
-from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
+from secretariat.ui.widgets.name_picker import NamePicker, ParentPicker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _GUARDIAN_DETAIL_KEYS = ("guardian_email", "guardian_phone")
+_OWN_DETAIL_KEYS = ("email", "phone", "mobile")
+_JOINS_KEY = "joins_guardian_family"
 _SECOND_EMAIL_KEY = f"extra.{SECOND_EMAIL.name}"
 
 
@@ -33,18 +35,18 @@ def _is_changed_by_user(picker: NamePicker[int], proposed_id: int | None) -> boo
     return bool(picker.text()) and (picker.value() is None or picker.value() != proposed_id)
 
 
-def _holds_full_name(picker: NamePicker[int]) -> bool:
-    """Return whether a picker holds a whole name. One that is still being typed may yet become somebody else's."""
-    return picker.text() in picker.choices
+class FamilyFields(QObject):
+    """Add a person's guardian and family to the member form, and show the fields that apply.
 
-
-class HouseholdAndGuardianFields(QObject):
-    """Add a person's household and guardian fields to the member form, and show those that apply."""
+    A child is reached through her guardian, so the guardian's e-mail address and phone take the place of her own.
+    """
 
     def __init__(self, form: FormWidget, data: MemberEditorData, members: Sequence[MemberRow]) -> None:
         super().__init__(form)
         self._form = form
         self._data = data
+        self._stored_guardian = data.detail.guardian if data.detail else None
+        self._shows_own_details = False
         self._proposed_guardian_id: int | None = None
         self._proposed_housemate_id: int | None = None
         self._proposed_address: dict[str, str] = {}  # by field, as the form holds it
@@ -56,48 +58,57 @@ class HouseholdAndGuardianFields(QObject):
         detail = data.detail
         own_id = detail.id if detail else None
         self._persons = {row.id: row for row in members if row.kind is PartyKind.PERSON and row.id != own_id}
-        wards = (row for row in self._persons.values() if row.guardian_id is not None)
+        wards = (row for row in self._persons.values() if row.guardian_id not in (None, own_id))
         self._wards = sorted(wards, key=lambda row: row.has_left)
 
-        choices = {id_: describe_member(row) for id_, row in self._persons.items()}
-        housemate = NamePicker(choices.values(), hint=_("Name of a member"))
-        for row in members:
-            if row.guardian_id is not None and row.guardian_id != own_id:
-                choices.setdefault(row.guardian_id, NameChoice(row.guardian_id, row.guardian))
-        guardian = NamePicker(choices.values(), Outsiders.ADDED, hint=_("First name and family name"))
+        self._housemate = NamePicker(map(describe_member, self._persons.values()), hint=_("Name of a member"))
+        self._housemate.setClearButtonEnabled(True)
         if detail is not None and detail.first_housemate is not None:
-            housemate.add_choice(NameChoice(detail.first_housemate.party_id, detail.first_housemate.name))
-        if detail is not None and detail.guardian is not None:
-            guardian.add_choice(NameChoice(detail.guardian.party_id, detail.guardian.name))
+            self._housemate.add_choice(NameChoice(detail.first_housemate.party_id, detail.first_housemate.name))
 
-        housemate.setClearButtonEnabled(True)
-        form.add("housemate_id", _("Same family as…"), housemate, 8, check=self._describe_household)
-        form.add("guardian", _("Legal guardian"), guardian, 5, check=self._describe_guardian)
-        form.add("guardian_email", _("Guardian’s e-mail"), FormattedCodeEdit(check_email), 4)
-        form.add("guardian_phone", _("Guardian’s phone"), build_phone_edit(data.setting.territory), 3)
-        for key in ("guardian", *_GUARDIAN_DETAIL_KEYS):
-            form.fields[key].hide()
+        adults = {row.guardian_id: NameChoice(row.guardian_id, row.guardian) for row in self._wards if row.guardian_id}
+        adults |= {id_: describe_member(row) for id_, row in self._persons.items() if not self._is_child(row)}
+        self._guardian = ParentPicker(adults.values())
+        if self._stored_guardian is not None:
+            self._guardian.add_choice(NameChoice(self._stored_guardian.party_id, self._stored_guardian.name))
 
+        self._joins_box = QCheckBox(_("Same family as the legal guardian"))
         self._second_parent_box = QCheckBox()
-        form.add_widget(self._second_parent_box)
-        self._second_parent_box.hide()
         self._second_parent_box.toggled.connect(self._on_second_parent_toggled)
-
-        housemate.textChanged.connect(self._on_housemate_changed)
-        self._housemate = housemate
-        self._guardian = guardian
-        guardian.textChanged.connect(self._show_guardian_details)
-        guardian.textChanged.connect(self.refresh)
+        self._guardian.textChanged.connect(self._show_guardian_details)
+        self._guardian.textChanged.connect(self.refresh)
         form.changed.connect(self._on_form_changed)
 
+    def add_guardian_fields(self) -> None:
+        form = self._form
+        form.add("guardian", _("Legal guardian"), self._guardian, 5, check=self._describe_guardian).hide()
+        form.add("guardian_email", _("Guardian’s e-mail"), FormattedCodeEdit(check_email), 4).hide()
+        form.add("guardian_phone", _("Guardian’s phone"), build_phone_edit(self._data.setting.territory), 3).hide()
+        joins = form.add(_JOINS_KEY, self._joins_box.text(), self._joins_box, 5)
+        joins.title.hide()
+        joins.hide()
+        form.add_widget(self._second_parent_box, 7)
+        self._second_parent_box.hide()
+
+    def add_housemate_field(self) -> None:
+        self._form.add("housemate_id", _("Same family as…"), self._housemate, 8, check=self._describe_household)
+
+    def show_own_details(self) -> None:
+        """Show from now on a child's own e-mail address and phones, even if they are empty."""
+        self._shows_own_details = True
+        self.refresh()
+
+    def _is_child(self, member: MemberRow) -> bool:
+        return is_minor(member.get_other("born_on") or None, self._data.setting.today)
+
     def _on_form_changed(self, key: str) -> None:
-        if key == "born_on":
+        if key in ("born_on", "housemate_id"):
             self._propose_guardian()
-        elif key == "guardian":
-            self._show_guardian_details()
-            self._propose_guardian_household()
-        elif key in ("first_name", "last_name") and self._data.is_new and not self._guardian.text():
+        if key in ("first_name", "last_name") and self._data.is_new:
             self._propose_children_household()
+        if key in ("guardian", _JOINS_KEY, "housemate_id"):
+            self._show_guardian_details()
+            self._propose_address()
         self.refresh()
 
     def _list_wards(self, guardian_id: int | None) -> list[MemberRow]:
@@ -107,50 +118,38 @@ class HouseholdAndGuardianFields(QObject):
     def _show_guardian_details(self) -> None:
         """Show the e-mail address and phone of the guardian who is now named, so that nobody gets another's."""
         guardian_id = self._guardian.known_value()
-        if guardian_id == self._shown_guardian_id:
-            return
+        if guardian_id != self._shown_guardian_id:
+            self._typed_details[self._shown_guardian_id] = [self._form.value(key) for key in _GUARDIAN_DETAIL_KEYS]
+            self._shown_guardian_id = guardian_id
+            self._set_guardian_details(self._typed_details.get(guardian_id) or self._get_stored_details(guardian_id))
+            self._joins_box.setChecked(self._stored_guardian is None or guardian_id != self._stored_guardian.party_id)
 
-        controls = [self._form.fields[key].control for key in _GUARDIAN_DETAIL_KEYS]
-        self._typed_details[self._shown_guardian_id] = [self._form.value(key) for key in _GUARDIAN_DETAIL_KEYS]
-        self._shown_guardian_id = guardian_id
-        details = self._typed_details.get(guardian_id) or self._get_stored_details(guardian_id)
-        for control, text in zip(controls, details, strict=True):
-            set_control_value(control, text)
+        # Before a child has a guardian, her own fields hold her parent's details.
+        is_first_named = self._guardian.outsider() and self._form.fields["guardian_email"].isHidden()
+        if is_first_named and self._stored_guardian is None and not any(map(self._form.value, _GUARDIAN_DETAIL_KEYS)):
+            email, phone, mobile = map(self._form.value, _OWN_DETAIL_KEYS)
+            self._set_guardian_details([email, phone or mobile])
+
+    def _set_guardian_details(self, details: Sequence[str]) -> None:
+        for key, text in zip(_GUARDIAN_DETAIL_KEYS, details, strict=True):
+            set_control_value(self._form.fields[key].control, text)
 
     def _get_stored_details(self, guardian_id: int | None) -> list[str]:
         """Return a guardian's e-mail address and phone, as the list of members knows them."""
         if guardian_id is not None and (member := self._persons.get(guardian_id)):
             return [member.own_email, member.get_other("mobile") or member.phone]
         if wards := self._list_wards(guardian_id):
-            return [wards[0].guardian_email, wards[0].parent_phone]
+            return [wards[0].guardian_email, wards[0].guardian_phone]
         return ["", ""]
 
-    def _propose_guardian_household(self) -> None:
-        """Propose the household of the guardian's other children, or else the guardian's own."""
-        guardian_id = self._guardian.known_value()
-        relatives = self._list_wards(guardian_id)
-        if guardian_id is not None and guardian_id in self._persons:
-            relatives.append(self._persons[guardian_id])
-        relative = min(relatives, key=lambda row: row.has_left, default=None)
-        self._propose_housemate(relative)
-
-        if relative is not None and _holds_full_name(self._guardian) and self._housemate.value() == relative.id:
-            self._propose_address(relative)
-
     def _propose_children_household(self) -> None:
-        """Propose her children's household to a guardian who joins."""
+        """Propose her children's household to a guardian who joins, unless the user has changed that field."""
         name = name_key(self._form.value("first_name") + self._form.value("last_name"))
         wards = (row for row in self._wards if row.guardian_id not in self._persons)
-        self._propose_housemate(next((row for row in wards if name_key(row.guardian) == name), None))
-
-    def _propose_housemate(self, relative: MemberRow | None) -> None:
-        """Fill the household field or take back the last proposal, unless the user has changed that field."""
-        relative_id = relative.id if relative else None
-        is_typed = _is_changed_by_user(self._housemate, self._proposed_housemate_id)
-        if not is_typed and relative_id != self._proposed_housemate_id:
-            self._take_back_address()
-            self._proposed_housemate_id = relative_id
-            self._housemate.set_value(relative_id)
+        child_id = next((row.id for row in wards if name_key(row.guardian) == name), None)
+        if not _is_changed_by_user(self._housemate, self._proposed_housemate_id):
+            self._proposed_housemate_id = child_id
+            self._housemate.set_value(child_id)
 
     def _offer_second_parent(self) -> None:
         """Offer the second e-mail address of the guardian's other children, unticked: a half-brother has another."""
@@ -182,83 +181,77 @@ class HouseholdAndGuardianFields(QObject):
 
     def _propose_guardian(self) -> None:
         """Fill a minor's empty guardian field with the housemate, or with that housemate's own guardian."""
-        form = self._form
-        today = self._data.setting.today
-        control = form.fields["guardian"].control
-        housemate = self._persons.get(form.value("housemate_id"))
-        assert isinstance(control, NamePicker)
-        if _is_changed_by_user(control, self._proposed_guardian_id):
+        if _is_changed_by_user(self._guardian, self._proposed_guardian_id):
             return
 
         guardian_id = None
-        if housemate is not None and is_minor(form.value("born_on"), today):
-            is_child = is_minor(housemate.get_other("born_on") or None, today)
-            guardian_id = housemate.guardian_id or (None if is_child else housemate.id)
+        housemate = self._persons.get(self._form.value("housemate_id"))
+        if housemate is not None and is_minor(self._form.value("born_on"), self._data.setting.today):
+            guardian_id = housemate.guardian_id or (None if self._is_child(housemate) else housemate.id)
         self._proposed_guardian_id = guardian_id
-        control.set_value(guardian_id)
+        self._guardian.set_value(guardian_id)
 
     def refresh(self) -> None:
-        """Show the guardian field for a minor, and the e-mail and phone fields once a guardian is named."""
+        """Show the guardian field for a minor and, once a guardian is named, her details instead of the child's."""
         form = self._form
-        guardian = form.fields["guardian"]
-        assert isinstance(guardian.control, QLineEdit)
-        is_typed = bool(guardian.control.text().strip())
+        is_typed = bool(self._guardian.text().strip())
+        is_named = self._guardian.value() is not None
         is_needed = is_minor(form.value("born_on"), self._data.setting.today)
-        set_shown(guardian, is_needed or is_typed or guardian.control.hasFocus())
+        set_shown(form.fields["guardian"], is_needed or is_typed or self._guardian.hasFocus())
         for key in _GUARDIAN_DETAIL_KEYS:
-            set_shown(form.fields[key], form.value("guardian") is not None)
+            set_shown(form.fields[key], is_named)
+        set_shown(form.fields[_JOINS_KEY], is_named and not self._is_guardian_in_stored_family())
         self._offer_second_parent()
 
+        guardian_details = ["", *map(form.value, _GUARDIAN_DETAIL_KEYS)]
+        for key in _OWN_DETAIL_KEYS:
+            is_used = form.value(key) not in guardian_details or form.fields[key].control.hasFocus()
+            set_shown(form.fields[key], not is_named or is_used or self._shows_own_details)
+
         if is_needed and not is_typed:
-            guardian.set_state("help", _("This member is a minor. Enter the adult who receives the mail."))
-        elif form.value("guardian") is not None:
+            form.fields["guardian"].set_state(
+                "help", _("This member is a minor. Enter the adult who receives the mail.")
+            )
+        elif is_named:
             form.validate("guardian")
-        if form.value("housemate_id") is not None:
+        if form.value("housemate_id") is None:
+            form.fields["housemate_id"].set_state("")
+        else:
             form.validate("housemate_id")
 
-    def _on_housemate_changed(self) -> None:
-        """Propose the housemate's address and, for a minor, a guardian, where none is typed."""
-        form = self._form
-        field = form.fields["housemate_id"]
-        housemate = self._persons.get(form.value("housemate_id"))
-        field.set_state("")
+    def _is_guardian_in_stored_family(self) -> bool:
+        household = self._data.detail.household if self._data.detail else ()
+        return any(person.party_id == self._guardian.known_value() for person in household)
 
-        if housemate is None or not _holds_full_name(self._housemate) or not field.control.hasFocus():
+    def _find_relative(self) -> MemberRow | None:
+        """Return a member of the family that the person joins, if one is named."""
+        if housemate := self._persons.get(self._form.value("housemate_id")):
+            return housemate
+        guardian_id = self._guardian.known_value()
+        if guardian_id is None or not self._joins_box.isChecked():
+            return None
+        return self._persons.get(guardian_id) or next(iter(self._list_wards(guardian_id)), None)
+
+    def _propose_address(self) -> None:
+        """Copy the family's address into the form, in place of the one proposed before but never of a typed one."""
+        form = self._form
+        if all(form.value(key) == value for key, value in self._proposed_address.items()):
+            for key in self._proposed_address:
+                set_control_value(form.fields[key].control, "")
+        self._proposed_address = {}
+
+        relative = self._find_relative()
+        if relative is None or any(form.value(key) for key in LOCATION_FACTS):
             return
 
-        form.validate("housemate_id")
-        self._propose_guardian()
-        self._propose_address(housemate)
-
-    def _propose_address(self, housemate: MemberRow) -> None:
-        """Copy the housemate's address into the form, unless an address is being typed."""
-        form = self._form
-        self._take_back_address()
-        if any(form.value(key) for key in LOCATION_FACTS):
-            return
-
-        address = {
-            "street": housemate.get_other("street"),
-            "building": housemate.get_other("building"),
-            "locality": housemate.get_other("locality"),
-            "country": housemate.get_other("country"),
-            "postcode": housemate.postcode,
-            "city": housemate.city,
-        }
+        address = {key: relative.get_other(key) for key in ("street", "building", "locality", "country")}
+        address |= {"postcode": relative.postcode, "city": relative.city}
         if address["country"] == "FR":
             del address["country"]  # the form shows France as an empty field
         for key, value in address.items():
             if not form.value(key):
                 set_control_value(form.fields[key].control, value)
                 self._proposed_address[key] = form.value(key)
-
-    def _take_back_address(self) -> None:
-        """Clear the address that was proposed for another household, unless the user has changed it."""
-        form = self._form
-        if all(form.value(key) == value for key, value in self._proposed_address.items()):
-            for key in self._proposed_address:
-                set_control_value(form.fields[key].control, "")
-        self._proposed_address = {}
 
     def _describe_household(self, housemate_id: int) -> tuple[str, str] | None:
         """Name the whole household if it has more persons than the chosen one."""

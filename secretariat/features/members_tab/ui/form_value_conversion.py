@@ -59,6 +59,7 @@ def build_member_form_values(data: MemberEditorData) -> dict[str, Any]:
 
     values["housemate_id"] = detail.first_housemate.party_id if detail.first_housemate else None
     values["guardian"] = detail.guardian.party_id if detail.guardian else None
+    values["joins_guardian_family"] = detail.guardian is None
     values["guardian_email"] = detail.guardian.email if detail.guardian else ""
     values["guardian_phone"] = detail.guardian.phone if detail.guardian else ""
 
@@ -89,6 +90,7 @@ def build_new_member_values(data: MemberEditorData, name: str = "") -> dict[str,
         "last_name": last,
         "headcount_on": data.setting.today,
         "joined_on": data.setting.today,
+        "joins_guardian_family": True,
         "category_id": categories[0].id if categories else None,
     }
 
@@ -122,6 +124,7 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
             extra=_merge_extra_values({}, values),
             housemate_id=values.get("housemate_id"),
             guardian=_build_guardian(data, values),
+            joins_guardian_family=values.get("joins_guardian_family", True),
             guardian_details=_build_guardian_details(data, values),
             **plain_values,
             **headcount_values,
@@ -166,6 +169,7 @@ def build_quoted_member(data: MemberEditorData, values: Mapping[str, Any], year:
 
     ``year`` is the starting year of the season to price.
     """
+    guardian = values.get("guardian")
     return AddMember(
         kind=data.kind,
         name=_("New member"),
@@ -176,6 +180,8 @@ def build_quoted_member(data: MemberEditorData, values: Mapping[str, Any], year:
         joined_on=values["joined_on"],
         **_build_parent_values(values),
         housemate_id=values.get("housemate_id"),
+        guardian=guardian if isinstance(guardian, int) else None,  # a new guardian brings no relatives
+        joins_guardian_family=values.get("joins_guardian_family", True),
         headcount=values.get("headcount"),
         headcount_on=values.get("headcount_on") or data.setting.today,
         season_year=year,
@@ -206,8 +212,9 @@ def build_edit_member_command(data: MemberEditorData, values: Mapping[str, Any])
 
     if values["housemate_id"] != before["housemate_id"]:
         changed["housemate_id"] = values["housemate_id"]
-    if values["guardian"] != before["guardian"]:
+    if any(values[key] != before[key] for key in ("guardian", "joins_guardian_family")):
         changed["guardian"] = _build_guardian(data, values)
+        changed["joins_guardian_family"] = values["joins_guardian_family"]
     if guardian_details := _build_guardian_details(data, values):
         changed["guardian_details"] = guardian_details
 
@@ -254,8 +261,9 @@ def _build_guardian(data: MemberEditorData, values: Mapping[str, Any]) -> int | 
     guardian: int | str | None = values.get("guardian")
     if not isinstance(guardian, str):
         return guardian
-    _civility, first_name, last_name, _function = split_full_name(guardian)
+    civility, first_name, last_name, _function = split_full_name(guardian)
     return NewGuardian(
+        civility=civility,
         first_name=first_name,
         last_name=last_name or guardian,
         email=values["guardian_email"],

@@ -570,7 +570,7 @@ def test_batch_entry_offers_the_household_and_counts_a_shared_due_once(club: Clu
     form.name.accept_suggestion()
     form.amount.selectAll()
     club.qtbot.keyClicks(form.amount, "130")
-    assert flat(form.household.text.text()) == "Le foyer doit aussi 90,00 € : Bruno Martin et Claire Martin"
+    assert flat(form.household.text.text()) == "La famille doit aussi 90,00 € : Bruno Martin et Claire Martin"
 
     club.click(form.add_household_link)
     club.click(form.record)

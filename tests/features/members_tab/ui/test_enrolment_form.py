@@ -191,7 +191,7 @@ def test_editing_several_enrolments_keeps_the_fields_that_were_not_changed(club:
 def test_a_new_sister_has_a_running_total_and_owes_her_class(club: DanceClub, screen: Screen) -> None:
     editor = screen.type_sister(club)
     total = read_text(editor.member_form.enrolment.total.text)
-    assert total == "Total du foyer pour 2026-2027 : 570,00 € au lieu de 370,00 €"
+    assert total == "Total de la famille pour 2026-2027 : 570,00 € au lieu de 370,00 €"
     screen.click(editor.record)
     assert club.asked() == {2026: 370 + 200}
 

@@ -172,7 +172,7 @@ def test_ticked_members_are_enrolled_again_with_their_household(club: Club) -> N
     club.submit_dialog()
     assert not club.page.view.selected_rows()
     assert [row.name for row in club.page.model.rows if row.is_to_renew] == ["Paul", "Zoé"]
-    assert club.read_statuses()["Annie"] == "Le foyer doit 65,00 €"
+    assert club.read_statuses()["Annie"] == "La famille doit 65,00 €"
 
 
 def test_the_footer_keeps_earlier_debts_and_expected_renewals_out_of_what_is_owed(club: Club) -> None:

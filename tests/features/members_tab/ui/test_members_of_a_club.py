@@ -456,7 +456,7 @@ def test_the_export_names_household_and_guardian_and_has_no_company_column(club:
     )
     with (tmp_path / "members.csv").open(encoding="utf-8-sig") as file:
         lines = {line["Prénom"]: line for line in csv.DictReader(file, delimiter=";")}
-    assert (lines["Hugo"]["Responsable légal"], lines["Michel"]["Foyer"]) == (
+    assert (lines["Hugo"]["Responsable légal"], lines["Michel"]["Famille"]) == (
         "Sophie Martin",
         "Annie Duval, Michel Duval",
     )

@@ -182,7 +182,7 @@ class RatesEditor(QWidget):
             line.amount.set_currency(currency)
 
     def set_households_offered(self, is_offered: bool) -> None:
-        """Show or hide « par personne / par foyer ». Hiding it makes every rate individual."""
+        """Show or hide « par personne / par famille ». Hiding it makes every rate individual."""
         self._has_households = is_offered
         for line in self.lines:
             set_shown(line.payer, is_offered)
