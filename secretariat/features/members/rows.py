@@ -183,6 +183,14 @@ class RelativeRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ProposedFamily:
+    """Hold the persons who seem to be one family. ``names`` are in alphabetical order, unlike ``party_ids``."""
+
+    party_ids: tuple[int, ...]
+    names: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MemberDetail(PartyFacts):
     """Hold a member's full record, as the editor loads it. Dated lists are ordered latest first.
 

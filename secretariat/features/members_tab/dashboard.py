@@ -19,6 +19,7 @@ from secretariat.features.members_tab import FEATURE
 from secretariat.features.members_tab.routes import (
     ApplicantsRoute,
     DuplicatesRoute,
+    FamilyReviewRoute,
     MissingPapersRoute,
     UnreachableMembersRoute,
 )
@@ -246,3 +247,18 @@ def _load_member_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
 @TODO_ITEMS.implement(FEATURE, order=61)
 def _load_duplicate_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
     return iter_duplicate_todos(app.members.duplicates())
+
+
+@TODO_ITEMS.implement(FEATURE, order=62)
+def _load_family_todos(app: Application, _now: datetime) -> Iterator[TodoItem]:
+    if families := app.members.proposed_families():
+        yield TodoItem(
+            key="families",
+            urgency=Urgency.WEEK,
+            icon="people",
+            tone="info",
+            title=ngettext("{count} family to confirm", "{count} families to confirm", len(families)),
+            detail=_("For joint payments and the family discount"),
+            verb=_("See"),
+            route=FamilyReviewRoute(),
+        )

@@ -24,6 +24,12 @@ class DuplicatesRoute(MembersRoute):
     """Review likely duplicate records pair by pair, to merge them."""
 
 
+class FamilyReviewRoute(MembersRoute):
+    """Accept or refuse the families that are proposed after an upgrade."""
+
+    permission = Permission.COMMON
+
+
 @dataclass(frozen=True)
 class UnmergeRoute(MembersRoute):
     """Preview the separation of two merged records."""

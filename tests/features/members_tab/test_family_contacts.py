@@ -1,14 +1,18 @@
 """Test that lists and exports say how a child is reached, and can be imported again."""
 
+from datetime import date
 from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.documents.attendance_sheet import build_event_attendance_sheet
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members_tab.list_export import ExportColumn, export_rows
 from tests.helpers.club import create_club
 from tests.helpers.families import Families, add_families, add_person
+from tests.helpers.services.events import draft
 from tests.helpers.services.import_files import counts
 
 
@@ -60,3 +64,21 @@ def test_a_guardians_name_alone_does_not_make_a_new_member_that_guardian(
     app: Application, families: Families, email: str, is_mother: bool
 ) -> None:
     assert (add_person(app, "Sophie Martin", email=email) == families.mother) is is_mother
+
+
+def test_an_added_sibling_has_the_email_and_phone_of_a_brother_without_guardian(
+    app: Application, families: Families
+) -> None:
+    tom = add_person(app, "Tom Petit", born_on=date(2018, 1, 1), email="petit@example.org", phone="0639981002")
+    zoe = add_person(app, "Zoé Petit", born_on=date(2020, 1, 1), housemate_id=tom)
+
+    (row,) = (row for row in app.overview.rows() if row.id == zoe)
+    assert (row.email, row.phone_or_mobile) == ("petit@example.org", "+33639981002")
+
+
+def test_an_events_sheet_says_how_a_childs_parent_is_reached(app: Application, families: Families) -> None:
+    event_id = app.events.create_event(draft())
+    app.events.register(RegisterParticipant(event_id=event_id, person_id=families.hugo))
+
+    (line,) = build_event_attendance_sheet(app.association.detail(), None, app.events.detail(event_id)).rows
+    assert " ".join(line.detail.split()) == "06 39 98 10 00 · sophie@example.org"

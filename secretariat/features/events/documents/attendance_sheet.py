@@ -9,6 +9,7 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import (
     format_long_date,
     format_money,
+    format_phone,
     format_short_day_month,
     format_time,
     format_time_range,
@@ -47,6 +48,8 @@ def build_event_attendance_sheet(
         days = f"{days} – {format_long_date(event.ends_on)}"
     venue = format_event_venue(detail)
 
+    # A club takes this sheet on its outings. One that is signed by half-day goes to a funder.
+    shows_contacts = not association.member_kind.has_organisations and not half_days
     people = sorted((row for row in detail.registrations if row.state in OCCUPYING_STATES), key=last_name_sort_key)
     if members and not people:
         headcount = (_("Members"), str(len(members)))
@@ -54,7 +57,7 @@ def build_event_attendance_sheet(
     else:
         headcount = (pgettext("events", "Registered"), str(len(people)))
         rows = [
-            _build_row(number, person, detail.currency, shows_arrival=not signing)
+            _build_row(number, person, detail.currency, shows_arrival=not signing, shows_contact=shows_contacts)
             for number, person in enumerate(people, start=1)
         ]
 
@@ -79,11 +82,15 @@ def build_event_attendance_sheet(
     )
 
 
-def _build_row(number: int, row: RegistrationRow, currency: str, *, shows_arrival: bool) -> AttendanceSheetRow:
-    """Build a participant's line with the price and, if there is one signature column, the arrival time."""
+def _build_row(
+    number: int, row: RegistrationRow, currency: str, *, shows_arrival: bool, shows_contact: bool
+) -> AttendanceSheetRow:
+    """Build a participant's line with the price, and on request the arrival time and how she is reached."""
     arrival = format_time(row.arrived_at.time()) if row.arrived_at is not None and shows_arrival else ""
     price = format_money(row.price, currency) if row.price else ""
     detail = join_details(row.organisation_name, price)
+    if shows_contact:
+        detail = join_details(detail, format_phone(row.phone) if row.phone else "", row.family_email)
     return AttendanceSheetRow(number=str(number), name=row.name, detail=detail, note=arrival)
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
@@ -31,6 +32,8 @@ from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.ledger.models import Receivable
 from secretariat.features.ledger.queries.invoices import load_invoiced_receivable_ids
 from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.queries.family_directory import load_family_contact, load_family_contacts
+from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT
 from secretariat.features.members.rules.members import Gender, infer_gender
 
 
@@ -59,7 +62,9 @@ def load_registration_rows(
     ``now`` tells whether the event is over, and so whether its waiting list is owed a refund.
     """
     query = (
-        select(Registration, Party.civility, Party.sort_key, Event.time_zone, Event.starts_at)
+        select(
+            Registration, Party.civility, Party.sort_key, Party.mobile, Party.phone, Event.time_zone, Event.starts_at
+        )
         .join(Event, Event.id == Registration.event_id)
         .outerjoin(Party, Party.id == Registration.person_id)
         .where(Registration.event_id == event_id)
@@ -81,7 +86,7 @@ def load_registration_rows(
     invoiced_ids = load_invoiced_receivable_ids(session, list(debtor_names))
 
     rows = []
-    for row, civility, sort_key, _time_zone, _starts_at in records:
+    for row, civility, sort_key, mobile, phone, _time_zone, _starts_at in records:
         left = amounts_left.get(row.id, AmountLeft())
         debtor_name = "" if row.receivable_id is None else debtor_names.get(row.receivable_id, "")
         rows.append(
@@ -104,6 +109,7 @@ def load_registration_rows(
                 member_number=numbers.get(row.organisation_id, numbers.get(row.person_id, "")),
                 search_key=search_key(row.name, row.organisation_name),
                 sort_key=sort_key or "",
+                phone=mobile or phone or "",
                 channel=row.channel,
                 ticket=row.ticket,
                 tariff=row.tariff,
@@ -153,15 +159,31 @@ def is_member(session: Session, row: Registration) -> bool:
     return bool(load_event_members(session, day, (row.organisation_id, row.person_id), with_later_arrivals=True))
 
 
-def find_participant_phone(session: Session, row: Registration) -> str:
-    """Return a participant's phone number, or else the organisation's; empty if none is known."""
+def add_family_contacts(session: Session, rows: Sequence[RegistrationRow], today: date) -> tuple[RegistrationRow, ...]:
+    """Return the rows with the relative's e-mail address and phone through which a participant is reached."""
+    contacts = load_family_contacts(session, today) if rows else {}
+    completed = []
+    for row in rows:
+        contact = contacts.get(row.person_id or 0, NO_FAMILY_CONTACT)
+        family_email = contact.email if row.organisation_id is None else ""  # an employee is written to at work
+        completed.append(replace(row, phone=contact.phone or row.phone, family_email=family_email))
+    return tuple(completed)
+
+
+def find_participant_phone(session: Session, row: Registration, today: date) -> str:
+    """Return the phone number of a child's parent, or a participant's, or else the organisation's; may be empty."""
     numbers: list[str] = []
     if row.person_id is not None:
         person = session.get_one(Party, row.person_id)
         query = select(Contact.phone).where(
             Contact.person_id == row.person_id, Contact.organisation_id == row.organisation_id, Contact.until.is_(None)
         )
-        numbers += [person.mobile, *session.scalars(query), person.phone]
+        numbers += [
+            load_family_contact(session, person.id, today).phone,
+            person.mobile,
+            *session.scalars(query),
+            person.phone,
+        ]
     if row.organisation_id is not None:
         numbers.append(session.get_one(Party, row.organisation_id).phone)
     return next(filter(None, numbers), "")

@@ -131,6 +131,8 @@ class RegistrationRow:
     member_number: str
     search_key: str
     sort_key: str = ""  # family name first, for somebody of the directory
+    phone: str = ""  # that of her record; in an ``EventDetail``, a child has her parent's
+    family_email: str = ""  # only in an ``EventDetail``: the relative's address to which her mail goes
     channel: RegistrationChannel = RegistrationChannel.TYPED
     ticket: str = ""
     tariff: str = ""
@@ -142,6 +144,11 @@ class RegistrationRow:
     paid: Decimal = ZERO
     left: Decimal = ZERO
     held: Decimal = ZERO  # in cheques kept for later
+
+    @property
+    def contact_email(self) -> str:
+        """Return the address at which the participant is reached: her own, or else a relative's."""
+        return self.email or self.family_email
 
     @property
     def is_organisation(self) -> bool:

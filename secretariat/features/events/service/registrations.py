@@ -52,6 +52,7 @@ from secretariat.features.events.service.new_registrations import (
     prepare_registration,
 )
 from secretariat.features.events.ticket_ledger import TicketLedger
+from secretariat.features.members.queries.family_directory import load_family_contact
 
 _SETTABLE_STATES = frozenset(
     {
@@ -354,8 +355,15 @@ def promote_waiting(
         row.state = RegistrationState.REGISTERED
     unit.session.flush()
 
+    today = unit.now.date()
     return tuple(
-        copy_fields(PromotedParticipant, row, registration_id=row.id, phone=find_participant_phone(unit.session, row))
+        copy_fields(
+            PromotedParticipant,
+            row,
+            registration_id=row.id,
+            email=row.email or (load_family_contact(unit.session, row.person_id, today).email if row.person_id else ""),
+            phone=find_participant_phone(unit.session, row, today),
+        )
         for row in registrations
     )
 

@@ -84,7 +84,9 @@ class ParticipantActions(QObject):
         if detail.registrations:
             yield _("Export participants…"), "download", partial(self._export, detail)
 
-        emails = [row.email for row in detail.registrations if row.email and row.state in OCCUPYING_STATES]
+        emails = [
+            row.contact_email for row in detail.registrations if row.contact_email and row.state in OCCUPYING_STATES
+        ]
         if emails:
             yield _("Copy the e-mail addresses"), "mail", partial(self._copy_emails, list(dict.fromkeys(emails)))
 

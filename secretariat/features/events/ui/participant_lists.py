@@ -36,7 +36,7 @@ def build_participant_list(detail: EventDetail, *, has_organisations: bool = Tru
         columns.append(TableColumn(key="organisation_name", title=lambda: _("Organisation")))
     columns += [
         TableColumn(key="member_number", title=lambda: _("Member number")),
-        TableColumn(key="email", title=lambda: _("E-mail")),
+        TableColumn(key="email", title=lambda: _("E-mail"), text=lambda row: row.contact_email),
         TableColumn(key="price", title=lambda: _("Price to pay"), value=lambda row: row.price),
     ]
 

@@ -2,17 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 from secretariat.core.i18n import N_
-from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.base_service import BaseService, today_query_method
+from secretariat.features.association.queries import load_association
 from secretariat.features.members.commands import NewGuardian
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations import guardians, households
+from secretariat.features.members.queries.family_proposals import load_proposed_families
 
 
 class HouseholdActions(BaseService):
     """Group persons into households, and name guardians."""
+
+    proposed_families = today_query_method(load_proposed_families)
+
+    def accept_families(self, families: Iterable[Collection[int]]) -> None:
+        """Make a household of each group of party ids, and stop proposing families."""
+        with self._store.write(N_("Proposed families reviewed")) as unit:
+            for party_ids in families:
+                households.group_into_household(unit, party_ids)
+            load_association(unit.session).needs_family_review = False
 
     def group_into_household(self, party_ids: Collection[int]) -> int:
         """Put persons in one household, together with those who already live with them, and return its id.

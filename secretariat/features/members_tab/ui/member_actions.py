@@ -21,7 +21,7 @@ from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules.members import AWAITING_ADMISSION, PartyKind, State
 from secretariat.features.members_tab.member_display_status import UNPAID_STATUSES
-from secretariat.features.members_tab.routes import DuplicatesRoute, UnmergeRoute
+from secretariat.features.members_tab.routes import DuplicatesRoute, FamilyReviewRoute, UnmergeRoute
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.filter_controller import MemberFilterController
 from secretariat.features.members_tab.ui.notes_controller import MemberNotesController
@@ -415,7 +415,8 @@ class MemberActions(QObject):
         open_become_contact_dialog(self.page, row)
 
     def go_to(self, route: Route) -> None:
-        """Handle the routes for duplicates, unmerging and saved lists."""
+        """Handle the routes for duplicates, proposed families, unmerging and saved lists."""
+        from secretariat.features.members_tab.ui.family_review_dialog import open_family_review_dialog
         from secretariat.features.members_tab.ui.merge_dialogs import review_duplicates
         from secretariat.features.members_tab.ui.saved_list_dialog import open_saved_list_dialog
         from secretariat.features.members_tab.ui.unmerge_dialog import open_unmerge_dialog
@@ -423,6 +424,10 @@ class MemberActions(QObject):
         match route:
             case DuplicatesRoute():
                 review_duplicates(self.page)
+            case FamilyReviewRoute():
+                members = self.page.app.members
+                show = partial(open_family_review_dialog, self.page)
+                act(self.page.context, lambda _progress: members.proposed_families(), on_done=show, owner=self)
             case UnmergeRoute(merge_id):
                 open_unmerge_dialog(self.page, merge_id)
             case SavedListRoute(list_id):

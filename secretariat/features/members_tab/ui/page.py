@@ -29,6 +29,7 @@ from secretariat.features.members_tab.member_filter_fields import ALL, CANDIDATE
 from secretariat.features.members_tab.routes import (
     ApplicantsRoute,
     DuplicatesRoute,
+    FamilyReviewRoute,
     ImportPhotosRoute,
     MessageListedMembersRoute,
     MissingPapersRoute,
@@ -304,7 +305,7 @@ class MembersPage(BaseMembersPage):
                 self.live.call_when_loaded(lambda: self.actions_.make_labels(self._selected_or_visible_rows()))
             case MessageListedMembersRoute():
                 self.live.call_when_loaded(lambda: self.actions_.write_to(self._selected_or_visible_rows()))
-            case DuplicatesRoute() | UnmergeRoute() | SavedListRoute() | NewSavedListRoute():
+            case DuplicatesRoute() | FamilyReviewRoute() | UnmergeRoute() | SavedListRoute() | NewSavedListRoute():
                 self.live.call_when_loaded(lambda: self.actions_.go_to(route))
             case MembersRoute():
                 self.live.call_when_loaded(self.filtering.clear)

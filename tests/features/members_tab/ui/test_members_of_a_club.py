@@ -22,6 +22,7 @@ from secretariat.features.dues.routes import SendDuesCertificatesRoute
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.meetings.queries.voters import load_children
 from secretariat.features.members.commands import (
     AddMember,
     BulkChange,
@@ -150,7 +151,7 @@ def test_a_child_with_household_and_new_guardian_fits_the_screen_and_is_one_undo
     wait(club)
     detail = club.app.members.member(find_row(club, "Léa").id)
     assert detail.street == "4 rue des Lilas"
-    assert [person.name for person in detail.household] == ["Annie Duval"]
+    assert [person.name for person in detail.household] == ["Annie Duval", "Paul Roux"]
     assert detail.guardian.last_name == "Roux"
     assert detail.guardian.email == "paul@example.org"
     assert not detail.guardian.is_member
@@ -160,6 +161,61 @@ def test_a_child_with_household_and_new_guardian_fits_the_screen_and_is_one_undo
     wait(club)
     assert len(club.model.rows) == 4
     assert club.app.members.member(find_row(club, "Annie").id).household == ()
+
+
+def list_shown_contact_fields(editor: Any) -> list[str]:
+    keys = ("guardian_email", "guardian_phone", "email", "phone", "mobile")
+    return [key for key in keys if editor.form.fields[key].isVisible()]
+
+
+def test_a_typed_parent_is_created_with_the_details_typed_for_the_child(club: MembersPage, qtbot: QtBot) -> None:
+    editor = open_form(club)
+    fill(editor, first_name="Lucie", last_name="Morel", born_on="01/01/2020", email="h@example.org", phone="0639981000")
+    editor.form.focus("guardian")
+    qtbot.keyClicks(editor.form.fields["guardian"].control, "Helene Morel")
+    assert list_shown_contact_fields(editor) == ["guardian_email", "guardian_phone"]
+
+    editor.submit()
+    wait(club)
+
+    lucie = club.app.members.member(find_row(club, "Lucie").id)
+    assert (lucie.email, lucie.phone) == ("", "")
+    assert [(row.name, row.email, row.phone) for row in lucie.household] == [
+        ("Helene Morel", "h@example.org", "+33639981000")
+    ]
+
+
+def test_a_parents_full_name_is_not_taken_for_a_longer_one(club: MembersPage) -> None:
+    editor = open_form(club)
+    fill(editor, born_on="01/01/2020", guardian="Ann Duval")
+    assert editor.form.value("guardian") == "Ann Duval"
+
+
+def test_unticking_the_family_keeps_the_guardian_and_ticking_it_later_joins(club: MembersPage) -> None:
+    editor = fill_in_hugos_brother(club)
+    editor.form.fields["joins_guardian_family"].control.click()
+    editor.submit()
+    wait(club)
+    assert (find_row(club, "Tim").household, find_row(club, "Tim").email) == ("", "sophie@example.org")
+
+    editor = open_form(club, "Tim")
+    assert not editor.form.build_draft()
+    editor.form.fields["joins_guardian_family"].control.click()
+    editor.submit()
+    wait(club)
+    assert find_row(club, "Tim").household == find_row(club, "Hugo").household
+
+
+def test_a_parent_known_by_her_title_keeps_it(club: MembersPage) -> None:
+    editor = open_form(club)
+    fill(editor, first_name="Emma", last_name="Blanchard", born_on="01/01/2020", guardian="Mme Blanchard")
+    editor.submit()
+    wait(club)
+
+    emma = find_row(club, "Emma")
+    with club.app.store.read() as unit:
+        signer = load_children(unit.session, 18, club.app.today)[emma.id].guardian
+    assert (emma.guardian, signer) == ("Mme Blanchard", "Mme Blanchard")
 
 
 def test_editing_leaves_a_household_and_keeps_the_fields_that_the_form_lacks(club: MembersPage) -> None:
@@ -199,6 +255,7 @@ def test_the_childs_form_changes_the_address_that_mail_uses(club: MembersPage) -
     editor = open_form(club, "Hugo")
     assert editor.form.value("guardian_email") == "sophie@example.org"
     assert not editor.form.build_draft()
+    editor.form.show_more()
     fill(editor, email="hugo@example.org", guardian_email="new@example.org", guardian_phone="0639981000")
     editor.submit()
     wait(club)
@@ -260,7 +317,11 @@ def test_a_new_child_of_a_guardians_namesake_stays_out_of_the_other_family(club:
     wait(club)
 
     jules = find_row(club, "Jules")
-    assert (jules.guardian, jules.email, jules.household) == ("Sophie Martin", "other@example.org", "")
+    assert (jules.guardian, jules.email, jules.household) == (
+        "Sophie Martin",
+        "other@example.org",
+        "Jules Martin, Sophie Martin",
+    )
     assert find_row(club, "Hugo").email == "sophie@example.org"
 
 
@@ -290,7 +351,11 @@ def test_a_known_guardian_brings_the_household_but_not_the_second_parent(club: M
     wait(club)
 
     tim = find_row(club, "Tim")
-    assert (tim.household, tim.email, tim.extra) == ("Hugo Chevalier, Tim Chevalier", find_row(club, "Hugo").email, {})
+    assert (tim.household, tim.email, tim.extra) == (
+        "Hugo Chevalier, Tim Chevalier, Sophie Martin",
+        find_row(club, "Hugo").email,
+        {},
+    )
 
 
 def test_a_siblings_second_parent_is_saved_once_ticked(club: MembersPage) -> None:
