@@ -35,6 +35,7 @@ PARENT_WORDS = frozenset(("maman", "mere", "papa", "pere"))
 _CLUB_WORDS = frozenset(("association", "club"))
 _PERSON_WORDS = frozenset(("individu", "person", "personne", "user", "utilisateur"))
 _CONTACT_WORDS = frozenset(word for word, subject in SUBJECT_BY_WORD.items() if subject is Subject.CONTACT)
+_BILLING_WORDS = frozenset(("billing", "compta", "comptabilite", "facturation", "facture", "invoice", "invoicing"))
 _ORDER_HEADERS = frozenset(("referencecommande", "montantadhesion"))
 _ORDER_KEYS = {"statut": "order_status", "date": "ordered_on", "numero": ""}
 _CONTACT_KEYS = (*_PERSON_NAMES, *_PHONES, "civility", "first_name", "function", "email", "born_on", "profession")
@@ -85,6 +86,8 @@ class MemberListRules:
         if not self._has_only_persons:
             self._choose_category_column()
         self._borrow_missing_details()
+        if self._find("name") and not self._has_only_persons:
+            self._find_billing_email()
 
     def _find(self, *keys: str) -> list[ImportColumn]:
         return find_own_columns(self._columns, *keys)
@@ -496,6 +499,16 @@ class MemberListRules:
         if is_titled:
             return 2 + share if share else 1 / 2
         return 1 + share if share >= 1 / 2 else 0
+
+    def _find_billing_email(self) -> None:
+        """Read « E-mail facturation » as the address for invoices, unless it is the member's or a named contact's."""
+        billing = [column for column in self._columns if column.words & _BILLING_WORDS]
+        has_other_email = any(column.key.endswith("email") for column in self._columns if column not in billing)
+        is_named = any(column.key.startswith("contact.") and column.key.endswith("name") for column in billing)
+
+        emails = [column for column in billing if column.cells and are_mostly(cells.is_email, column.cells)]
+        if emails and has_other_email and not is_named:
+            emails[0].assign("billing_email")
 
     def _borrow_missing_details(self) -> None:
         """Use the address, e-mail or telephone of the invoice, a contact or the payer if the member has none."""

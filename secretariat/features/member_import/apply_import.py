@@ -12,6 +12,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import group_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import Territory
+from secretariat.features.member_import.contact_builder import list_contacts
 from secretariat.features.member_import.import_groups import ImportGroupIds
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.member_update import MemberImportUpdate
@@ -37,11 +38,17 @@ _EDITABLE_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains"))
 
 
 def insert_imported_members(
-    unit: WriteUnit, drafts: Sequence[MemberImportDraft], groups: ImportGroupIds, today: date, progress: Progress
+    unit: WriteUnit,
+    drafts: Sequence[MemberImportDraft],
+    known_ids: Sequence[int | None],
+    groups: ImportGroupIds,
+    today: date,
+    progress: Progress,
 ) -> list[int]:
     """Insert the drafted members and return their ids in the same order.
 
-    Raises ``OperationCancelledError`` if the user cancels.
+    ``known_ids`` gives the party id of each one who has a record already. Raises ``OperationCancelledError`` if the
+    user cancels.
     """
     ids: list[int] = []
     numbers = assign_member_numbers(unit, [draft.values.get("number", "") for draft in drafts])
@@ -49,7 +56,9 @@ def insert_imported_members(
         progress.update(start, len(drafts), _("Saving the members"))
         part = slice(start, start + _MEMBERS_PER_STEP)
         columns = _build_column_values(drafts[part], groups)
-        ids += insert_member_columns(unit, columns | {"number": numbers[part]}, today)
+        ids += insert_member_columns(
+            unit, columns | {"number": numbers[part], "party_id": list(known_ids[part])}, today
+        )
     progress.update(len(drafts), len(drafts), _("Saving the members"))
     return ids
 
@@ -65,6 +74,9 @@ def _build_column_values(drafts: Sequence[MemberImportDraft], groups: ImportGrou
             columns[name] = list(map(itemgetter(name), lines))
         except KeyError:  # some lines lack the field
             columns[name] = [values.get(name, DEFAULTS[name]) for values in lines]
+
+    if "billing_email" in present_keys:
+        columns["contacts"] = list(map(list_contacts, lines))
 
     columns["kind"] = [draft.kind for draft in drafts]
     columns["folded_name"] = [draft.folded_name for draft in drafts]

@@ -19,6 +19,7 @@ from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.members.fields.enum_parsing import parse_party_kind
 from secretariat.features.members.fields.importable_fields import (
     ADDRESS,
+    BILLING,
     BY_KEY,
     CONTACT,
     KEPT_AS_EXTRA,
@@ -198,7 +199,7 @@ def _outranks_custom_field(name: str, key: str) -> bool:
     """Return whether a column keeps its field despite a custom field of its name, which an import may have created."""
     if key not in BY_KEY or name in ("parent", "parents"):
         return True  # it may yet prove to hold the rates or a guardian
-    is_essential = BY_KEY[key].group in (ADDRESS, REACH, CONTACT) or key.endswith(("name", "category"))
+    is_essential = BY_KEY[key].group in (ADDRESS, BILLING, REACH, CONTACT) or key.endswith(("name", "category"))
     return is_essential or name == normalize_header(BY_KEY[key].label)
 
 

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
+from secretariat.core.i18n import _, for_document
 from secretariat.core.postcode_lookup import Territory
 from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS, ImportColumnSummary
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
@@ -56,6 +58,25 @@ def assemble_contacts(draft: MemberImportDraft, territory: Territory, columns: I
 
     if contacts:
         values["contacts"] = tuple(contacts)
+
+
+def list_contacts(values: Mapping[str, Any]) -> tuple[NewContact, ...]:
+    """Return a line's contacts. Whoever has its ``billing_email`` receives the invoices; else a contact is added."""
+    contacts: tuple[NewContact, ...] = values.get("contacts", ())
+    email = values.get("billing_email")
+    if not email:
+        return contacts
+
+    owner = next((contact for contact in contacts if contact.email.lower() == email.lower()), None)
+    if owner is None:
+        owner = NewContact(last_name=for_document(_("Accounts department")), email=email)
+        contacts += (owner,)
+
+    def assign_roles(contact: NewContact) -> NewContact:
+        roles = tuple(role for role in contact.roles if role is not ContactRoleKind.INVOICING)
+        return replace(contact, roles=(*roles, ContactRoleKind.INVOICING) if contact is owner else roles)
+
+    return tuple(map(assign_roles, contacts))
 
 
 def _normalize_contact_fields(

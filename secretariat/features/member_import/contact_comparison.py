@@ -121,12 +121,28 @@ def _compare_contact(change: MemberImportUpdate, contact: NewContact, with_roles
     if may_be_renamed and contact.email and contact.first_name:  # corrected or married name
         same = (contact.email.lower(), name_key(contact.first_name))
         row = next((person for person in people if (person.email.lower(), name_key(person.first_name)) == same), None)
+
+    is_billing = ContactRoleKind.INVOICING in contact.roles
+    if row is None and is_billing and contact.email and not contact.first_name:  # an address without its reader
+        row = next((person for person in people if person.email.lower() == contact.email.lower()), None)
+
+    holder = next((person for person in people if ContactRoleKind.INVOICING in person.roles), None)
+    if is_billing and not with_roles and holder and holder is not row:
+        change.warnings.append(_("{name} still receives the invoices. Check the member’s record.", name=holder.name))
     if row is None:
         _add_contact(change, contact, with_roles)
         return
 
     keys = [key for key in CONTACT_VALUE_KEYS if with_roles or key != "roles"]
-    if may_be_renamed:
+    if (
+        is_billing
+        and not with_roles
+        and holder is None
+        and not change.was_imported(contact.name, "roles", contact.roles)
+    ):
+        contact = replace(contact, roles=(*row.roles, ContactRoleKind.INVOICING))
+        keys.append("roles")
+    if may_be_renamed and contact.first_name:
         keys.append("last_name")
     _compare_contact_fields(change, contact, row, keys)
 
@@ -207,11 +223,12 @@ def _report_representative_change(change: MemberImportUpdate, contacts: Sequence
     edited = {row.id: (row.name, edits["roles"]) for row, edits in change.contacts if "roles" in edits}
     named = [*edited.values(), *((contact.name, contact.roles) for contact in change.new_contacts)]
     after = next((name for name, roles in named if ContactRoleKind.REPRESENTATIVE in roles), None)
+    names_other = change.new_contacts and any(contact.roles != (ContactRoleKind.INVOICING,) for contact in contacts)
 
     if before and after and before.id not in edited:
         label = _(ROLE_LABELS[ContactRoleKind.REPRESENTATIVE])
         change.differences.append(Difference(label=label, before=before.name, after=after))
-    elif before and change.new_contacts and not any(_find_contact(contact, (before,)) for contact in contacts):
+    elif before and names_other and not any(_find_contact(contact, (before,)) for contact in contacts):
         warning = _("{name} stays the representative, though the list names somebody else.", name=before.name)
         change.warnings.append(warning)
 

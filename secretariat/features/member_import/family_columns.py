@@ -59,8 +59,7 @@ class FamilyColumnReader:
             self._read_other_parents(links, indexes)
 
             for ref, index in listed.items():
-                links.plan_guardian_details(ref, self._parents.get_guardian_cells(index))
-            links.guardian_updates.warn_about_unused_values()
+                links.read_stored_guardian(ref, self._parents.get_guardian_cells(index))
         self._read_heads(links)
         if "payer_last_name" in self._orders.positions:
             links.propose_payers({ref: self._lines.get_cells(index) for ref, index in indexes.items()}, self._orders)
@@ -128,12 +127,19 @@ class FamilyColumnReader:
                 if self._keeps_family(ref) or (ref in self._exported_refs and ColumnRole.GUARDIAN not in by_role):
                     is_used = True
                 elif filled and ref in person_refs:
-                    is_used = links.plan_listed_guardian(ref, by_role)
+                    is_used = self._plan_guardian(links, ref, by_role)
 
             for position, cell in filled.items():
                 self._lines.pop_extra(draft, position)
                 if not is_used and any(map(str.isalnum, cell)):
                     draft.add_note(get_column_title(self._table, position), cell)
+
+    def _plan_guardian(self, links: FamilyLinks, ref: int, cells: Mapping[ColumnRole, str]) -> bool:
+        """Plan the guardian whom ``cells`` name unless the user has removed her; return whether they are used up."""
+        is_new_value = self._options.record_value(ref, "guardian", cells.get(ColumnRole.GUARDIAN))
+        if not is_new_value and not links.has_guardian(ref):
+            return True
+        return links.plan_listed_guardian(ref, cells)
 
     def _read_heads(self, links: FamilyLinks) -> None:
         """Attach each person to the adult named under « Rattaché à », unless an earlier import did it."""
@@ -155,4 +161,4 @@ class FamilyColumnReader:
         for ref in refs:
             by_role = self._parents.get_second_cells(indexes[ref])
             if ColumnRole.GUARDIAN in by_role:
-                links.plan_listed_guardian(ref, by_role)
+                self._plan_guardian(links, ref, by_role)

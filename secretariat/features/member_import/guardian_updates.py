@@ -98,6 +98,7 @@ class GuardianUpdates:
 
         self._new_values[guardian.id] |= change.values
         child_change.is_held |= change.is_held
+        child_change.replaces_contact_details |= change.replaces_contact_details
         child_change.warnings += [_format_label(guardian, warning) for warning in change.warnings]
         for difference in change.differences:
             child_change.differences.append(replace(difference, label=_format_label(guardian, difference.label)))

@@ -16,6 +16,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import normalize
 from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
+from secretariat.features.member_import.contact_builder import list_contacts
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import ImportMapping
@@ -29,7 +30,7 @@ CONTACT_VALUE_KEYS = tuple(
 )
 """Importable fields of a contact, other than the name."""
 
-_HASHED_KEYS = frozenset(("state", "domains", "addresses", "contacts"))
+_HASHED_KEYS = frozenset(("state", "domains", "addresses", "contacts", "billing_email"))
 
 
 def hash_imported_value(*fact: object) -> str:
@@ -60,7 +61,7 @@ def _iter_tracked_values(values: Mapping[str, Any]) -> Iterator[tuple[object, ..
         for name in ADDRESS_FACTS:
             yield address.kind, name, getattr(address, name)
 
-    for contact in values.get("contacts", ()):
+    for contact in list_contacts(values):
         yield (contact.name,)
         for key in CONTACT_VALUE_KEYS:
             if value := getattr(contact, key):

@@ -338,6 +338,8 @@ class MemberImporter:
         """Compute the changes to the known members, and the custom fields and categories to create."""
         for index, first in self._repeats.items():
             merge_repeated_draft(self._drafts[first], self._drafts[index])
+        if self._links:
+            self._links.plan_guardian_details(self._lines.outdated_ids)
         self._new_fields = self._plan_custom_fields()
 
         for index, change in self._iter_updates(unit, self._members):
@@ -905,7 +907,7 @@ class MemberImporter:
             rate_questions=rate_questions,
             activity_questions=activity_questions,
             activity_names=tuple(self.prices.activities.names),
-            season=self._dues.summarize_season() if self._dues else ListedSeasonSummary(),
+            season=self._summarize_season(),
             value_questions=(*self.deciding.list_unknown_values(), *payment_questions),
             proposals=tuple(sorted(proposals, key=lambda proposal: proposal.line)),
             new_fields=tuple(self._new_fields),
@@ -920,6 +922,14 @@ class MemberImporter:
             left_out=self._list_left_out(),
             currency=self._source.currency,
         )
+
+    def _summarize_season(self) -> ListedSeasonSummary:
+        summary = self._dues.summarize_season() if self._dues else ListedSeasonSummary()
+
+        # Nothing else tells last season's list, which must not bring back former contact details.
+        if any(change.replaces_contact_details for change in self._updates.values()):
+            return replace(summary, choices={**summary.recent_seasons, **summary.choices})
+        return summary
 
     def _date_departures(self, session: Session) -> None:
         """End before the running season the new former members whose line has no date, and say so.
@@ -1102,7 +1112,9 @@ class MemberImporter:
         """Insert the new members and edit the known ones. Return the party ids of the new ones, by draft."""
         drafts = [self._drafts[index] for index in self._new_indexes]
         groups = ImportGroupIds.load_or_create(unit, self._values_to_write)
-        ids = insert_imported_members(unit, drafts, groups, self._today, self._progress)
+        joining_ids = self._links.joining_ids if self._links else {}
+        known_ids = [joining_ids.get(self._refs[index]) for index in self._new_indexes]
+        ids = insert_imported_members(unit, drafts, known_ids, groups, self._today, self._progress)
 
         for done, index in enumerate(self._changed_values):
             self._progress.update(done, len(self._changed_values), _("Updating the members"))

@@ -55,6 +55,8 @@ def assemble_member_draft(
     _normalize_address_and_phones(draft, territory, columns)
     if columns.has_people:
         assemble_contacts(draft, territory, columns)
+    if draft.kind is PartyKind.PERSON and "billing_email" in values:  # only organisations have contacts
+        draft.keep_in_notes("billing_email", values.pop("billing_email"))
     if columns.has_addresses:
         _assemble_addresses(draft, territory)
 

@@ -11,6 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import find_communes, matches_any_town
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.features.member_import.address_parsing import FRENCH_COUNTRY_CODES
+from secretariat.features.member_import.contact_builder import list_contacts
 from secretariat.features.member_import.contact_comparison import compare_contacts, move_details_to_contact
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.manual_edits import ManualEdits, ManualEditsByParty
@@ -141,7 +142,7 @@ def compare_with_member(
         change.warnings.append(_format_state_warning(stored["state"], values["state"]))
     _warn_ignored_state_dates(change, values)
     _compare_addresses(change, values)
-    compare_contacts(change, values.get("contacts", ()), with_roles)
+    compare_contacts(change, list_contacts(values), with_roles)
     return change
 
 

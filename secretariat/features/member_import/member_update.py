@@ -9,6 +9,7 @@ from typing import Any
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import group_key, name_key, normalize, split_words
 from secretariat.db.change_journal import to_journal_value
+from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
 from secretariat.features.member_import.manual_edits import ManualEdits, ManualEditsByParty
 from secretariat.features.member_import.rows import Difference
@@ -46,6 +47,7 @@ class MemberImportUpdate:
     former: FormerIdentities | None = None
     is_outdated: bool = False
     """Whether the member is enrolled for a later season than the list's."""
+    replaces_contact_details: bool = False
     values: dict[str, Any] = field(default_factory=dict)
     new_contacts: list[NewContact] = field(default_factory=list)
     contacts: list[tuple[ContactRow, dict[str, Any]]] = field(default_factory=list)
@@ -75,6 +77,7 @@ class MemberImportUpdate:
             return
 
         self.values[key] = after
+        self.replaces_contact_details |= bool(before) and key in (*CONTACT_DETAIL_KEYS, "street")
         if added:
             self.differences.append(Difference(label=label, before="", after=added))
         else:

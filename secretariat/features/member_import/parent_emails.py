@@ -41,7 +41,8 @@ def find_guardian_email(emails: Sequence[str], guardian: NewContact, known: Know
     return None
 
 
-def _get_mailbox(email: str) -> str:
+def get_mailbox_words(email: str) -> str:
+    """Return what precedes the « @ », with spaces in place of digits and punctuation."""
     return re.sub(r"[\d._+-]+", " ", email.partition("@")[0])
 
 
@@ -49,7 +50,7 @@ def _has_first_name(email: str, person: NewContact) -> bool:
     """Return whether an address is like « carole45@… », « vidal.carole@… » or « carolevidal@… »."""
     if not person.first_name:
         return False
-    mailbox = _get_mailbox(email)
+    mailbox = get_mailbox_words(email)
     full_names = (name_key(person.first_name + person.last_name), name_key(person.last_name + person.first_name))
     return is_named_in(person.first_name, mailbox) or name_key(mailbox) in full_names
 
@@ -57,4 +58,4 @@ def _has_first_name(email: str, person: NewContact) -> bool:
 def _has_initial_and_last_name(email: str, person: NewContact) -> bool:
     """Return whether an address is like « c.vidal@… » or « cvidal45@… »."""
     short_name = name_key(person.first_name[:1] + person.last_name)
-    return bool(person.first_name) and name_key(_get_mailbox(email)) == short_name
+    return bool(person.first_name) and name_key(get_mailbox_words(email)) == short_name

@@ -110,11 +110,13 @@ class ListedSeasonSummary:
 
     Attributes:
         choices: The labels of the seasons that the list may be for, by starting year; empty if there is no doubt.
+        recent_seasons: Likewise, a club's last and running seasons; empty for online orders, which are dated.
         protected_changes: One sentence for each called, invoiced or paid due that differs from the list.
     """
 
     label: str = ""
     choices: Dictionary[int, str] = field(default_factory=dict)
+    recent_seasons: Dictionary[int, str] = field(default_factory=dict)
     amount_column: int | None = None
     protected_changes: tuple[str, ...] = ()
     deposit_questions: tuple[DepositQuestion, ...] = ()

@@ -76,14 +76,15 @@ def test_two_seasons_in_either_order_leave_the_later_record_and_both_dues(
     for rank in order:
         import_list(app, (EARLIER, LATER)[rank], year + rank)
 
-    assert read_record(app, "street", "postcode", "phone") == ["2 rue Haute", "45000", "+33238000002"]
+    assert read_record(app, "street", "postcode", "phone") == ["2 rue Haute", "45000", ""]
     assert read_record(app, "category", "extra") == [
         "Adulte",
         {"second_email": "marc@example.org", "Niveau": "confirmée"},
     ]
     with app.store.read() as unit:
         (guardian_id,) = load_guardian_ids(unit.session).values()
-        assert unit.session.get_one(Party, guardian_id).email == "claire@example.org"
+        guardian = unit.session.get_one(Party, guardian_id)
+        assert (guardian.email, guardian.mobile) == ("claire@example.org", "+33238000002")
     assert (read_asked(app, year), read_asked(app, year + 1)) == ([40], [60])
 
 
@@ -171,3 +172,15 @@ def test_question_on_a_changed_due_of_a_past_season_gives_the_name_and_amounts(a
     (question,) = import_amount_due(app, 35)
 
     assert "Emma Durand : 35,00 € au lieu de 40,00 €" in " ".join(question.text.split())
+
+
+def test_the_season_is_asked_only_of_a_list_that_would_replace_contact_details(app: Application) -> None:
+    for year, text in ((2025, NAME_ONLY), (2026, LATER)):
+        app.store.clock = FixedClock(datetime(year, 10, 25, 10, tzinfo=UTC))
+        import_list(app, text, year)
+
+    def list_choices(text: str) -> list[int]:
+        return list(app.imports.preview(app.imports.read_source(text.encode())).season.choices)
+
+    assert list_choices(EARLIER) == [2025, 2026]
+    assert list_choices(LATER.replace("confirmée", "experte")) == []

@@ -88,6 +88,7 @@ SAMPLES = {
     "consents": Sample("Appels d’offres : Accord du 01/02/2024", stored="tenders", shown="Appels d’offres"),
     "notes": Sample("Rappeler en mai"),
     "extra": Sample("Alto"),
+    "billing_email": Sample("compta@example.org", "contact.1.email"),
     "ordered_on": Sample("13/03/2024", "joined_on"),
     "roles": Sample("Suppléant"),
     "since": Sample("15/04/2021"),

@@ -56,6 +56,7 @@ from secretariat.features.dues.service.member_list_summary import (
     format_payment_headers,
     list_caught_up_seasons,
     list_paid_past_seasons,
+    list_recent_seasons,
     list_undated_past_years,
     summarize_payments,
 )
@@ -748,6 +749,7 @@ class DuesPaymentImporter:
         summary = ListedSeasonSummary(
             label=self.context.period.label,
             choices=self.context.list_season_choices(),
+            recent_seasons=list_recent_seasons(self.context),
             amount_column=self.context.amount_column,
         )
 

@@ -74,6 +74,14 @@ def format_payment_headers(context: ListImportContext, columns: Collection[int])
     return format_list(titles) if titles else ""
 
 
+def list_recent_seasons(context: ListImportContext) -> dict[int, str]:
+    """Return by starting year the labels of a club's last and running seasons; nothing for online orders."""
+    if not context.is_club or context.source.order_columns is not None or has_rolling_seasons(context.session):
+        return {}
+    year = context.running.year
+    return {year - 1: load_season(context.session, year - 1).label, year: context.running.label}
+
+
 def list_caught_up_seasons(context: ListImportContext) -> dict[int, str]:
     """Return by starting year the labels of a club's past seasons, if its members were all entered since."""
     past = {year: context.years[year].label for year in sorted(context.years) if year < context.running.year}

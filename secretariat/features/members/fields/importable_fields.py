@@ -844,6 +844,15 @@ def _iter_fields() -> Iterator[MemberImportField]:
     for part in _ADDRESS_PARTS:
         yield MemberImportField(key=f"billing.{part.key}", title=part.billing_title, group=BILLING)
 
+    yield MemberImportField(
+        key="billing_email",
+        title=N_("E-mail for invoices"),
+        group=BILLING,
+        read=cell_parsers.parse_email_cell,
+        shape=cells.is_email,
+        is_written=False,
+    )
+
 
 FIELDS = tuple(_iter_fields())
 BY_KEY = {field.key: field for field in FIELDS}

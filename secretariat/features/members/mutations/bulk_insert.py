@@ -79,18 +79,15 @@ def make_person_member(unit: WriteUnit, person: Party, member: NewMemberData, to
     """Give a known person a first membership, and return her party id. Fields left empty keep their values."""
     columns = {name: [getattr(member, name)] for name in DEFAULTS}
     columns["number"] = assign_member_numbers(unit, columns["number"])
-    _check_categories(unit, columns)
-
-    _fill_party(unit, person, _build_party_columns(columns), position=0)
-    _insert_member_details(unit, [person.id], columns, ContactPersonResolver(unit, []), today)
-    return person.id
+    return _insert_members(unit, columns | {"party_id": [person.id]}, today)[0]
 
 
 def insert_member_columns(unit: WriteUnit, columns: Columns, today: date) -> list[int]:
     """Insert members given as columns named after the ``NewMemberData`` fields, and return their party ids.
 
     ``category_id`` and ``number`` (from :func:`assign_member_numbers`) are required; other fields have defaults.
-    ``folded_name`` and ``match_key`` (the name key) may be supplied if already computed.
+    ``folded_name`` and ``match_key`` (the name key) may be supplied if already computed. A member with a ``party_id``
+    keeps that record, whose fields are replaced unless the new ones are empty.
     """
     count = len(columns["category_id"])
     if not count:
@@ -108,12 +105,13 @@ def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]
     _check_categories(unit, columns)
     party_columns = _build_party_columns(columns)
 
-    # A group that joins keeps its record, and so its subsidiaries.
-    group_ids = _find_joining_groups(unit, party_columns)
-    for position, group_id in group_ids.items():
-        _fill_party(unit, unit.get(Party, group_id), party_columns, position)
-    if group_ids:
-        is_new = [position not in group_ids for position in range(len(columns["number"]))]
+    # A guardian or a group that joins keeps its record, and so its children or its subsidiaries.
+    known_ids = {position: id_ for position, id_ in enumerate(columns.get("party_id", ())) if id_ is not None}
+    known_ids |= _find_joining_groups(unit, party_columns)
+    for position, party_id in known_ids.items():
+        _fill_party(unit, unit.get(Party, party_id), party_columns, position)
+    if known_ids:
+        is_new = [position not in known_ids for position in range(len(columns["number"]))]
         party_columns = {name: list(compress(values, is_new)) for name, values in party_columns.items()}
 
     # The new members and their new contacts are all parties: one range of ids serves both, members first.
@@ -126,15 +124,15 @@ def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]
     unit.insert_rows(Party, persons.build_rows())
 
     member_ids = party_ids[:count]
-    for position, group_id in group_ids.items():
-        member_ids.insert(position, group_id)
+    for position, party_id in sorted(known_ids.items()):
+        member_ids.insert(position, party_id)
     _insert_member_details(unit, member_ids, columns, persons, today)
     set_parents_by_name(unit, zip(member_ids, columns["parent_name"], strict=True))
     return member_ids
 
 
 def _find_joining_groups(unit: WriteUnit, party_columns: Columns) -> dict[int, int]:
-    """Return the party ids of the new members that were known only as a group, by ascending position."""
+    """Return the party ids of the new members that were known only as a group, by position."""
     if PartyKind.ORGANISATION not in party_columns["kind"]:
         return {}
 
