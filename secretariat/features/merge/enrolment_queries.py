@@ -10,9 +10,8 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.features.association.queries import has_automatic_dues, load_currency
 from secretariat.features.dues.models import Enrolment
-from secretariat.features.dues.queries.merged_enrolments import load_carried_shares, load_enrolment_pairs
+from secretariat.features.dues.queries.merged_enrolments import compute_due_change, load_enrolment_pairs
 from secretariat.features.dues.queries.season_periods import load_season
-from secretariat.features.dues.rules.shares import sum_shares
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Activity, Category
 from secretariat.features.members.queries.season_members import load_season_members
@@ -46,13 +45,14 @@ def describe_kept_activities(session: Session, kept_id: int, absorbed_id: int) -
     """Yield the activities of each shared season, with what they add to a due that a housemate holds."""
     for pair in load_enrolment_pairs(session, kept_id, absorbed_id):
         enrolled = _load_enrolled(session, pair.staying.year, pair.party_ids)
-        names = _load_activity_names(session, {id_ for member in enrolled.values() for id_ in member.activity_ids})
+        activity_ids = {id_ for member in enrolled.values() for id_ in member.activity_ids}
+        names = _load_activity_names(session, activity_ids.difference(pair.stopped_on))
         if not names:
             continue
 
         details = [format_list(names)]
         is_household_due = pair.staying_due is not None and pair.staying_due.party_id not in pair.party_ids
-        if is_household_due and (added := sum_shares(load_carried_shares(session, pair))):
+        if is_household_due and (added := compute_due_change(session, pair)) > 0:
             details.append(
                 _("{amount} added to the household’s dues", amount=format_money(added, load_currency(session)))
             )
@@ -62,10 +62,10 @@ def describe_kept_activities(session: Session, kept_id: int, absorbed_id: int) -
 
 
 def compute_added_amount(session: Session, kept_id: int, absorbed_id: int, due_id: int) -> Decimal:
-    """Return what the activities of the other record add to a due, if it is the one that stays."""
+    """Return what the activities of the other record add to a due if it stays; less those that it stopped."""
     for pair in load_enrolment_pairs(session, kept_id, absorbed_id, [due_id]):
         if pair.staying.due_id == due_id:
-            return sum_shares(load_carried_shares(session, pair))
+            return compute_due_change(session, pair)
     return ZERO
 
 

@@ -1,16 +1,19 @@
 """Test that merging two records keeps the activities of both and the money on them, and that it can be undone."""
 
 from collections.abc import Callable
+from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any, NamedTuple
 
 import pytest
 
 from secretariat.application import Application
-from secretariat.features.dues.commands import AdjustDue
+from secretariat.features.dues.commands import AdjustDue, SaveEnrolment
 from secretariat.features.dues.queries.due_shares import load_due_shares
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.members.queries.dues_options import load_member_activity_ids
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
@@ -42,6 +45,11 @@ class School:
 
     def pay(self, *party_ids: int) -> None:
         self.app.dues.mark_paid(party_ids, PaymentMethod.CASH, self.app.today)
+
+    def stop(self, party_id: int, activity: str, on: date) -> None:
+        (due,) = self.app.dues.member_dues(party_id)
+        edit = EnrolmentEdit(removed_ids=frozenset({self.activities[activity]}))
+        self.app.dues.save_enrolment(SaveEnrolment(party_ids=(party_id,), year=due.year, edit=edit, changed_on=on))
 
     def read(self, party_id: int) -> Enrolment:
         (due,) = (due for due in self.app.dues.member_dues(party_id) if not due.is_cancelled)
@@ -117,6 +125,39 @@ def test_two_paid_activities_leave_the_second_rate_as_credit_until_the_merge_is_
 
     go_back(app, merge_id)
     assert (school.read(old), school.read(new)) == before
+
+
+@WITH_EACH_WAY_BACK
+@pytest.mark.parametrize("side", [0, 1], ids=["stopped on the due that stays", "stopped on the other"])
+def test_a_class_stopped_on_one_record_stays_stopped_until_the_merge_is_reversed(
+    app: Application, school: School, side: int, go_back: Callable[[Application, int], object]
+) -> None:
+    joined_on = app.today - timedelta(days=10)
+    old, new = ids = [school.add_max("Danse", "Piano", joined_on=joined_on) for _record in range(2)]
+    school.stop(ids[side], "Piano", app.today)
+    before = (school.read(old), school.read(new))
+    (duplicate,) = app.merge.compare(old, new).duplicate_dues
+    assert [due.amount + due.added for due in duplicate.calls] == [40 + 90, 40 + 90]
+
+    staying = frozenset({duplicate.calls[0].id})
+    merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new, staying=staying))
+
+    assert school.read(old) == Enrolment({"Danse"}, [40, 90], balance=40 + 90, credit=0)
+    with app.store.read() as unit:
+        assert load_member_activity_ids(unit.session)[old] == {school.activities["Danse"]}
+
+    go_back(app, merge_id)
+    assert (school.read(old), school.read(new)) == before
+
+
+def test_a_class_taken_again_on_a_second_record_is_kept(app: Application, school: School) -> None:
+    old = school.add_max("Piano", joined_on=app.today - timedelta(days=10))
+    school.stop(old, "Piano", app.today - timedelta(days=5))
+    new = school.add_max("Piano", joined_on=app.today)
+
+    app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
+
+    assert school.read(old) == Enrolment({"Piano"}, [40, 150], balance=40 + 150, credit=0)
 
 
 def test_separating_leaves_as_credit_what_was_paid_since_for_the_other_record(app: Application, school: School) -> None:

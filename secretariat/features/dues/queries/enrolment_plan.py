@@ -226,7 +226,7 @@ def _plan_joining(prices: SeasonPrices, state: DueState, joiners: Sequence[Enrol
     """Plan what members add to their household's due, whose rate is not charged again."""
     together = (*state.enrollees, *joiners)
     if not state.is_protected:
-        together = put_holder_first(together, state.due.party_id)
+        together = put_holder_first(together)
     after = prices.plan_due(together, charged=state.due)
     before = prices.plan_due(state.enrollees, charged=state.due)
     added = after.owed - before.owed

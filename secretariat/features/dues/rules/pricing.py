@@ -201,9 +201,14 @@ class PriceFormula:
 
 
 def put_holder_first(enrollees: Iterable[Enrollee], holder_id: int | None = None) -> tuple[Enrollee, ...]:
-    """Sort those who share a due. Its holder is a current adult member if possible, preferably ``holder_id``."""
+    """Sort those who share a due. Its holder is the current member who enrolled first, then the eldest.
 
-    def rank(member: Enrollee) -> tuple[bool, bool, bool, int]:
-        return member.has_left, member.is_minor, member.party_id != holder_id, member.membership_id
+    ``holder_id`` names the holder of an existing due, who stays unless she has left.
+    """
+
+    def rank(member: Enrollee) -> tuple[bool, bool, date, date, int]:
+        enrolled_on = member.enrolled_on or date.min
+        born_on = member.born_on or date.min
+        return member.has_left, member.party_id != holder_id, enrolled_on, born_on, member.membership_id
 
     return tuple(sorted(enrollees, key=rank))

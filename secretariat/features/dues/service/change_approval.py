@@ -70,12 +70,24 @@ def format_changes(changes: Sequence[DuesChange], season: str) -> str:
         len(changes),
         season=season,
     )
+    return format_change_list(heading, changes)
+
+
+def format_change_list(heading: str, changes: Sequence[DuesChange]) -> str:
+    """Format some changes under a heading, one per line; beyond eight, the total stands for the rest."""
     lines = [heading, *(change.format() for change in changes[:_MAX_LISTED_CHANGES])]
     if len(changes) > _MAX_LISTED_CHANGES:
         lines += ["…", sum_changes(changes).format()]
     if any(change.is_invoiced for change in changes):
         lines.append(_("Changing an invoiced due cancels its invoice by a credit note."))
     return "\n".join(lines)
+
+
+def format_kept_amounts(changes: Sequence[DuesChange], season: str) -> str:
+    """Format the notice that some changes were not made in the season with this label."""
+    total = sum_changes(changes)
+    amount = format_money(total.before, total.currency)
+    return _("{season} dues, {name}: the amount stays {amount}.", season=season, name=total.names, amount=amount)
 
 
 def sum_changes(changes: Sequence[DuesChange]) -> DuesChange:

@@ -17,7 +17,10 @@ from secretariat.features.dues.queries.merged_enrolments import (
     EnrolmentPair,
     load_carried_activities,
     load_carried_shares,
+    load_ended_activities,
     load_enrolment_pairs,
+    load_stopped_activities,
+    load_stopped_shares,
 )
 from secretariat.features.dues.rules.shares import DueShare, ShareKey, sum_shares
 from secretariat.features.dues.service.due_changes import (
@@ -31,20 +34,39 @@ from secretariat.features.dues.service.due_changes import (
 from secretariat.features.dues.service.due_merging import merge_dues
 from secretariat.features.dues.service.stored_shares import add_shares, replace_shares
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.models import Category
+from secretariat.features.members.models import Category, MemberActivity
 
 
 def combine_activities(unit: WriteUnit, kept_id: int, absorbed_id: int, chosen_due_ids: Collection[int]) -> None:
     """Give the enrolment that a merge keeps the activities of the other, and its due what they cost.
 
-    Call it before the duplicate dues are cancelled, so that their payments find room on those that stay.
+    An activity that either record has stopped ends on both. Call it before the duplicate dues are cancelled, so that
+    their payments find room on those that stay.
     """
+    stopped_ids = load_stopped_activities(unit.session, kept_id, absorbed_id)
+    of_records = select(MemberActivity).where(MemberActivity.party_id.in_((kept_id, absorbed_id)))
+    for recorded in unit.session.scalars(of_records.where(MemberActivity.activity_id.in_(stopped_ids))).all():
+        unit.delete(recorded)
+
     for pair in load_enrolment_pairs(unit.session, kept_id, absorbed_id, chosen_due_ids):
-        if shares := load_carried_shares(unit.session, pair):
+        shares = load_carried_shares(unit.session, pair)
+        _end_stopped_activities(unit, pair)
+        if shares:
             _carry_shares(unit, pair, shares)
         for link in load_carried_activities(unit.session, pair):
             link.enrolment_id = pair.staying.id
         unit.session.flush()
+
+
+def _end_stopped_activities(unit: WriteUnit, pair: EnrolmentPair) -> None:
+    for share in load_stopped_shares(unit.session, pair):
+        assert pair.staying_due is not None
+        assert share.activity_id is not None
+        priced = load_priced_amounts(unit.session, pair.staying_due.id)
+        _add_lines(unit, pair.staying_due, [share], priced, -1, pair.stopped_on[share.activity_id])
+
+    for link in load_ended_activities(unit.session, pair):
+        unit.delete(link)
 
 
 def _carry_shares(unit: WriteUnit, pair: EnrolmentPair, shares: Sequence[DueShare]) -> None:

@@ -20,6 +20,7 @@ from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote, Season
 from secretariat.features.dues.service.change_approval import accept_changes, keep_protected
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quote_unenrolled
+from secretariat.features.dues.service.later_seasons import offer_added_activities
 from secretariat.features.dues.service.record_following import list_open_years, mark_followed
 from secretariat.features.dues.service.renewal_choices import save_renewal_choices
 from secretariat.features.dues.service.repricing import Repricing
@@ -62,6 +63,7 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment) -> EnrolmentQuote:
     save_renewal_choices(unit, offer, command.edit, waiting_ids)
     if not isinstance(command.edit.discount, Unchanged):
         _pass_on_lasting_discounts(unit, command, former_discounts)
+    offer_added_activities(unit, offer, command.changed_on or command.refunded_on or load_today(unit))
     mark_followed(unit)
 
     if waiting_ids == offer.choices.keys():

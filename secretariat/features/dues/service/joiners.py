@@ -124,6 +124,7 @@ def enrol_joiners(unit: WriteUnit, year: int, party_ids: set[int], approve: Chan
         repricing.edit(member)
         state = repricing.find_state(member.party_id)
         if state is not None and not state.is_protected:
+            repricing.regroup(member.party_id)  # she may become its holder
             repricing.recompute(member.party_id)
     if approve is None:
         return repricing.apply(accept_changes)

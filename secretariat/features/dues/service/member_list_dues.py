@@ -227,7 +227,10 @@ class ListedSeason:
             self.dues[ref] = due
 
     def _price(self, due: ListedDue) -> None:
-        holder_id = due.states[0].due.party_id if due.states else None
+        holder_id = None
+        has_joiners = not self.enrolled.keys() >= set(due.refs)
+        if due.states and (due.states[0].is_protected or not has_joiners):
+            holder_id = due.states[0].due.party_id
         due.members = list(put_holder_first(due.members, holder_id))
         if due.states:
             due.total = due.before

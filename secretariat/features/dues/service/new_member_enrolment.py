@@ -16,11 +16,13 @@ from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
+from secretariat.features.dues.service.change_approval import keep_protected
 from secretariat.features.dues.service.enrolling import check_can_enrol
 from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quote_unenrolled
 from secretariat.features.dues.service.enrolment_saving import set_enrolment_amount
 from secretariat.features.dues.service.family_following import follow_families
 from secretariat.features.dues.service.record_following import follow_record_changes
+from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.field_checks import check_field_amount
 from secretariat.features.members.models import Membership
 from secretariat.features.members.mutations.edit_member import load_latest_membership
@@ -87,4 +89,11 @@ def _date_early_enrolment(unit: WriteUnit, party_id: int, terms: SeasonTerms, on
             due.renewed_on = on
         for enrolment in unit.session.scalars(select(Enrolment).filter_by(party_id=party_id, year=terms.year)):
             enrolment.enrolled_on = on
+
+        # The date decides who holds a household's due, and the ranks of the family discount.
+        repricing = Repricing(unit, terms.year, [party_id], is_mistake=True)
+        if party_id in repricing.members and repricing.members[party_id].household_id is not None:
+            repricing.regroup(party_id)
+            repricing.recompute(party_id)
+            repricing.apply(keep_protected, is_quiet=True)
         follow_families(unit)

@@ -16,6 +16,7 @@ from secretariat.features.dues.models import Campaign, Enrolment
 from secretariat.features.dues.queries.due_states import select_received
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
+from secretariat.features.dues.service.agreed_amounts import ask_about_agreed_amounts
 from secretariat.features.dues.service.change_approval import DuesChange, format_changes
 from secretariat.features.dues.service.later_payments import resplit_payments
 from secretariat.features.dues.service.price_backdating import backdate_price_change
@@ -67,12 +68,13 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices, *, is_past: bool) -> N
 
     repricing = Repricing(unit, terms.year, is_mistake=True)
     for party_id, member in list(repricing.members.items()):
-        if not is_past and (member.has_left or prices.is_over_for(member)):
+        state = repricing.find_state(party_id)
+        if not is_past and (prices.is_over_for(member) or (member.has_left and state is None)):
             continue
 
-        state = repricing.find_state(party_id)
-        follows_rules = has_new_rules and state is not None and not state.is_protected
-        if member.category_id in repriced_ids or follows_rules:
+        if not is_past and state is not None and all(other.has_left for other in state.enrollees):
+            state.is_called = True  # so that a leaver's due changes only on request
+        if member.category_id in repriced_ids or (has_new_rules and state is not None):
             repricing.recompute(party_id, with_new_rate=True)
         for activity_id in (None, *member.activities):
             if prices.never_reduced.covers(member, activity_id) != former.never_reduced.covers(member, activity_id):
@@ -103,6 +105,7 @@ def _apply_new_prices(
             states[state.due.id] = state
     line_counts = {due_id: len(state.lines) for due_id, state in states.items()}
 
+    ask_about_agreed_amounts(unit, repricing)
     with _keeping_payment_links(unit, prices.terms.year):
         repricing.apply(partial(_ask_about_prices, prices.terms.label))
 

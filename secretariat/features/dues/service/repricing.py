@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_list, format_money, join_texts
+from secretariat.core.locale_formatting import format_list, join_texts
 from secretariat.core.roles import Permission
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
@@ -30,6 +30,7 @@ from secretariat.features.dues.service.change_approval import (
     ChangeApproval,
     DuesChange,
     ask_about_family_discount,
+    format_kept_amounts,
     sum_changes,
 )
 from secretariat.features.dues.service.due_changes import (
@@ -128,6 +129,7 @@ class Repricing:
         self._new_rate_ids: set[int] = set()
         self._reset_ids: set[int] = set()  # they are edited only if their family reduction changes
         self._stopping_ids: set[int] = set()  # their only change is to stop activities
+        self._approved_ids: set[int] = set()
         self._typed_totals: dict[int, Decimal] = {}
 
     def find_state(self, party_id: int) -> DueState | None:
@@ -199,6 +201,27 @@ class Repricing:
         del self.members[party_id]
         self._edited_ids.add(party_id)
 
+    def approve(self, party_ids: Collection[int]) -> None:
+        """Let the dues of some enrollees change without a question, since the user has already agreed."""
+        self._approved_ids.update(party_ids)
+
+    def revert(self, party_id: int) -> None:
+        """Forget the changes to an enrollee."""
+        self.members[party_id] = self._original[party_id]
+        for party_ids in (self._edited_ids, self._regrouped_ids, self._new_rate_ids, self._reset_ids):
+            party_ids.discard(party_id)
+
+    def compute_price(self, members: Sequence[Enrollee]) -> Decimal:
+        """Return the price that :meth:`apply` would give to the due of some enrollees."""
+        group = _Group(list(members))
+        self._price([group])
+        return group.price.owed if group.price else ZERO
+
+    def list_changes(self) -> list[DuesChange]:
+        """List what :meth:`apply` would do to the dues of the edited enrollees, without saving."""
+        self._edited_ids |= self._update_family_reductions(self._edited_ids | self._reset_ids)
+        return [change for change, _groups in self._plan_changes()]
+
     def apply(
         self, approve: ChangeApproval, *, is_quiet: bool = False, needs_treasurer: bool = False
     ) -> list[DuesChange]:
@@ -256,18 +279,21 @@ class Repricing:
                 changed_ids.add(party_id)
         return changed_ids
 
-    def _apply_edits(self, approve: ChangeApproval, *, is_quiet: bool, needs_treasurer: bool) -> list[DuesChange]:
+    def _plan_changes(self) -> list[tuple[DuesChange, list[_Group]]]:
         planned = []
         for party_ids, groups in self._list_affected():
             try:
                 self._price(groups)
             except UserError as problem:
-                self._unit.notices.append(
-                    join_texts(_("The {season} due is unchanged.", season=self.terms.label), str(problem))
-                )
+                notice = join_texts(_("The {season} due is unchanged.", season=self.terms.label), str(problem))
+                if notice not in self._unit.notices:
+                    self._unit.notices.append(notice)
             else:
                 planned.append((self._describe(party_ids, groups), groups))
+        return planned
 
+    def _apply_edits(self, approve: ChangeApproval, *, is_quiet: bool, needs_treasurer: bool) -> list[DuesChange]:
+        planned = self._plan_changes()
         refused = [change for change, _groups in planned if change.needs_approval]
         if refused and approve(refused):
             refused = []
@@ -289,7 +315,7 @@ class Repricing:
         """Return whether undated changes correct an earlier financial year."""
         repriced = [change for change in changes if change.before != change.after]
         party_ids = [id_ for change in repriced for id_ in change.party_ids]
-        dues = [state.due for state in self._list_states(party_ids)]
+        dues = [state.due for state in self.list_states(party_ids)]
         if not dues or is_in_same_financial_year(self._unit, min(due.called_on for due in dues), self._on):
             return False
 
@@ -368,13 +394,14 @@ class Repricing:
             pending -= party_ids
         return party_ids, groups
 
-    def _list_states(self, party_ids: Iterable[int]) -> list[DueState]:
+    def list_states(self, party_ids: Iterable[int]) -> list[DueState]:
+        """List the distinct dues of some enrollees, oldest first."""
         due_ids = {self._enrolments[party_id].due_id for party_id in party_ids}
         return [self._states[due_id] for due_id in sorted(due_id for due_id in due_ids if due_id)]
 
     def _price(self, groups: Sequence[_Group]) -> None:
         """Give the existing dues to the groups and price them. Raises ``UserError`` if a due would lose its price."""
-        states = self._list_states(member.party_id for group in groups for member in group.members)
+        states = self.list_states(member.party_id for group in groups for member in group.members)
         for state in sorted(states, key=lambda state: (state.is_protected, len(state.enrollees)), reverse=True):
             candidates = [group for group in groups if group.kept is None and _list_common_ids(state, group)]
             if candidates:
@@ -382,21 +409,25 @@ class Repricing:
 
         for group in groups:
             charged = group.kept.due if group.kept else None
-            members = put_holder_first(group.members, charged.party_id if charged else None)
+            party_ids = [member.party_id for member in group.members]
+            keeps_holder = self._regrouped_ids.isdisjoint(party_ids)
+            members = put_holder_first(group.members, charged.party_id if charged and keeps_holder else None)
             if group.kept and group.kept.is_protected:
                 # Another holder would bring another discount, and an invoice names its debtor.
                 holder_id = group.kept.due.party_id
                 members = tuple(sorted(members, key=lambda member: member.party_id != holder_id))
 
-            party_ids = [member.party_id for member in members]
-            if charged and (charged.category_id != members[0].category_id or self._new_rate_ids & set(party_ids)):
+            # The scale's reductions are computed for current members, so a leaver keeps hers.
+            holder = members[0]
+            has_new_rate = not self._new_rate_ids.isdisjoint(party_ids)
+            if charged and (charged.category_id != holder.category_id or (has_new_rate and not holder.has_left)):
                 charged = None
-            is_recounted = members[0].headcount != self._original[members[0].party_id].headcount
+            is_recounted = holder.headcount != self._original[holder.party_id].headcount
             try:
-                line = self.prices.find_line(members[0]) if is_recounted else None
+                line = self.prices.find_line(holder) if is_recounted or has_new_rate else None
                 group.price = self.prices.plan_due(members, line, charged)
             except UserError:
-                if self._list_states(party_ids):
+                if self.list_states(party_ids):
                     raise
 
     def _compute_total(self, group: _Group) -> Decimal:
@@ -431,24 +462,25 @@ class Repricing:
         return compute_new_total(group.kept, group.price.owed - group.kept.price, self.prices.currency)
 
     def _describe(self, party_ids: set[int], groups: Sequence[_Group]) -> DuesChange:
-        states = self._list_states(party_ids)
+        states = self.list_states(party_ids)
         totals = {group.kept.due.id: self._compute_total(group) for group in groups if group.kept}
         altered = [state for state in states if state.is_protected and totals.get(state.due.id) != state.total]
         rising = [group for group in groups if self._compute_total(group) > (group.kept.total if group.kept else 0)]
-        covering = self._list_states(member.party_id for group in rising for member in group.members)
+        covering = self.list_states(member.party_id for group in rising for member in group.members)
+        is_protected = bool(altered) or any(state.is_protected for state in covering)
         return DuesChange(
             party_ids=frozenset(party_ids),
             names=format_list([self._original[party_id].name for party_id in sorted(party_ids)]),
             before=sum((state.total for state in states), ZERO),
             after=sum((self._compute_total(group) for group in groups), ZERO),
             currency=self.prices.currency.code,
-            needs_approval=bool(altered) or any(state.is_protected for state in covering),
+            needs_approval=is_protected and not party_ids <= self._approved_ids,
             is_invoiced=any(state.is_invoiced for state in altered),
         )
 
     def _save(self, change: DuesChange, groups: Sequence[_Group]) -> None:
         unit = self._unit
-        states = self._list_states(change.party_ids)
+        states = self.list_states(change.party_ids)
         for party_id in sorted(change.party_ids - self.members.keys()):
             delete_enrolment(unit, self._enrolments[party_id])
 
@@ -531,7 +563,7 @@ class Repricing:
         original = self._original[member.party_id]
         before = SeasonChoice(original.category_id, frozenset(original.activities), original.discount)
         after = SeasonChoice(member.category_id, frozenset(member.activities), member.discount)
-        if before == after or self._on <= self.terms.starts_on:
+        if before == after:
             return
 
         # An undated change to a season that is over corrects all of it.
@@ -552,11 +584,7 @@ class Repricing:
         if made:
             self._unit.notices.append(_("{season} dues, {change}.", season=season, change=sum_changes(made).format()))
         if refused:
-            total = sum_changes(refused)
-            amount = format_money(total.before, total.currency)
-            self._unit.notices.append(
-                _("{season} dues, {name}: the amount stays {amount}.", season=season, name=total.names, amount=amount)
-            )
+            self._unit.notices.append(format_kept_amounts(refused, season))
 
 
 def _list_common_ids(state: DueState, group: _Group) -> set[int]:
