@@ -4,6 +4,7 @@ from datetime import UTC, date, datetime
 from decimal import Decimal
 from typing import Any
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.dues.commands import Cheque, RecordPayment, SaveEnrolment, StartSeason
@@ -62,4 +63,4 @@ class DanceClub:
 
     def renewal(self) -> Decimal:
         """Return what Bea's renewal for 2027-2028 would ask."""
-        return self.app.dues.preview_enrolment([self.bea], 2027).dues[0].owed
+        return quote_renewal(self.app, self.bea, 2027)

@@ -4,6 +4,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.features.dues.commands import AdjustDue, RecordPayment
 from secretariat.features.dues.queries.share_names import load_named_shares
@@ -51,11 +52,7 @@ class LicenceClub:
 
     def set_amount(self, party_id: int, amount: int) -> None:
         due = self.app.dues.member_dues(party_id)[0]
-        self.app.dues.adjust_due(
-            AdjustDue(
-                id=due.id, version=due.version, amount=Decimal(amount), reason="Accord", keep_credit=amount < due.paid
-            )
-        )
+        set_due_amount(self.app, due, amount, "Accord")
 
 
 def read_lines(app: Application, party_id: int) -> list[tuple[str, Decimal]]:

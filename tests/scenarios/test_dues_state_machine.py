@@ -31,7 +31,7 @@ from secretariat.features.dues.commands import CancelPayment, RecordPayment, Sta
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
-from secretariat.features.dues.service.enrolments import NobodyToEnrolError
+from secretariat.features.dues.service.renewals import NobodyToEnrolError
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.members.commands import EditMember

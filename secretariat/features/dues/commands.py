@@ -103,10 +103,15 @@ class SaveEnrolment:
     renewal will propose.
 
     Attributes:
+        own_edits: By party id, what a member takes instead of ``edit``.
         is_choice_only: Enrol nobody.
-        changed_on: By default ``refunded_on``, or else today. A season that has ended requires one of the two.
+        is_renewal: Enrol them even before the season's call, and refuse if one of them is enrolled already.
+        is_mistake: The enrolments were wrong, so the change has no date of its own (decision 035).
+        changed_on: By default ``refunded_on``, or else today. In a season that has ended, a change requires one of the
+            two, and new enrolments take its first day.
         amount: The total of one member's due, or of her household's, instead of the proposed one.
         headcount: The headcount of one member on the day of her call, which replaces that of her due and her record.
+        reason: Why it has that amount. With the present amount, it replaces the reason of the last change.
         refund_method: How the excess that the change leaves was paid back. Without it, that stays as credit.
         refunded_on: When it was paid back, by default today.
         seen_amount: The new total that the user saw. A protected due takes no other.
@@ -116,10 +121,14 @@ class SaveEnrolment:
     party_ids: tuple[int, ...]
     year: int
     edit: EnrolmentEdit = NO_EDIT
+    own_edits: Mapping[int, EnrolmentEdit] = field(default_factory=dict)
     is_choice_only: bool = False
+    is_renewal: bool = False
+    is_mistake: bool = False
     changed_on: date | None = None
     amount: Decimal | None = None
     headcount: int | None = None
+    reason: str = ""
     refund_method: PaymentMethod | None = None
     refunded_on: date | None = None
     seen_amount: Decimal | None = None
@@ -129,11 +138,19 @@ class SaveEnrolment:
         if self.amount is not None and len(self.party_ids) != 1:
             raise ValueError("an amount is set for one member at a time")
         check = FieldValidator(self)
+        check.collapse_spaces("reason")
         if self.headcount is not None:
             check.check_range("headcount", 0, LARGEST_HEADCOUNT)
+        if not self.party_ids:
+            check.add_error("members", N_("Tick the members to renew."))
         if self.amount is not None and self.amount < 0:
             check.add_error("amount", N_("Dues cannot be negative. Enter 0 if they are free."))
         check.finish()
+
+    @property
+    def edits(self) -> dict[int, EnrolmentEdit]:
+        """Return each member's edit, by party id."""
+        return {party_id: self.own_edits.get(party_id, self.edit) for party_id in self.party_ids}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -429,30 +446,6 @@ class CancelDue:
 
     def __post_init__(self) -> None:
         _check_reason(self)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AdjustDue:
-    """Change the amount of a due, with a reason; ``keep_credit`` keeps any overpayment as credit.
-
-    Raises ``ValidationError`` without a reason, or for a negative amount.
-    """
-
-    id: int
-    version: int
-    amount: Decimal
-    reason: str
-    keep_credit: bool = False
-    is_to_refund: bool = False  # that credit then pays no other due
-    changed_on: date | None = None  # the date of the change; without it, a mistake is corrected
-
-    def __post_init__(self) -> None:
-        check = FieldValidator(self)
-        check.collapse_spaces("reason")
-        check.require("reason", REASON_REQUIRED)
-        if self.amount < 0:
-            check.add_error("amount", N_("Dues cannot be negative. Enter 0 if they are free."))
-        check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

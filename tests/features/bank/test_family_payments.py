@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
@@ -49,16 +50,7 @@ def match_transfer(app: Application, text: str, *party_ids: int) -> PaymentRow:
 
 def halve_due(app: Application, party_id: int) -> None:
     (due,) = app.dues.member_dues(party_id)
-    app.dues.adjust_due(
-        AdjustDue(
-            id=due.id,
-            version=due.version,
-            amount=Decimal(20),
-            reason="Blessure",
-            changed_on=app.today,
-            keep_credit=True,
-        )
-    )
+    set_due_amount(app, due, 20, "Blessure", changed_on=app.today)
 
 
 def test_an_online_payment_for_siblings_is_filed_under_one_and_its_receipt_goes_to_their_mother(

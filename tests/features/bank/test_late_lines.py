@@ -7,6 +7,7 @@ from decimal import Decimal
 import pytest
 from sqlalchemy import update
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, ValidationError
 from secretariat.core.questions import answering
@@ -126,9 +127,7 @@ def test_a_refund_takes_the_date_of_its_line_even_if_its_credit_came_later(
 ) -> None:
     (due,) = app.dues.member_dues(club.anne)
     with answering(lambda _question: True):
-        app.dues.adjust_due(
-            AdjustDue(id=due.id, version=due.version, amount=Decimal(25), reason="Blessure", keep_credit=True)
-        )
+        set_due_amount(app, due, 25, "Blessure")
     accept_first_proposals(app, *import_bank_lines(app, "13/04/2027;VIR REMBOURSEMENT ANNE ROYER;15,00;"))
 
     assert app.ledger.report(2026).accounts[0].closing == -15

@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError, OperationCancelledError, ValidationError

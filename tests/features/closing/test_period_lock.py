@@ -13,6 +13,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from sqlalchemy import Date, select
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
@@ -123,7 +124,7 @@ def test_a_payment_is_recorded_or_cancelled_only_on_a_date_after_the_lock(app: A
     app.dues.cancel_payment(CancelPayment(id=payment, version=1, reason="Impayé"))
     pay(app, members["Brume"], "500", date(2028, 1, 1))
     (due,) = app.dues.member_dues(members["Nacelle"])
-    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(10), reason="Accord"))
+    set_due_amount(app, due, 10, "Accord")
     assert [(row.id, row.balance) for row in app.dues.debts(YEAR_END)] == [(row.id, row.balance) for row in before]
 
 

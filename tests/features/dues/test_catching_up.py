@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
@@ -166,7 +167,7 @@ def test_importing_a_past_list_asks_for_its_season_and_keeps_the_choices_for_the
 
     import_members_list(app, MEMBERS_LIST, year=2026)
 
-    assert app.dues.preview_enrolment([dora], 2028).by_party[dora].owed == 130
+    assert quote_renewal(app, dora, 2028) == 130
     assert app.members.member(dora).memberships[0].joined_on == date(2026, 9, 1)
 
 

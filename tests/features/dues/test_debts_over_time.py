@@ -14,6 +14,7 @@ import pytest
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
@@ -134,7 +135,7 @@ def test_correcting_only_the_reason_of_an_adjustment_adds_no_line(app: Applicati
     members = prepare_with_dues(app)
     for reason in ("Jeune entrprise", "Jeune entreprise"):
         (row,) = app.dues.member_dues(members["Brume"])
-        app.dues.adjust_due(AdjustDue(id=row.id, version=row.version, amount=Decimal(450), reason=reason))
+        set_due_amount(app, row, 450, reason)
     (row,) = app.dues.member_dues(members["Brume"])
     assert row.reason == "Jeune entreprise"
     assert len(row.lines) == 1
@@ -271,8 +272,6 @@ def _perform(app: Application, action: str, party_id: int, amount: Decimal) -> N
         row = payments[0]
         app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé", ended_on=today))
     elif action == "adjust" and dues:
-        app.dues.adjust_due(
-            AdjustDue(id=dues[0].id, version=dues[0].version, amount=amount, reason="Accord", changed_on=today)
-        )
+        set_due_amount(app, dues[0], amount, "Accord", changed_on=today)
     elif action == "drop" and dues:
         app.dues.cancel_dues([CancelDue(id=dues[0].id, version=dues[0].version, reason="Départ", changed_on=today)])

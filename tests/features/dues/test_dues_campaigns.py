@@ -8,6 +8,7 @@ from decimal import Decimal
 import pytest
 from sqlalchemy import event
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.errors import OperationCancelledError, StaleRecordError, UserError, ValidationError
 from secretariat.core.progress import Progress
@@ -310,9 +311,7 @@ def test_a_due_is_adjusted_with_a_reason_but_not_below_what_was_paid(app: Applic
     (row,) = app.dues.member_dues(members["Brume"])
     assert_undoable(
         app,
-        lambda: app.dues.adjust_due(
-            AdjustDue(id=row.id, version=_get_due_version(app, row.id), amount=Decimal(450), reason="Jeune entreprise")
-        ),
+        lambda: set_due_amount(app, row, 450, "Jeune entreprise"),
     )
     (row,) = app.dues.member_dues(members["Brume"])
     assert (row.called, row.full_amount, row.reason) == (Decimal("450.00"), Decimal("600.00"), "Jeune entreprise")
@@ -320,16 +319,16 @@ def test_a_due_is_adjusted_with_a_reason_but_not_below_what_was_paid(app: Applic
     app.dues.record_payment(RecordPayment(party_id=members["Brume"], paid_on=TODAY, amount=Decimal(400)))
     (row,) = app.dues.member_dues(members["Brume"])
     with pytest.raises(DuePaidError):
-        app.dues.adjust_due(AdjustDue(id=row.id, version=row.version, amount=Decimal(399), reason="Trop bas"))
+        set_due_amount(app, row, 399, "Trop bas")
 
-    app.dues.adjust_due(AdjustDue(id=row.id, version=row.version, amount=Decimal(400), reason="Solde abandonné"))
+    set_due_amount(app, row, 400, "Solde abandonné")
     assert app.dues.dues_status(members["Brume"]).standing is DuesStatus.UP_TO_DATE
 
 
 def test_a_due_that_already_has_the_amount_is_not_adjusted(app: Application) -> None:
     (row,) = app.dues.member_dues(prepare_with_dues(app)["Brume"])
     with pytest.raises(ValidationError) as refused:
-        app.dues.adjust_due(AdjustDue(id=row.id, version=row.version, amount=row.called, reason="450"))
+        set_due_amount(app, row, row.called, "450")
     assert "amount" in refused.value.errors
 
 

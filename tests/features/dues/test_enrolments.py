@@ -7,6 +7,7 @@ from decimal import Decimal
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.clock import FixedClock
@@ -30,7 +31,7 @@ from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
 from secretariat.features.dues.rules.settlement import DuesStatus, Prorata
-from secretariat.features.dues.service.enrolments import NobodyToEnrolError
+from secretariat.features.dues.service.renewals import NobodyToEnrolError
 from secretariat.features.dues.service.payment_checks import NothingOwedError
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import BulkChange, ChangeState
@@ -170,7 +171,7 @@ def test_a_lower_rate_turns_the_excess_into_credit_and_a_higher_one_uses_it(
 
 def test_changes_made_by_hand_survive_a_change_of_rates(app: Application, rates: dict[str, int]) -> None:
     reduced, cancelled = (app.dues.member_dues(add_person(app, name))[0] for name in ("Anne Roy", "Paul Fabre"))
-    app.dues.adjust_due(AdjustDue(id=reduced.id, version=reduced.version, amount=Decimal(10), reason="Bureau"))
+    set_due_amount(app, reduced, 10, "Bureau")
     app.dues.cancel_dues([CancelDue(id=cancelled.id, version=cancelled.version, reason="Malade")])
     change_amount(app, "Normal", 45)
     assert get_debts_by_name(app) == {"Anne Roy": 10}

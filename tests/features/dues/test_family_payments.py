@@ -6,6 +6,7 @@ from decimal import Decimal
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.features.dues.commands import (
@@ -148,9 +149,7 @@ def test_lowering_a_due_names_the_relative_who_gets_the_credit(app: Application,
     app.store.changes.subscribe(lambda changes: notices.extend(changes.notices))
 
     (due,) = app.dues.member_dues(family.lea)
-    app.dues.adjust_due(
-        AdjustDue(id=due.id, version=due.version, amount=Decimal(25), reason="Blessée", keep_credit=True)
-    )
+    set_due_amount(app, due, 25, "Blessée")
 
     (notice,) = notices
     assert "15,00" in notice

@@ -9,6 +9,7 @@ from decimal import Decimal
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.features.dues.commands import (
     AdjustDue,
@@ -55,9 +56,7 @@ def start(app: Application, party_id: int, activity_id: int) -> None:
 
 def set_amount(app: Application, party_id: int, amount: int) -> None:
     (due,) = (due for due in app.dues.member_dues(party_id) if due.year == 2026)
-    app.dues.adjust_due(
-        AdjustDue(id=due.id, version=due.version, amount=Decimal(amount), reason="Erreur", keep_credit=True)
-    )
+    set_due_amount(app, due, amount, "Erreur")
 
 
 def read_held_and_unpaid(app: Application, party_id: int) -> dict[int, tuple[Decimal, Decimal]]:

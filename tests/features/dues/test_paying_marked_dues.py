@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.features.accounts_tab.report_service import FinancialReportService
 from secretariat.features.closing.rows import ClosingIssueKind
@@ -196,9 +197,7 @@ def test_an_amount_lowered_by_hand_after_the_payment_gives_a_credit(club: Marked
     club.pay(carla, 80, OCTOBER)
     due = club.find("Carla").due
     assert due is not None
-    club.app.dues.adjust_due(
-        AdjustDue(id=due.id, version=due.version, amount=Decimal(60), reason="Geste", keep_credit=True)
-    )
+    set_due_amount(club.app, due, 60, "Geste")
     assert read(club) == (60, 0, 20, 0)
 
 

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.core.field_copying import copy_fields
@@ -99,7 +100,7 @@ def test_a_notice_says_whose_dues_an_advance_pays(app: Application, club: Renewi
     notices: list[str] = []
     app.store.changes.subscribe(lambda changes: notices.extend(changes.notices))
 
-    app.dues.adjust_due(copy_fields(AdjustDue, due, amount=Decimal(50), reason="Licence", changed_on=app.today))
+    set_due_amount(app, due, 50, "Licence", changed_on=app.today)
 
     assert f"Une avance de 10,00 € sert à payer la cotisation de {payment.name}." in [
         " ".join(notice.split()) for notice in notices

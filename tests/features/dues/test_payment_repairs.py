@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.features.dues.commands import AdjustDue, CancelDue, EditPayment
@@ -127,7 +128,7 @@ def test_a_credit_freed_by_correcting_a_due_keeps_its_date(app: Application, clu
     add_sale(app, description="Gourde", amount=5, party_id=club.anne)
     app.dues.enrol([club.anne], 2027)
     due = app.dues.member_dues(club.anne)[0]
-    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(0), reason="Erreur", keep_credit=True))
+    set_due_amount(app, due, 0, "Erreur")
 
     assert app.dues.use_credit(club.anne) == 5
     assert app.dues.other_debts(DINNER_ON) == ()

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.accounts_tab.transaction_list import TransactionListService
@@ -89,7 +90,7 @@ class Club:
 
     def set_amount(self, amount: int) -> None:
         due = self.find_due()
-        self.app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(amount), reason="Erreur"))
+        set_due_amount(self.app, due, amount, "Erreur")
 
     def add_lines(self, **fields: Any) -> None:
         due = self.find_due()
@@ -298,7 +299,7 @@ def test_a_rise_is_not_payable_before_its_season(club: Club) -> None:
     club.app.dues.save_enrolment(SaveEnrolment(party_ids=(club.anne,), year=2027))
     due = club.app.dues.member_dues(club.anne)[0]
 
-    club.app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(75), reason="Erreur"))
+    set_due_amount(club.app, due, 75, "Erreur")
 
     due = club.app.dues.member_dues(club.anne)[0]
     assert (due.called, due.due_on) == (75, date(2027, 9, 1))

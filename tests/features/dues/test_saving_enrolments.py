@@ -10,6 +10,7 @@ from decimal import Decimal
 import pytest
 from sqlalchemy import select
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.errors import UserError, ValidationError
@@ -59,7 +60,7 @@ def stop_jazz_with_refund(club: DanceClub, typed_on: date) -> None:
 
 def set_due_by_hand(club: DanceClub, amount: Decimal) -> None:
     (due,) = club.app.dues.member_dues(club.bea)
-    club.app.dues.adjust_due(copy_fields(AdjustDue, due, amount=amount, reason="Arrêt", keep_credit=True))
+    set_due_amount(club.app, due, amount, "Arrêt")
 
 
 @on_time_or_years_later
@@ -274,7 +275,7 @@ def test_changing_one_seasons_activities_leaves_the_other_season_unchanged(club:
 
     # 2026 is 20 + Jazz 300. 2027 is 20 + Éveil 200 + Licence 50, which the renewal for 2028 proposes again.
     assert club.asked() == {2026: 320, 2027: 270}
-    assert club.app.dues.preview_enrolment([club.bea], 2028).dues[0].owed == 270
+    assert quote_renewal(club.app, club.bea, 2028) == 270
 
 
 def test_a_discount_for_one_season_set_on_the_record_replaces_the_lasting_one_for_that_season_only(

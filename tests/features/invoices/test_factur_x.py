@@ -10,6 +10,7 @@ from xml.etree.ElementTree import Element, fromstring
 import pypdfium2
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.features.dues.commands import AdjustDue
@@ -62,7 +63,7 @@ def read_xml_values(pdf: bytes, *paths: str) -> list[str]:
 
 def test_the_xml_has_the_figures_and_names_of_the_day_of_issue(app: Application, members: dict[str, int]) -> None:
     due = due_of(app, members["Écume"])
-    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="jeune entreprise"))
+    set_due_amount(app, due, 500, "jeune entreprise")
     pay(app, members["Écume"], "200")
     ids = issue(app, members["Écume"], taxation=Taxation.VAT, order_reference="BC 4471")
     with app.store.write("Sample") as unit:

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.bootstrap import open_association
 from secretariat.core.clock import FixedClock
@@ -247,7 +248,7 @@ def credit_paid_invoice(app: Application, party_id: int, paid: str) -> None:
 
 def raise_due(app: Application, party_id: int) -> None:
     due = due_of(app, party_id)
-    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(700), reason="Erreur"))
+    set_due_amount(app, due, 700, "Erreur")
 
 
 def raise_paid_invoice(app: Application, party_id: int) -> None:
@@ -482,7 +483,7 @@ def test_correcting_an_invoiced_due_a_year_later_does_not_change_the_income_of_i
 
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice_id, reason="Erreur"))
     due = due_of(app, members["Écume"])
-    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(700), reason="Erreur"))
+    set_due_amount(app, due, 700, "Erreur")
     due = due_of(app, members["Awa"])
     app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Erreur")])
 

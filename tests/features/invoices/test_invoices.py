@@ -12,6 +12,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.bootstrap import open_association
 from secretariat.core.clock import FixedClock
@@ -133,7 +134,7 @@ def test_an_invoice_needs_a_confirmation_when_the_file_was_taken_over_from_anoth
 def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict[str, int]) -> None:
     settle(app, siret=SIRET)
     due = due_of(app, members["Écume"])
-    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="jeune entreprise"))
+    set_due_amount(app, due, 500, "jeune entreprise")
     pay(app, members["Écume"], "200")
 
     ids = issue(app, members["Écume"], taxation=Taxation.VAT, order_reference="BC 4471")
@@ -375,7 +376,7 @@ def test_tax_that_was_added_to_a_due_is_the_tax_of_its_invoice(app: Application,
     # The tax follows a new amount.
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=row.id, reason="moitié"))
     due = due_of(app, members["Écume"])
-    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(360), reason="moitié"))
+    set_due_amount(app, due, 360, "moitié")
     issue(app, members["Écume"], taxation=Taxation.VAT)
     reissued = app.service(InvoicesService).invoices().rows[-1]
     assert (reissued.net, reissued.tax) == (300, 60)
@@ -518,7 +519,7 @@ def test_an_invoiced_due_stays_protected_while_invoices_are_off(app: Application
     app.association.set_feature_enabled("invoices", is_enabled=False)
     due = due_of(app, members["Écume"])
     with pytest.raises(InvoiceImmutableError, match=r"FAC-2027-0001.*Réglages › Fonctionnalités"):
-        app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(300), reason="Erreur"))
+        set_due_amount(app, due, 300, "Erreur")
 
 
 def test_cancelling_an_invoiced_due_issues_its_credit_note(app: Application, members: dict[str, int]) -> None:

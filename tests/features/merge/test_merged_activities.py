@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.features.dues.commands import AdjustDue, SaveEnrolment
 from secretariat.features.dues.queries.due_shares import load_due_shares
@@ -210,7 +211,7 @@ def test_activities_stay_with_their_money_if_it_was_used_since_the_merge(app: Ap
     (due,) = (due for due in app.dues.member_dues(old) if not due.is_cancelled)
 
     # Raising the due from 40 + 90 + 150 to 290 uses 10 of the credit that the merge left.
-    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(290), reason="Costume"))
+    set_due_amount(app, due, 290, "Costume")
 
     app.merge.unmerge(merge_id)
 

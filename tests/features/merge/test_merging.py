@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, StaleRecordError
@@ -123,7 +124,7 @@ def test_an_invoiced_due_of_the_absorbed_record_is_not_preferred_when_the_amount
     duplicates = prepare_duplicates(app)
     add_invoicing_details(app)
     (due,) = app.dues.member_dues(duplicates.new)
-    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(150), reason="Arrivée en mars"))
+    set_due_amount(app, due, 150, "Arrivée en mars")
     app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
     (duplicate_due,) = app.merge.compare(duplicates.old, duplicates.new).duplicate_dues
     assert [(due.amount, due.id == duplicate_due.staying) for due in duplicate_due.calls] == [(300, True), (150, False)]

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from sqlalchemy import select
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.application.integrity_checks import build_integrity_report
 from secretariat.core.clock import FixedClock

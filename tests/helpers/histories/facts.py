@@ -6,6 +6,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Self
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.features.dues.commands import (
     AdjustDue,
     CancelPayment,

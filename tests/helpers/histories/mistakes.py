@@ -8,6 +8,7 @@ from decimal import Decimal
 from random import Random
 from typing import Any
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.dues.commands import AdjustDue, CancelPayment, EditPayment
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft

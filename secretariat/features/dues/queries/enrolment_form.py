@@ -12,6 +12,7 @@ from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.call_headcounts import load_call_headcounts
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
+from secretariat.features.dues.queries.household_dues import load_related_ids
 from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
 from secretariat.features.dues.queries.season_periods import (
     find_open_next_season,
@@ -30,7 +31,9 @@ from secretariat.features.members.season_rows import SeasonChoice
 _PAST_SEASON_COUNT = 2
 
 
-def load_enrolment_draft(session: Session, today: date, party_ids: Sequence[int], year: int | None) -> EnrolmentDraft:
+def load_enrolment_draft(
+    session: Session, today: date, party_ids: Sequence[int], year: int | None, *, is_year_chosen: bool = False
+) -> EnrolmentDraft:
     """Load the form of some members, or of a new one, for the season that starts in ``year``; by default this one."""
     running_year = load_period(session, today).year
     previous_year = running_year - 1
@@ -38,28 +41,49 @@ def load_enrolment_draft(session: Session, today: date, party_ids: Sequence[int]
 
     year = year or running_year
     years = _list_years(session, today, year)
-    if not party_ids and not can_choose_first_season(session):
+    if not (party_ids or is_year_chosen) and not can_choose_first_season(session):
         year = running_year
         years = [year]
     seasons = {offered: load_season_offer(session, today, party_ids, offered) for offered in years}
 
     # With rolling years, a member's own year may have begun in the previous season.
     previous = seasons.get(previous_year)
-    if year == running_year and previous is not None and not previous.is_over and len(party_ids) == 1:
+    is_undecided = year == running_year and not is_year_chosen
+    if is_undecided and previous is not None and not previous.is_over and len(party_ids) == 1:
         year = previous_year
+        is_undecided = False
 
     rates = select(Category.id, Category.name).order_by(Category.position, Category.id)
+    names = (
+        select(Party.id, Party.name).where(narrow_to_parties(Party.id, party_ids)).order_by(Party.sort_key, Party.id)
+    )
+    wanted_ids = set(party_ids)
     return EnrolmentDraft(
-        party_ids=tuple(party_ids),
-        name=session.scalar(select(Party.name).where(Party.id.in_(party_ids[:1]))) or "",
+        names={party_id: name for party_id, name in session.execute(names) if party_id in wanted_ids},
         seasons=seasons,
         year=year,
-        asks_season=year == running_year and next_year in seasons,
+        asks_season=is_undecided and next_year in seasons,
         rate_names=dict(session.execute(rates).all()),
         activity_names=load_activity_names(session),
         currency=load_currency(session).code,
         today=today,
     )
+
+
+def load_renewal_draft(session: Session, today: date, party_ids: Sequence[int], year: int | None) -> EnrolmentDraft:
+    """Load the form that renews some members, who are ticked, and offers their families.
+
+    Without ``party_ids``, it lists all who have no enrolment and ticks nobody. ``year`` is the season's starting year,
+    by default that of the latest open one.
+    """
+    year = year or (find_open_next_season(session, today) or load_period(session, today)).year
+    if party_ids:
+        listed_ids = load_related_ids(session, year, party_ids)
+    else:
+        listed_ids = plan_enrolments(session, load_season_terms(session, today, year)).party_ids
+
+    draft = load_enrolment_draft(session, today, sorted(listed_ids), year, is_year_chosen=True)
+    return replace(draft, renewed_ids=frozenset(party_ids))
 
 
 def can_choose_first_season(session: Session) -> bool:
@@ -95,11 +119,10 @@ def load_season_offer(session: Session, today: date, party_ids: Collection[int],
         choices[member.party_id] = SeasonChoice(member.category_id, frozenset(member.activities), discount)
         activity_prices.update(member.activities)
 
-    # Where dues are called, there is no last day to pay before the call.
-    can_enrol = False
-    if party_ids and not enrolled and terms.last_day_to_pay is not None:
+    enrollable_ids: set[int] = set()
+    if len(enrolled) < len(party_ids):
         plan = plan_enrolments(session, terms, party_ids, with_household=False, with_cancelled=True)
-        can_enrol = bool(plan.by_party or plan.unpriced)
+        enrollable_ids = plan.party_ids
 
     headcount = None
     if len(choices) == 1 and prices.bracket_rate_ids:
@@ -110,7 +133,8 @@ def load_season_offer(session: Session, today: date, party_ids: Collection[int],
         activity_prices=activity_prices,
         choices=choices,
         enrolled_ids=frozenset(member.party_id for member in enrolled),
-        can_enrol=can_enrol,
+        enrollable_ids=frozenset(enrollable_ids),
+        awaits_call=terms.last_day_to_pay is None,
         is_over=terms.ends_on < today and all(map(prices.is_over_for, enrolled)),
         bracket_rate_ids=prices.bracket_rate_ids,
         headcount=headcount,

@@ -1,6 +1,6 @@
 """Compute what enrolling members would cost, without writing: for a call, a renewal or a payment."""
 
-from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -20,7 +20,7 @@ from secretariat.features.dues.queries.renewal_choices import load_renewal_choic
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.campaigns import UncallableMember
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
-from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.rules.shares import build_shares, list_priced_amounts
@@ -37,7 +37,7 @@ def plan_enrolments(
     *,
     with_household: bool = True,
     with_cancelled: bool = False,
-    edit: EnrolmentEdit = NO_EDIT,
+    edits: Mapping[int, EnrolmentEdit] | None = None,
     companions: Companions = Companions.CHOSEN,
 ) -> EnrolmentPlan:
     """Plan the enrolment of the active members who have none for a season, from their records.
@@ -46,7 +46,7 @@ def plan_enrolments(
         party_ids: The members to enrol; all by default.
         with_household: Also enrol those who share a household rate with them.
         with_cancelled: Also ask again for dues that were cancelled.
-        edit: What they take otherwise than their renewal proposes.
+        edits: By party id, what they take otherwise than their renewal proposes.
         companions: Who is taken to enrol with each of them, for the family discount.
     """
     wanted_ids = None if party_ids is None else set(party_ids)
@@ -57,7 +57,7 @@ def plan_enrolments(
         return EnrolmentPlan(terms=terms, currency=load_currency(session).code)
 
     prices = SeasonPrices(session, terms)
-    groups = group_by_due(session, prices, members, edit)
+    groups = group_by_due(session, prices, members, edits)
     chosen = {
         key: group
         for key, group in groups.items()
@@ -175,25 +175,28 @@ def _join_in_season(member: Enrollee, terms: SeasonTerms) -> Enrollee:
 
 
 def group_by_due(
-    session: Session, prices: SeasonPrices, members: Iterable[Enrollee], edit: EnrolmentEdit = NO_EDIT
+    session: Session,
+    prices: SeasonPrices,
+    members: Iterable[Enrollee],
+    edits: Mapping[int, EnrolmentEdit] | None = None,
 ) -> dict[Hashable, list[Enrollee]]:
     """Group by sharing key the members who would owe one due, with the activities and discounts of their records."""
     groups: dict[Hashable, list[Enrollee]] = {}
-    for member in _add_options(session, prices, members, edit):
+    for member in _add_options(session, prices, members, edits or {}):
         groups.setdefault(prices.get_sharing_key(member), []).append(member)
     return groups
 
 
 def _add_options(
-    session: Session, prices: SeasonPrices, members: Iterable[Enrollee], edit: EnrolmentEdit
+    session: Session, prices: SeasonPrices, members: Iterable[Enrollee], edits: Mapping[int, EnrolmentEdit]
 ) -> Iterator[Enrollee]:
     """Yield the members with the rate, the activities and the discount that they would renew with."""
     members = list(members)
     choices = load_renewal_choices(session, prices.terms.year, [member.party_id for member in members])
     for member in members:
         choice = choices.get(member.party_id)
-        if choice is not None and edit is not NO_EDIT:
-            choice = edit.apply_to(choice)
+        if choice is not None and member.party_id in edits:
+            choice = edits[member.party_id].apply_to(choice)
         if choice is not None and (choice.activity_ids or choice.discount or choice.category_id != member.category_id):
             activities = prices.price_activities(choice.activity_ids)
             yield replace(member, category_id=choice.category_id, activities=activities, discount=choice.discount)

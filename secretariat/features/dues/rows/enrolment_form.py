@@ -1,7 +1,7 @@
 """Define what the form of an enrolment shows."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
@@ -9,7 +9,6 @@ from secretariat.features.association.rules.statutory_dates import MembershipPer
 from secretariat.features.dues.rows.deposits import HeldSurplus
 from secretariat.features.dues.rows.enrolment_plans import CallHeadcount
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.season_rows import SeasonChoice
 
 
@@ -21,28 +20,23 @@ class SeasonOffer:
     activity_prices: Mapping[int, Decimal]
     choices: Mapping[int, SeasonChoice]
     enrolled_ids: frozenset[int]
-    can_enrol: bool  # none of them is enrolled, and some can be
+    enrollable_ids: frozenset[int]
+    awaits_call: bool  # dues are called, and those of this season are not yet
     is_over: bool
     bracket_rate_ids: frozenset[int]  # the rates whose price depends on the headcount
     headcount: CallHeadcount | None  # only for one member, if some rate has brackets
 
     @property
-    def discounts(self) -> set[Discount | None]:
-        """Return the members' distinct discounts, with None for those who have none."""
-        return {choice.discount for choice in self.choices.values()}
-
-    @property
-    def has_mixed_discounts(self) -> bool:
-        """Return whether the members' discounts differ, so that one field cannot show them."""
-        return len(self.discounts) > 1
+    def can_enrol(self) -> bool:
+        """Return whether saving the members' choices also enrols them."""
+        return bool(self.enrollable_ids) and not self.enrolled_ids and not self.awaits_call
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EnrolmentDraft:
     """Hold by starting year the seasons that the form offers. It opens on ``year``."""
 
-    party_ids: tuple[int, ...]  # empty for a new member
-    name: str  # of the first of them
+    names: Mapping[int, str]  # by party id, in alphabetical order; empty for a new member
     seasons: Mapping[int, SeasonOffer]
     year: int
     asks_season: bool  # ``year`` is running and the next season is open
@@ -50,19 +44,11 @@ class EnrolmentDraft:
     activity_names: Mapping[int, str]
     currency: str
     today: date
+    renewed_ids: frozenset[int] | None = None  # who is ticked at first, if the form is opened to renew
 
     @property
-    def is_for_new_member(self) -> bool:
-        return not self.party_ids
-
-    @property
-    def is_for_several_members(self) -> bool:
-        return len(self.party_ids) > 1
-
-    @property
-    def next_year(self) -> int:
-        """Return the starting year of the season after ``year``, which is the other choice with ``asks_season``."""
-        return self.year + 1
+    def is_renewal(self) -> bool:
+        return self.renewed_ids is not None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,6 +57,9 @@ class EnrolmentQuote:
 
     before: Decimal = ZERO
     after: Decimal = ZERO
+    amounts: Mapping[int, Decimal] = field(default_factory=dict)  # the new totals, by party id of who holds each due
+    holder_ids: Mapping[int, int] = field(default_factory=dict)  # by party id, who holds her due
+    received: Decimal = ZERO  # on these dues beforehand, with the cheques that are held
     excess: Decimal = ZERO  # received beyond the new amount
     held_surpluses: tuple[HeldSurplus, ...] = ()  # not received yet, so they cannot be refunded
     has_price: bool = True  # false for a prospect, or while a headcount is missing

@@ -124,6 +124,11 @@ class EnrolmentPlan:
         return {party_id: due for due in (*self.dues, *self.free) for party_id in due.party_ids}
 
     @property
+    def party_ids(self) -> set[int]:
+        """Return the party ids of all its members, with or without a price."""
+        return {*self.by_party, *(member.party_id for member in self.unpriced)}
+
+    @property
     def exempt_ids(self) -> frozenset[int]:
         return frozenset(party_id for due in self.free for party_id in due.party_ids)
 

@@ -18,7 +18,6 @@ from secretariat.features.ledger.corrections import (
 )
 from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import Receivable, ReceivableAdjustment, Split, Transaction
-from secretariat.features.ledger.mutations import reserve_credit
 from secretariat.features.ledger.queries.allocations import (
     Allocation,
     PaymentCredit,
@@ -67,9 +66,7 @@ def _load_last_increase_date(unit: WriteUnit, debt_id: int) -> date:
     return max(unit.session.scalar(reopened) or date.min, unit.session.scalar(raised) or date.min)
 
 
-def keep_as_credit(
-    unit: WriteUnit, due: Due, excess: Decimal, on: date, *, is_to_refund: bool = False
-) -> dict[int, Decimal]:
+def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date) -> dict[int, Decimal]:
     """Turn a due's overpayment into credit from a date on, latest allocation first, and return it by payment id."""
     parts = {}
     for allocation in reversed(load_allocations(unit.session, Split.receivable_id == due.id, is_booked())):
@@ -79,8 +76,6 @@ def keep_as_credit(
             parts[allocation.payment_id] = part
 
             payment = unit.get(Transaction, allocation.payment_id)
-            if is_to_refund:
-                reserve_credit(payment, on)
             if payment.party_id not in (None, due.party_id):
                 _report_credit_holder(unit, payment, part)
     return parts

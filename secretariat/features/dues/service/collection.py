@@ -18,7 +18,6 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import (
     AddDueLines,
-    AdjustDue,
     AgreeInstalments,
     CancelDue,
     RecordDebtorNote,
@@ -37,7 +36,7 @@ from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.settlement import DuesStatusResult, compute_vat
 from secretariat.features.dues.service.allocations import has_own_payment, keep_as_credit
-from secretariat.features.dues.service.due_changes import delete_enrolment
+from secretariat.features.dues.service.due_changes import delete_enrolment, set_amount_by_hand
 from secretariat.features.dues.service.prior_settlements import reopen_dues, settle_dues
 from secretariat.features.ledger.corrections import (
     ask_if_new_fact,
@@ -108,37 +107,6 @@ class DueActions(BaseService):
         with self._store.read() as unit:
             day = on or self._today(unit)
             return queries.load_dues_statuses(unit.session, day, [party_id])[party_id]
-
-    def adjust_due(self, command: AdjustDue) -> None:
-        """Change the amount of a due, with a reason.
-
-        Raises ``ValidationError``, or ``DuePaidError`` if the amount is below the total paid and ``keep_credit`` is not
-        set.
-        """
-        with self._store.write(N_("Due adjusted")) as unit:
-            due = unit.load(Due, command.id, command.version)
-            currency = load_currency(unit.session)
-            amount = check_field_amount(unit, "amount", command.amount)
-            called, paid = load_amount_and_paid(unit.session, due.id)
-
-            # Saving the same amount is how the user corrects the reason of the last change.
-            if amount == called:
-                _correct_last_reason(unit, due, command.reason)
-                return
-
-            if not (command.keep_credit or command.is_to_refund):
-                _check_not_below_paid(due, amount, paid, currency)
-            changed_on = _ask_line_date(unit, due, command.changed_on)
-            on = _choose_line_date(unit, due, changed_on, called - amount)
-            keep_as_credit(unit, due, paid - amount, on, is_to_refund=command.is_to_refund)
-
-            unit.label(
-                N_("Due of {name} changed to {amount}"),
-                name=_get_debtor_name(unit, due),
-                amount=format_money(amount, currency),
-            )
-            kind = AdjustmentKind.COMPLEMENT if amount > called else AdjustmentKind.REDUCTION
-            _add_line(unit, due, kind, amount - called, command.reason, on, is_new=on == changed_on)
 
     def add_due_lines(self, command: AddDueLines) -> None:
         """Add an entry fee, supplement, reduction or tax to a due.
@@ -277,6 +245,26 @@ class DueActions(BaseService):
                     unit.load(Receivable, due.id).promised_on = promised_on
 
 
+def change_due_amount(unit: WriteUnit, due: Due, amount: Decimal, reason: str, changed_on: date | None) -> None:
+    """Give a due another total, tax included, even in a closed year. Without a date, it corrects a mistake.
+
+    A dated decrease gives up a debt. The invoice gets a credit note, and what was paid beyond the total becomes credit.
+    Raises ``ValidationError`` for a date on which the due could not change.
+    """
+    called, paid = load_amount_and_paid(unit.session, due.id)
+    if amount == called:
+        if reason:
+            _correct_last_reason(unit, due, reason)
+        return
+
+    on = _choose_line_date(unit, due, changed_on, called - amount)
+    keep_as_credit(unit, due, paid - amount, on)
+    set_amount_by_hand(unit, due, amount, on, reason=reason, is_waiver=on == changed_on and amount < called)
+
+    total = format_money(amount, load_currency(unit.session))
+    unit.label(N_("Due of {name} changed to {amount}"), name=_get_debtor_name(unit, due), amount=total)
+
+
 def _correct_last_reason(unit: WriteUnit, due: Due, reason: str) -> None:
     adjustments = select(ReceivableAdjustment).where(ReceivableAdjustment.receivable_id == due.id)
     last_change = unit.session.scalar(adjustments.order_by(ReceivableAdjustment.id.desc()).limit(1)) or due
@@ -295,7 +283,7 @@ def _check_not_paid(unit: WriteUnit, due: Due, *, ends_enrolment: bool) -> None:
 
     if is_paid:
         raise DuePaidError(
-            N_("A payment was received for {name}. To write off the rest, choose “Change the amount due”."),
+            N_("A payment was received for {name}. To write off the rest, choose “Change the enrolment”."),
             name=_get_debtor_name(unit, due),
         )
 
@@ -372,7 +360,7 @@ def _get_debtor_name(unit: WriteUnit, due: Receivable) -> str:
 def _check_not_below_paid(due: Due, amount: Decimal, paid: Decimal, currency: Currency) -> None:
     if amount < paid:
         raise DuePaidError(
-            N_("{paid} was already paid for {reference}. Enter at least that amount, or keep the excess as credit."),
+            N_("{paid} was already paid for {reference}. Enter at least that amount."),
             paid=format_money(paid, currency),
             reference=due.reference,
         )

@@ -261,7 +261,13 @@ def add_settlement_line(
 
 
 def change_price_to_total(
-    unit: WriteUnit, state: DueState, change: Decimal, total: Decimal, on: date | None, changed_line: ShareKey | None
+    unit: WriteUnit,
+    state: DueState,
+    change: Decimal,
+    total: Decimal,
+    on: date | None,
+    changed_line: ShareKey | None,
+    reason: str,
 ) -> None:
     """Record that a due's price changed, while its total is set by hand. Money moves only for that total."""
     due = state.due
@@ -274,7 +280,7 @@ def change_price_to_total(
         _add_line(unit, due, -change, on, is_automatic=False)
         if changed_line is not None:
             add_share_by_hand(unit, due.id, changed_line, -change)
-    set_amount_by_hand(unit, due, total, on, changed_line)
+    set_amount_by_hand(unit, due, total, on, changed_line, reason=reason)
 
 
 def get_adjustment_kind(change: Decimal) -> AdjustmentKind:

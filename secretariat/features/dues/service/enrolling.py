@@ -18,7 +18,7 @@ from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
-from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.due_changes import (
@@ -42,7 +42,7 @@ def enrol(
     *,
     with_household: bool = True,
     with_cancelled: bool = False,
-    edit: EnrolmentEdit = NO_EDIT,
+    edits: Mapping[int, EnrolmentEdit] | None = None,
     is_from_payment: bool = False,
     is_announced: bool = True,
     paid_amounts: Mapping[int, Decimal] | None = None,
@@ -61,7 +61,7 @@ def enrol(
     """
     lock_due_creation(unit)
     plan = plan_enrolments(
-        unit.session, terms, party_ids, with_household=with_household, with_cancelled=with_cancelled, edit=edit
+        unit.session, terms, party_ids, with_household=with_household, with_cancelled=with_cancelled, edits=edits
     )
     inferred = [plan.by_price[key] for key in (paid_amounts or {}).items() if key in plan.by_price]
     plan = replace(plan, dues=(*plan.dues, *inferred))

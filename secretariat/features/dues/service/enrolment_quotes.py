@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from decimal import Decimal
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
@@ -15,7 +15,8 @@ from secretariat.features.dues.queries.household_dues import load_related_ids
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.deposits import HeldSurplus
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote
-from secretariat.features.ledger.queries.allocations import load_credits
+from secretariat.features.ledger.models import Split
+from secretariat.features.ledger.queries.allocations import load_allocations, load_credits
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.queries.season_members import narrow_to_parties
 
@@ -28,7 +29,9 @@ class DuesSnapshot:
         self._year = year
         self._party_ids = set(party_ids)
         self._related_ids = load_related_ids(unit.session, year, party_ids)
+        self._last_enrolment_id = unit.session.scalar(select(func.max(Enrolment.id))) or 0
         self._states = self._load_states()
+        self._received = load_allocations(unit.session, Split.receivable_id.in_(self._states))
         self._totals = {due_id: state.total for due_id, state in self._states.items()}
         self._credits = self._load_credits()
         self._held_surpluses = load_held_surpluses(unit.session)
@@ -51,9 +54,13 @@ class DuesSnapshot:
 
         former_ids = due_ids & self._states.keys()
         invoiced_ids = {due_id for due_id, state in states.items() if state.is_invoiced}
+        kept = [states[due_id] for due_id in due_ids & states.keys()]
         return EnrolmentQuote(
             before=sum((self._totals[due_id] for due_id in former_ids), ZERO),
-            after=sum((states[due_id].total for due_id in due_ids & states.keys()), ZERO),
+            after=sum((state.total for state in kept), ZERO),
+            amounts={state.due.party_id: state.total for state in kept},
+            holder_ids={member.party_id: state.due.party_id for state in kept for member in state.enrollees},
+            received=sum((part.amount for part in self._received if part.receivable_id in former_ids), ZERO),
             excess=sum(self.load_excess().values(), ZERO),
             held_surpluses=self._load_new_held_surpluses(),
             is_protected=any(self._states[due_id].is_protected for due_id in former_ids),
@@ -67,7 +74,9 @@ class DuesSnapshot:
 
     def _load_states(self) -> dict[int, DueState]:
         is_related = narrow_to_parties(Enrolment.party_id, self._related_ids)
-        due_ids = select(Enrolment.due_id).where(Enrolment.year == self._year, is_related).correlate(None)
+        # A renewal for a member's own rolling year may belong to the previous season.
+        is_concerned = (Enrolment.year == self._year) | (Enrolment.id > self._last_enrolment_id)
+        due_ids = select(Enrolment.due_id).where(is_concerned, is_related).correlate(None)
         return load_due_states(self._unit.session, load_today(self._unit), Due.id.in_(due_ids))
 
     def _load_credits(self) -> dict[int, Decimal]:

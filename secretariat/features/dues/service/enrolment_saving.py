@@ -1,5 +1,6 @@
 """Save the form of an enrolment, within a unit of work. Its running total rehearses the same code (decision 067)."""
 
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -17,12 +18,15 @@ from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.queries.enrolment_form import load_season_offer
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote, SeasonOffer
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.service.change_approval import accept_changes, keep_protected
-from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
+from secretariat.features.dues.service.collection import change_due_amount
+from secretariat.features.dues.service.enrolling import check_can_enrol
 from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quote_unenrolled
 from secretariat.features.dues.service.later_seasons import offer_added_activities
 from secretariat.features.dues.service.record_following import list_open_years, mark_followed
 from secretariat.features.dues.service.renewal_choices import save_renewal_choices
+from secretariat.features.dues.service.renewals import renew_members
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.field_checks import check_field_amount
 from secretariat.features.ledger.reversals import refund_on_typed_date
@@ -32,21 +36,26 @@ from secretariat.features.members.mutations.dues_options import check_discount
 from secretariat.features.members.mutations.edit_member import set_headcount
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.season_rows import SeasonChoice
 
 
-def save_enrolment(unit: WriteUnit, command: SaveEnrolment) -> EnrolmentQuote:
-    """Change one season of some members, label the action and return the amounts. Raises ``UserError``."""
+def save_enrolment(unit: WriteUnit, command: SaveEnrolment, *, needs_date: bool = True) -> EnrolmentQuote:
+    """Change one season of some members, label the action and return the amounts. Raises ``UserError``.
+
+    Without ``needs_date``, an undated change to a season that is over is made today.
+    """
     # Fix the permission before any due changes, so that whoever may edit a record may do this while dues only follow.
     unit.find_permission()
     offer = load_season_offer(unit.session, load_today(unit), command.party_ids, command.year)
-    _check_command(unit, command, offer)
+    enrols = (command.is_renewal or offer.can_enrol) and not command.is_choice_only
+    _check_command(unit, command, offer, enrols=enrols)
     snapshot = DuesSnapshot(unit, command.year, command.party_ids)
 
     waiting_ids = offer.choices.keys() - offer.enrolled_ids
     if offer.enrolled_ids:
-        _change_enrolments(unit, command, offer)
-    elif offer.can_enrol and not command.is_choice_only:
-        waiting_ids -= _enrol(unit, command, offer)
+        _change_enrolments(unit, command, offer, _find_change_date(unit, command, offer, needs_date=needs_date))
+    elif enrols:
+        waiting_ids -= _enrol(unit, command)
     else:
         _record_headcount(unit, command, load_today(unit))
         unit.label(N_("Choices for {year} saved"), year=offer.period.label)
@@ -59,10 +68,7 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment) -> EnrolmentQuote:
     if command.refund_method is not None and quote.excess:
         _refund(unit, snapshot.load_excess(), command.refunded_on or load_today(unit), command.refund_method)
 
-    former_discounts = load_discounts(unit.session)
-    save_renewal_choices(unit, offer, command.edit, waiting_ids)
-    if not isinstance(command.edit.discount, Unchanged):
-        _pass_on_lasting_discounts(unit, command, former_discounts)
+    _pass_on_choices(unit, command, offer, waiting_ids)
     offer_added_activities(unit, offer, command.changed_on or command.refunded_on or load_today(unit))
     mark_followed(unit)
 
@@ -71,64 +77,86 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment) -> EnrolmentQuote:
     return quote
 
 
-def label_enrolments(unit: WriteUnit, names: list[str], season: str) -> None:
-    """Name an action after the members whom it enrols for the season with this label."""
-    if len(names) == 1:
-        unit.label(N_("Enrolment of {name} for {year} recorded"), name=names[0], year=season)
-    else:
-        unit.label(N_("{count} members enrolled for {year}"), count=len(names), year=season)
-
-
-def _check_command(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> None:
-    edit = command.edit
-    if offer.choices.keys() != set(command.party_ids) or edit.added_ids - offer.activity_prices.keys():
+def _check_command(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer, *, enrols: bool) -> None:
+    edits = set(command.edits.values())
+    has_unknown_activity = any(edit.added_ids - offer.activity_prices.keys() for edit in edits)
+    if offer.choices.keys() != set(command.party_ids) or has_unknown_activity:
         raise NotFoundError(N_("Something that you chose no longer exists. Check your choices."))
-    if command.over is not None and command.over != offer.choices:
+    if (command.over is not None and command.over != offer.choices) or (command.is_renewal and offer.enrolled_ids):
         raise UserError(
             N_("Somebody else changed this record meanwhile. Close it and open it again: what you typed is kept.")
         )
-    if edit.category_id is not None:
-        unit.get(Category, edit.category_id)
-    if isinstance(edit.discount, Discount):
-        check_discount(unit.session, edit.discount)
+
+    for edit in edits:
+        if edit.category_id is not None:
+            unit.get(Category, edit.category_id)
+        if isinstance(edit.discount, Discount):
+            check_discount(unit.session, edit.discount)
 
     if command.headcount is not None:
-        rate_ids = {edit.apply_to(choice).category_id for choice in offer.choices.values()}
+        rate_ids = {edit.apply_to(offer.choices[party_id]).category_id for party_id, edit in command.edits.items()}
         if offer.headcount is None or not rate_ids <= offer.bracket_rate_ids:
             raise UserError(N_("Enter a headcount for one member at a time, whose rate has brackets."))
 
     if command.amount is not None:
         check_field_amount(unit, "amount", command.amount)
-        if not offer.enrolled_ids and (command.is_choice_only or not offer.can_enrol):
+        if not offer.enrolled_ids and not enrols:
             raise ValidationError({"amount": UserError(N_("Enrol this member to set an amount, or leave it empty."))})
 
 
-def _check_change_date(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> date:
-    """Return the date of the change. Raises ``ValidationError`` on the field that gave an impossible one."""
-    today = load_today(unit)
+def _check_typed_date(unit: WriteUnit, command: SaveEnrolment) -> date | None:
+    """Return the date typed for the change, or else for its refund. Raises ``ValidationError`` if it is impossible."""
+    on = command.changed_on or command.refunded_on
     open_on = load_first_unlocked_date(unit.session)
-    typed_on = command.changed_on or command.refunded_on
-    on = typed_on or today
-    field = "changed_on" if typed_on == command.changed_on else "refunded_on"
+    if on is None or open_on <= on <= load_today(unit):
+        return on
 
-    if typed_on is None and offer.is_over:
-        error = UserError(N_("The {year} season is over. Enter the date of this change."), year=offer.period.label)
-    elif on > today:
-        error = UserError(N_("This date is in the future. Enter today’s date at the latest."))
-    elif typed_on is not None and on < open_on:
+    if on < open_on:
         error = UserError(N_("The accounts are locked. Enter {date} or a later date."), date=format_short_date(open_on))
     else:
-        return on
-    raise ValidationError({field: error})
+        error = UserError(N_("This date is in the future. Enter today’s date at the latest."))
+    raise ValidationError({"changed_on" if command.changed_on else "refunded_on": error})
 
 
-def _change_enrolments(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> None:
-    repricing = Repricing(unit, command.year, offer.enrolled_ids, on=_check_change_date(unit, command, offer))
-    check_can_enrol(unit.session, repricing.terms)
+def _find_change_date(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer, *, needs_date: bool) -> date | None:
+    """Return the date on which enrolments change, or None for a mistake. Raises ``ValidationError``."""
+    typed_on = _check_typed_date(unit, command)
+    if command.is_mistake:
+        return None
+    if typed_on is None and offer.is_over and needs_date:
+        error = UserError(N_("The {year} season is over. Enter the date of this change."), year=offer.period.label)
+        raise ValidationError({"changed_on": error})
+    return typed_on or load_today(unit)
+
+
+def _start_repricing(unit: WriteUnit, year: int, party_ids: Collection[int], on: date | None) -> Repricing:
+    """Load enrolments to change on a date. Without one they were wrong, and no past day keeps what they held."""
+    return Repricing(unit, year, party_ids, on=on or date.min, is_mistake=on is None)
+
+
+def _change_enrolments(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer, on: date | None) -> None:
+    season = offer.period.label
+    if len(offer.enrolled_ids) == 1:
+        name = unit.get(Party, min(offer.enrolled_ids)).name
+        unit.label(N_("Enrolment of {name} for {year} changed"), name=name, year=season)
+    else:
+        unit.label(N_("{count} enrolments changed for {year}"), count=len(offer.enrolled_ids), year=season)
+
+    repricing = _start_repricing(unit, command.year, offer.enrolled_ids, on)
+    choices = {party_id: edit.apply_to(offer.choices[party_id]) for party_id, edit in command.edits.items()}
+    if choices != offer.choices or command.headcount is not None:
+        check_can_enrol(unit.session, repricing.terms)
+    elif command.amount is not None:
+        # No price is needed, so this also serves a closed year and a rate that is no longer offered.
+        state = repricing.find_state(command.party_ids[0])
+        if state is not None:
+            unit.require_permission(Permission.MONEY)
+            change_due_amount(unit, state.due, command.amount, command.reason, on)
+            return
 
     for party_id in sorted(offer.enrolled_ids):
         member = repricing.members[party_id]
-        choice = command.edit.apply_to(offer.choices[party_id])
+        choice = choices[party_id]
         # The activities that she already takes keep their prices.
         former_prices = {id_: price for id_, price in member.activities.items() if id_ in choice.activity_ids}
         activities = repricing.prices.price_activities(choice.activity_ids) | former_prices
@@ -141,34 +169,25 @@ def _change_enrolments(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOff
 
         repricing.change(changed)
         if command.amount is not None:
-            repricing.set_total(party_id, command.amount)
+            repricing.set_total(party_id, command.amount, command.reason)
         if choice != offer.choices[party_id]:
             unit.touch(unit.get(Party, party_id))  # for her history
     repricing.apply(accept_changes, needs_treasurer=True)
 
-    season = offer.period.label
-    if len(offer.enrolled_ids) == 1:
-        name = unit.get(Party, min(offer.enrolled_ids)).name
-        unit.label(N_("Enrolment of {name} for {year} changed"), name=name, year=season)
-    else:
-        unit.label(N_("{count} enrolments changed for {year}"), count=len(offer.enrolled_ids), year=season)
 
-
-def _enrol(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> set[int]:
+def _enrol(unit: WriteUnit, command: SaveEnrolment) -> set[int]:
     """Enrol the members who can be, and return their party ids."""
     unit.require_permission(Permission.MONEY)
-    on = _check_change_date(unit, command, offer)
-    terms = load_season_terms(unit.session, load_today(unit), command.year, on)
-    check_can_enrol(unit.session, terms)
-
-    _record_headcount(unit, command, terms.priced_on)
-    plan = enrol(unit, terms, command.party_ids, with_household=False, with_cancelled=True, edit=command.edit)
+    on = _check_typed_date(unit, command)
+    _record_headcount(unit, command, load_season_terms(unit.session, load_today(unit), command.year, on).priced_on)
+    plan = renew_members(unit, command.party_ids, command.year, on, with_household=False, edits=command.edits)
     if plan.left_out:
-        raise plan.left_out[0].problem
-    if command.amount is not None:
-        set_enrolment_amount(unit, command.party_ids[0], command.year, command.amount, on)
+        first = plan.left_out[0]
+        raise UserError(N_("The due of {name} cannot be calculated. {why}"), name=first.name, why=str(first.problem))
 
-    label_enrolments(unit, [member.name for due in (*plan.dues, *plan.free) for member in due.enrollees], terms.label)
+    if command.amount is not None:
+        (party_id,) = command.party_ids
+        set_enrolment_amount(unit, party_id, plan.by_party[party_id].year, command.amount, on, command.reason)
     return set(plan.by_party)
 
 
@@ -183,10 +202,12 @@ def _record_headcount(unit: WriteUnit, command: SaveEnrolment, called_on: date) 
     set_headcount(unit, party_id, command.headcount, max(called_on, first_on or called_on))
 
 
-def set_enrolment_amount(unit: WriteUnit, party_id: int, year: int, amount: Decimal, on: date | None) -> None:
+def set_enrolment_amount(
+    unit: WriteUnit, party_id: int, year: int, amount: Decimal, on: date | None, reason: str = ""
+) -> None:
     """Set by hand the total of a member's due for the season that starts in ``year``; no date means a mistake."""
-    repricing = Repricing(unit, year, [party_id], on=on, is_mistake=on is None)
-    repricing.set_total(party_id, amount)
+    repricing = _start_repricing(unit, year, [party_id], on)
+    repricing.set_total(party_id, amount, reason)
     repricing.apply(accept_changes)
 
 
@@ -198,6 +219,19 @@ def _refund(unit: WriteUnit, excess: dict[int, Decimal], on: date, method: Payme
     unit.notices.append(_("A refund of {amount} was recorded.", amount=total))
 
 
+def _pass_on_choices(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer, waiting_ids: set[int]) -> None:
+    """Let the members' records and later seasons follow their edits. ``waiting_ids`` are those who stay unenrolled."""
+    former_discounts = load_discounts(unit.session)
+    choices_by_edit: dict[EnrolmentEdit, dict[int, SeasonChoice]] = {}
+    for party_id, edit in command.edits.items():
+        choices_by_edit.setdefault(edit, {})[party_id] = offer.choices[party_id]
+
+    for edit, choices in choices_by_edit.items():
+        save_renewal_choices(unit, replace(offer, choices=choices), edit, waiting_ids)
+    if any(not isinstance(edit.discount, Unchanged) for edit in choices_by_edit):
+        _pass_on_lasting_discounts(unit, command, former_discounts)
+
+
 def _pass_on_lasting_discounts(unit: WriteUnit, command: SaveEnrolment, former: dict[int, Discount]) -> None:
     """Let the unprotected dues of later seasons follow a discount for every season, unless they have their own."""
     lasting = {id_: discount for id_, discount in load_discounts(unit.session).items() if discount.year is None}
@@ -205,7 +239,7 @@ def _pass_on_lasting_discounts(unit: WriteUnit, command: SaveEnrolment, former: 
     for year in list_open_years(unit.session, load_today(unit)):
         if year <= command.year:
             continue
-        repricing = Repricing(unit, year, command.party_ids, on=on)
+        repricing = _start_repricing(unit, year, command.party_ids, None if command.is_mistake else on)
         for party_id in repricing.members.keys() & command.party_ids:
             member = repricing.members[party_id]
             if member.discount == former.get(party_id):

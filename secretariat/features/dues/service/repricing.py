@@ -131,6 +131,7 @@ class Repricing:
         self._stopping_ids: set[int] = set()  # their only change is to stop activities
         self._approved_ids: set[int] = set()
         self._typed_totals: dict[int, Decimal] = {}
+        self._typed_reason = ""
 
     def find_state(self, party_id: int) -> DueState | None:
         """Return the due of an enrollee, or None if she has none."""
@@ -167,10 +168,11 @@ class Repricing:
         if is_otherwise_same and member.activities.keys() < before.activities.keys():
             self._stopping_ids.add(member.party_id)
 
-    def set_total(self, party_id: int, total: Decimal) -> None:
+    def set_total(self, party_id: int, total: Decimal, reason: str = "") -> None:
         """Set by hand the total, tax included, of the due that an enrollee will have."""
         self._unit.require_permission(Permission.MONEY)
         self._typed_totals[party_id] = total
+        self._typed_reason = reason
         self.recompute(party_id)
 
     def recompute(self, party_id: int, *, with_new_rate: bool = False) -> None:
@@ -522,16 +524,17 @@ class Repricing:
             if is_by_hand:
                 due = self._unit.get(Due, due_id)
                 on = find_change_date(self._unit, due, self._changed_on)
-                set_amount_by_hand(self._unit, due, total, on, self._find_changed_line(group))
+                set_amount_by_hand(
+                    self._unit, due, total, on, self._find_changed_line(group), reason=self._typed_reason
+                )
             return due_id
 
         due = group.kept.due
         set_holder(self._unit, due, price.holder)
         change = price.owed - group.kept.price
         if is_by_hand:
-            change_price_to_total(
-                self._unit, group.kept, change, total, self._changed_on, self._find_changed_line(group)
-            )
+            line = self._find_changed_line(group)
+            change_price_to_total(self._unit, group.kept, change, total, self._changed_on, line, self._typed_reason)
         else:
             change_price(self._unit, group.kept, change, self._changed_on)
 

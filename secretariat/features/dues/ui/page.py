@@ -57,7 +57,7 @@ class DuesPage(Page):
     @cached_property
     def debts(self) -> DebtsView:
         """Return the view of the debtors of all years."""
-        view = DebtsView(self.context)
+        view = DebtsView(self)
         view.export_requested.connect(self.export_rows)
         return self._add_view("debts", view)
 

@@ -46,12 +46,10 @@ from secretariat.features.dues.ui.season_columns import (
     build_season_columns,
     build_season_filters,
 )
-from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol, ask_and_enrol_late
-from secretariat.features.dues.ui.shared.enrolment_dialog import open_enrolment_dialog
+from secretariat.features.dues.ui.shared.enrolment_dialog import open_enrolment_dialog, open_renewal_dialog
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.dues.ui.side_forms import (
-    build_adjust_due_form,
     build_cancel_due_form,
     build_due_actions,
     submit_due_command,
@@ -405,7 +403,7 @@ class SeasonView(QWidget):
     def enrol_selection(self) -> None:
         """Offer to enrol the selected members who are to renew, or else the listed ones, or else all."""
         if self.season.year < self.season.running_year:
-            ask_and_enrol_late(self, self._context, self.season.period)
+            self._enrol(())  # the list of an ended season has only those who are enrolled
             return
 
         for members in (self.list.table.selected_rows(), self.list.model.shown_rows(), self.season.rows):
@@ -419,13 +417,8 @@ class SeasonView(QWidget):
 
     @needs(Permission.MONEY)
     def _enrol(self, members: Sequence[SeasonMemberRow]) -> None:
-        ask_and_enrol(
-            self,
-            self._context,
-            [member.id for member in members],
-            self.season.year,
-            on_saved=self.list.table.clear_ticks,
-        )
+        party_ids = [member.id for member in members]
+        open_renewal_dialog(self._page, party_ids, self.season.year, self.list.table.clear_ticks)
 
     @needs(Permission.COMMON)
     def record_departures(self) -> None:
@@ -496,16 +489,11 @@ class SeasonView(QWidget):
         else:
             self.enter_payment(member.id)
 
-    @needs(Permission.MONEY)
+    @needs(Permission.COMMON)
     def edit_record(self) -> None:
-        """Open the form that changes the amount owed by the selected member."""
-        member = get_single_row(self.list.table, self._context)
-        if member is not None and member.due is not None and not member.is_cancelled:
-            self._open_form(
-                build_adjust_due_form(
-                    member.due, self.column_context.currency, self._context.today(), self._context.drafts
-                )
-            )
+        """Open the enrolment of the selected member."""
+        if member := get_single_row(self.list.table, self._context):
+            self._change_enrolment([member])
 
     @needs(Permission.MONEY)
     def _cancel_dues(self, members: Sequence[SeasonMemberRow]) -> None:
@@ -526,7 +514,8 @@ class SeasonView(QWidget):
 
     @needs(Permission.COMMON)
     def _change_enrolment(self, members: Sequence[SeasonMemberRow]) -> None:
-        open_enrolment_dialog(self._page, [member.id for member in members], self.season.year)
+        party_ids = [member.id for member in members]
+        open_enrolment_dialog(self._page, party_ids, self.season.year, is_year_chosen=self._year is not None)
 
     # The side panel
 

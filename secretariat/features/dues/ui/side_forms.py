@@ -1,4 +1,4 @@
-"""Build and submit the side forms that adjust, cancel or follow up a due."""
+"""Build and submit the side forms that cancel or follow up a due."""
 
 from __future__ import annotations
 
@@ -15,7 +15,6 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import (
-    AdjustDue,
     AgreeInstalments,
     CancelDue,
     RecordDebtorNote,
@@ -32,47 +31,9 @@ from secretariat.ui.permissions import with_permission
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
+from secretariat.ui.widgets.value_edits import CountEdit
 
 _DEFAULT_INSTALMENT_COUNT = 3
-
-
-def _add_change_date(form: FormWidget, title: str, today: date) -> None:
-    day = DateEdit(DateTense.PAST, today=lambda: today)
-    form.add("changed_on", title, day, help=_("Leave empty to correct a mistake."))
-
-
-def build_adjust_due_form(due: DueRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:
-    """Build the form that changes the amount of a due, for a reduction or waiver."""
-    form = FormWidget()
-    form.add("amount", _("New amount"), MoneyEdit(due.called, currency=get_currency(currency_code)), required=True)
-    reason_help = _("Printed on the invoice, if you issue one.")
-    form.add_text("reason", pgettext("dues", "Reason"), due.reason, required=True, help=reason_help)
-    _add_change_date(form, _("Date of the change"), today)
-    if due.paid:
-        form.add_checkbox("keep_credit", _("Overpayment"), text=_("Keep it as credit for other dues"))
-        form.add_checkbox("is_to_refund", _("Refund"), text=_("The overpayment is to be refunded"))
-
-    sentence = _(
-        "{name}, {reference}: {called} requested, {paid} received.",
-        name=due.name,
-        reference=due.reference,
-        called=format_money(due.called, currency_code),
-        paid=format_money(due.paid, currency_code),
-    )
-
-    def build_command(values: Mapping[str, Any]) -> AdjustDue:
-        return AdjustDue(id=due.id, version=due.version, **values)
-
-    return FormPanel(
-        form,
-        build_command,
-        title=_("Change the amount due"),
-        hint=sentence,
-        verb=_("Change the amount"),
-        drafts=drafts,
-        draft_name=f"due-amount:{due.id}",
-    )
 
 
 def build_cancel_due_form(dues: Sequence[DueRow], today: date, drafts: FormDrafts) -> FormPanel:
@@ -80,7 +41,8 @@ def build_cancel_due_form(dues: Sequence[DueRow], today: date, drafts: FormDraft
     form = FormWidget()
     first = dues[0]
     form.add_text("reason", pgettext("dues", "Reason"), required=True)
-    _add_change_date(form, _("Given up on"), today)
+    day = DateEdit(DateTense.PAST, today=lambda: today)
+    form.add("changed_on", _("Given up on"), day, help=_("Leave empty to correct a mistake."))
     form.add_checkbox("ends_enrolment", _("Enrolled by mistake"), text=_("Remove the enrolment too"))
 
     title = _("Cancel the due")
@@ -219,10 +181,7 @@ def build_due_actions(
             actions.append(
                 (_("End the instalments"), partial(act, context, lambda _p: dues.agree_instalments(end_plan)))
             )
-        actions += [
-            (_("Change the amount due…"), lambda: show(build_adjust_due_form(due, code, today, drafts))),
-            (_("Cancel the due…"), lambda: show(build_cancel_due_form([due], today, drafts))),
-        ]
+        actions.append((_("Cancel the due…"), lambda: show(build_cancel_due_form([due], today, drafts))))
     return [(text, with_permission(Permission.MONEY, call)) for text, call in actions]
 
 
@@ -230,7 +189,6 @@ def submit_due_command(context: UiContext, form: FormPanel, command: object) -> 
     """Execute a side form's dues command, then close the form or show the error."""
     dues = context.opened.dues
     handlers: dict[type, Callable[[Any], None]] = {
-        AdjustDue: dues.adjust_due,
         tuple: dues.cancel_dues,  # one ``CancelDue`` for each due
         SetDueFollowUp: dues.set_due_follow_up,
         AgreeInstalments: dues.agree_instalments,

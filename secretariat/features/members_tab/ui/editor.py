@@ -133,7 +133,7 @@ class MemberEditor(FormPanel):
 
     def _build_quoted_member(self, year: int) -> AddMember:
         assert self.member_form.enrolment is not None
-        return build_quoted_member(self.data, self.form.values(), year, self.member_form.enrolment.read_edit(year))
+        return build_quoted_member(self.data, self.form.values(), year, self.member_form.enrolment.choices.read_edit())
 
     # Titles
 

@@ -16,7 +16,7 @@ from secretariat.core.identifier_validation import check_ape, check_iban, check_
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.features.dues.ui.shared.enrolment_fields import EnrolmentFields
+from secretariat.features.dues.ui.shared.enrolment_fields import NewMemberFields
 from secretariat.features.members.fields.importable_fields import ADDRESS, BY_KEY, IDENTITY, MEMBERSHIP, REACH
 from secretariat.features.members.rules.company_groups import means_no_group
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL, SPONSOR, ExtraField, ExtraKind
@@ -89,7 +89,7 @@ class MemberForm(FormWidget):
         self._has_organisations = data.setting.member_kind.has_organisations
         self._relatives: FamilyFields | None = None
         self._rare_widgets: list[QWidget] = []
-        self.enrolment = None if data.enrolment is None else EnrolmentFields(self, data.enrolment)
+        self.enrolment = None if data.enrolment is None else NewMemberFields(self, data.enrolment)
         is_person = data.kind is PartyKind.PERSON
         self._has_prospect_section = data.is_prospect and not is_person
 
@@ -345,7 +345,9 @@ class MemberForm(FormWidget):
             help_text = _("First add a category in Settings › Categories and colleges.")
         else:
             help_text = _("Add a rate in the Dues tab first.")
-        self.enrolment.add_rate(get_category_title(setting.member_kind), span, help_text)
+        self.enrolment.add_rate(
+            get_category_title(setting.member_kind), span, help_text, is_category=self._has_organisations
+        )
 
     def _add_extra_fields(self, fields: Sequence[ExtraField], span: int | None = None) -> None:
         """Add inputs for extra fields, which have no database column. Without a ``span``, texts get a long one."""

@@ -83,7 +83,6 @@ def build_member_form_values(data: MemberEditorData) -> dict[str, Any]:
 def build_new_member_values(data: MemberEditorData, name: str = "") -> dict[str, Any]:
     """Return the initial form values of a new member. ``name`` is split into first and last name at its last space."""
     first, _space, last = name.rpartition(" ")
-    categories = data.setting.categories
     return {
         "name": name,
         "first_name": first,
@@ -91,7 +90,6 @@ def build_new_member_values(data: MemberEditorData, name: str = "") -> dict[str,
         "headcount_on": data.setting.today,
         "joined_on": data.setting.today,
         "joins_guardian_family": True,
-        "category_id": categories[0].id if categories else None,
     }
 
 
@@ -188,7 +186,7 @@ def build_quoted_member(data: MemberEditorData, values: Mapping[str, Any], year:
         category_id=values["category_id"],
         activity_ids=tuple(sorted(edit.added_ids)),
         discount=edit.discount if isinstance(edit.discount, Discount) else None,
-        amount=values["amount"] if year == values["season_year"] else None,
+        amount=values["amount"],
     )
 
 

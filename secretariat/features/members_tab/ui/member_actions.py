@@ -298,15 +298,10 @@ class MemberActions(QObject):
     @needs(Permission.MONEY)
     def enrol(self, rows: Sequence[MemberRow]) -> None:
         """Open « Réinscrire » for the members."""
-        from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol
+        from secretariat.features.dues.ui.shared.enrolment_dialog import open_renewal_dialog
 
-        ask_and_enrol(
-            self.page,
-            self.page.context,
-            [row.id for row in rows],
-            year=self.page.year,
-            on_saved=self.page.view.clear_ticks,
-        )
+        if rows:
+            open_renewal_dialog(self.page, [row.id for row in rows], self.page.year, self.page.view.clear_ticks)
 
     @needs(Permission.COMMON)
     def write_certificates(self, rows: Sequence[MemberRow]) -> None:

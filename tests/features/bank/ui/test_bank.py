@@ -10,6 +10,7 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.locale_formatting import format_month_year
 from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute
@@ -404,7 +405,7 @@ def test_enter_accepts_an_uncertain_proposal_only_once_it_is_selected(
 ) -> None:
     app = get_app(demo_window)
     due = list_single_late_dues(app)[0]
-    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=due.called + 17, reason="Essai"))
+    set_due_amount(app, due, due.called + 17, "Essai")
     import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;{due.balance + 17:.0f},00")
     demo_window.go_to(BankLinesRoute())
     user.wait(READ_MS)

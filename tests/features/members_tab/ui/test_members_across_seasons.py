@@ -7,6 +7,7 @@ import pytest
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import ActionQuestion
@@ -100,7 +101,7 @@ def test_a_new_rate_after_payment_is_shown_then_owed_and_renewed(club: Club) -> 
     club.submit_dialog()
     assert club.questions == []
     assert club.read_statuses()["Ava"] == "Doit 15,00 €"
-    assert club.app.dues.preview_enrolment([club.ids["Ava"]], 2027).dues[0].owed == 40
+    assert quote_renewal(club.app, club.ids["Ava"], 2027) == 40
 
 
 def test_cancelling_the_question_keeps_the_form_which_can_then_change_this_season(club: Club) -> None:

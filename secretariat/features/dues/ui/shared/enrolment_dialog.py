@@ -1,8 +1,9 @@
-"""Open the form that enrols members for a season, or changes their rate, activities and discount in it."""
+"""Open the one form that enrols or renews members for a season, or changes their enrolment and its due."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date
+from enum import IntEnum
 from typing import Any
 
 from PySide6.QtCore import QSize
@@ -10,152 +11,268 @@ from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import SaveEnrolment
-from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft
+from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote
 from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.dues.ui.shared.enrolment_fields import EnrolmentFields
-from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
+from secretariat.features.dues.ui.shared.enrolment_rows import EnrolmentRows
+from secretariat.features.dues.ui.shared.radio_field import RadioField
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.members import get_category_title
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.validated_form_grid import COLUMNS, FormWidget
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _REFUND_METHODS = (PaymentMethod.TRANSFER, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.CASH)
 
 
+class ChangeCause(IntEnum):
+    """Tell why an enrolment changes, which decides the date from which it does (decision 035)."""
+
+    MISTAKE = 1
+    NEW_FACT = 2
+
+
 @needs(Permission.COMMON)
 def open_enrolment_dialog(
-    page: Page, party_ids: Sequence[int], year: int, then: Callable[[], object] | None = None
+    page: Page,
+    party_ids: Sequence[int],
+    year: int,
+    then: Callable[[], object] | None = None,
+    *,
+    is_year_chosen: bool = False,
 ) -> None:
     """Open the form of some members on the season that starts in ``year``. ``then`` is called once it is saved."""
     dues = page.context.opened.dues
+    _open(page, lambda: dues.enrolment_draft(party_ids, year, is_year_chosen=is_year_chosen), then)
+
+
+@needs(Permission.MONEY)
+def open_renewal_dialog(page: Page, party_ids: Sequence[int], year: int | None, then: Callable[[], object]) -> None:
+    """Open the form with a row for each member and relative to renew; the arguments are those of ``renewal_draft``."""
+    dues = page.context.opened.dues
+    _open(page, lambda: dues.renewal_draft(party_ids, year), then)
+
+
+def _open(page: Page, load: Callable[[], EnrolmentDraft], then: Callable[[], object] | None) -> None:
     act(
         page.context,
-        lambda _progress: dues.enrolment_draft(party_ids, year),
+        lambda _progress: load(),
         on_done=lambda draft: EnrolmentDialog(page, draft, then).begin(),
         owner=page,
     )
 
 
 class EnrolmentDialog(FormDialog):
-    """Show the fields of an enrolment, with the date of the change and the refund of any excess."""
+    """Show the members' rates and activities with their total, and the fields that the action at hand needs."""
 
     help_page = "modifier-inscription"
 
     def __init__(self, page: Page, draft: EnrolmentDraft, then: Callable[[], object] | None = None) -> None:
-        if len(draft.party_ids) == 1:
-            title = _("Enrolment of {name}", name=draft.name)
-        else:
-            title = _("Enrolment of {count} members", count=len(draft.party_ids))
-
         form = FormWidget(page.context)
-        fields = EnrolmentFields(form, draft)
-        _add_fields(form, fields, get_category_title(page.context.member_kind))
+        self._enrolment = draft
+        self._may_set_dues = not page.context.find_refusal(Permission.MONEY)
+        self._shows_more = False
+        self.fields = EnrolmentFields(form, draft)
+        self._add_fields(form, get_category_title(page.context.member_kind))
+
+        members = (*draft.names, *sorted(draft.renewed_ids or ()))
         super().__init__(
             page,
             form,
-            title=title,
+            title=_format_title(draft),
             verb=_("Save"),
             make=self._build_command,
             send=page.context.opened.dues.save_enrolment,
             then=then,
-            size=QSize(720, 620),
-            draft_name=f"enrolment:{draft.year}:{hash(draft.party_ids)}",
+            size=QSize(760, 620),
+            draft_name=f"enrolment:{draft.year}:{hash(members)}",
         )
+        if draft.is_renewal:
+            self.help_page = "reinscrire"
 
-        self.fields = fields
-        self._enrolment = draft
-        self._may_enrol = not page.context.find_refusal(Permission.MONEY)
-        self._is_choice_only = False
+        self.body.insertWidget(self.body.indexOf(self.problems), self.fields.total)
+        self.fields.offer_changed.connect(self.members.show_offer)
+        self.fields.quoted.connect(self._show_what_applies)
+        form.changed.connect(self._show_what_applies)
+
+    def _add_fields(self, form: FormWidget, rate_title: str) -> None:
+        self.fields.add_season()
+        self.members = EnrolmentRows(self._enrolment, rate_title)
+        form.add("members", _("Members") if self._enrolment.is_renewal else rate_title, self.members)
+
+        self.fields.add_amount(4)
+        reason_help = _("Printed on the invoice, if you issue one.")
+        form.add_text("reason", pgettext("dues", "Reason"), span=8, help=reason_help)
+        self.give_up = button("", "link", compact=True, on=self._give_up_rest)
+        self.more = button(_("More options"), "link", compact=True, on=self._show_more)
+        form.add_widget(wrap_layout(row(self.give_up, self.more, None)))
+
+        self.cause = RadioField({ChangeCause.MISTAKE: _("Entry mistake"), ChangeCause.NEW_FACT: _("Change on…")})
+        form.add("cause", _("Kind of change"), self.cause, 6, value=ChangeCause.NEW_FACT)
+        form.add_date("changed_on", _("Date of the change"), tense=DateTense.PAST, span=6)
+        later = _("Do not enrol yet: only prepare the renewal")
+        form.add_checkbox("is_choice_only", _("Enrolment"), text=later)
+
+        hint = _("Without a refund, it is kept as credit.")
+        form.add_checkbox("is_refunded", _("Excess received"), text="", span=6, help=hint)
         self.refund = form.get_control("is_refunded", QCheckBox)
-        self.save_choice = self.add_button(_("Save without enrolling"), on=self._submit_choice)
-        self.body.insertWidget(self.body.indexOf(self.problems), fields.total)
-        fields.updated.connect(self._show_what_applies)
-        self.refund.toggled.connect(self._show_what_applies)
-
-        self._refunded_on = form.get_control("refunded_on", DateEdit)
-        self._refunded_on.setPlaceholderText(format_short_date(draft.today))
-        self._refunded_on.textChanged.connect(self._show_what_applies)
+        methods = [(method, _(PAYMENT_METHOD_LABELS[method])) for method in _REFUND_METHODS]
+        form.add_choice("refund_method", _("Refunded by"), PaymentMethod.TRANSFER, methods, span=3)
+        form.add_date("refunded_on", _("Refunded on"), tense=DateTense.PAST, span=3)
+        form.get_control("refunded_on", DateEdit).setPlaceholderText(format_short_date(self._enrolment.today))
 
     def begin(self, values: dict[str, Any] | None = None) -> None:
         super().begin(values)
+        self._shows_more = any(self.form.value(key) for key in ("changed_on", "is_choice_only"))  # from a draft
+        self._show_what_applies()
         self.fields.start(self._context, self._build_quoted_command)
-        self.form.focus("category_id")
+        if self._enrolment.is_renewal:
+            self.record.setFocus()
+        else:
+            self.form.focus("members")
 
     def show_error(self, error: UserError) -> None:
         super().show_error(error)
         self.fields.reload_total()
 
-    def _show_what_applies(self) -> None:
-        offer = self.fields.offer
-        enrols = offer.can_enrol and self._may_enrol
-        self.record.setText(_("Enrol") if enrols else _("Save"))
-        self.save_choice.setVisible(enrols)
+    # What the form is doing
 
-        default_on = self._get_default_change_date()
-        placeholder = format_short_date(default_on) if default_on else ""
-        self.form.get_control("changed_on", DateEdit).setPlaceholderText(placeholder)
-        self.form.fields["changed_on"].mark_required(default_on is None)
-        self.form.fields["changed_on"].setVisible(enrols or bool(offer.enrolled_ids))
+    @property
+    def _is_change(self) -> bool:
+        return bool(self.fields.offer.enrolled_ids) and not self._enrolment.is_renewal
 
-        excess = self.fields.quote.excess if self.fields.quote else ZERO
-        self.refund.setText(_("Refund {amount}", amount=format_money(excess, self._enrolment.currency)))
-        self.form.fields["is_refunded"].setVisible(excess > 0)
-        self.form.fields["refund_method"].setVisible(self._is_refunded)
-        self.form.fields["refunded_on"].setVisible(self._is_refunded)
+    @property
+    def _can_enrol(self) -> bool:
+        return self._enrolment.is_renewal or (self.fields.offer.can_enrol and self._may_set_dues)
+
+    @property
+    def _enrols(self) -> bool:
+        return self._can_enrol and not self.form.value("is_choice_only")
+
+    @property
+    def _is_mistake(self) -> bool:
+        return self._is_change and self.cause.value() == ChangeCause.MISTAKE
 
     @property
     def _is_refunded(self) -> bool:
         return self.refund.isChecked() and not self.form.fields["is_refunded"].isHidden()
 
-    def _get_default_change_date(self) -> date | None:
-        """Return the date that the change takes if its field stays empty; None if the user must type one."""
-        if self._is_refunded and (refunded_on := self._refunded_on.value()):
-            return refunded_on
-        return None if self.fields.offer.is_over else self._enrolment.today
+    # Showing
 
-    def _submit_choice(self) -> None:
-        self._is_choice_only = True
-        self.submit()
-        self._is_choice_only = False
+    def _show_what_applies(self) -> None:
+        count = len(self.members.value())
+        if not self._enrols:
+            self.record.setText(_("Save"))
+        elif self._enrolment.is_renewal:
+            self.record.setText(ngettext("Renew {count} member", "Renew {count} members", count))
+        else:
+            self.record.setText(_("Enrol"))
+
+        quote = self.fields.quote or EnrolmentQuote()
+        self.members.show_amounts(self.fields.quote if self._enrols else None)
+        self.more.setVisible(self._can_enrol and not self._shows_more)
+        self.form.fields["is_choice_only"].setVisible(self._can_enrol and self._shows_more)
+        self._show_amount(quote, is_for_one=count == 1)
+        self._show_refund(quote)
+        self._show_date()
+
+    def _show_amount(self, quote: EnrolmentQuote, *, is_for_one: bool) -> None:
+        is_typed = bool(self.fields.amount.text())
+        is_offered = is_for_one and self._may_set_dues and (self._is_change or (self._enrols and self._shows_more))
+        self.form.fields["amount"].setVisible(is_offered or (is_typed and is_for_one))
+        self.form.fields["reason"].setVisible(is_typed and is_for_one)
+
+        rest = quote.before - quote.received
+        self.give_up.setText(_("Give up the remaining {amount}", amount=format_money(rest, self._enrolment.currency)))
+        self.give_up.setVisible(is_offered and self._is_change and rest > 0 and not is_typed)
+
+    def _show_refund(self, quote: EnrolmentQuote) -> None:
+        self.refund.setText(_("Refund {amount}", amount=format_money(quote.excess, self._enrolment.currency)))
+        self.form.fields["is_refunded"].setVisible(quote.excess > 0)
+        self.form.fields["refund_method"].setVisible(self._is_refunded)
+        self.form.fields["refunded_on"].setVisible(self._is_refunded)
+
+    def _show_date(self) -> None:
+        self.form.fields["cause"].setVisible(self._is_change)
+        field = self.form.fields["changed_on"]
+        if self._is_change:
+            field.title.setText(_("Date of the change"))
+            field.setVisible(not self._is_mistake)
+        else:
+            field.title.setText(_("Date of enrolment"))
+            field.setVisible(self._enrols and (self._shows_more or self.fields.offer.is_over))
+
+        default_on = self._get_default_date()
+        placeholder = format_short_date(default_on) if default_on else ""
+        self.form.get_control("changed_on", DateEdit).setPlaceholderText(placeholder)
+        field.mark_required(default_on is None)
+
+    def _get_default_date(self) -> date | None:
+        """Return the date that the action takes if its field stays empty; None if the user must type one."""
+        offer = self.fields.offer
+        refunded_on: date | None = self.form.value("refunded_on")
+        if self._is_refunded and refunded_on:
+            return refunded_on
+        if not offer.is_over:
+            return self._enrolment.today
+        return None if self._is_change else offer.period.starts_on
+
+    def _show_more(self) -> None:
+        self._shows_more = True
+        self._show_what_applies()
+
+    def _give_up_rest(self) -> None:
+        if self.fields.quote is not None:
+            self.fields.amount.set_value(self.fields.quote.received)
+            self.cause.set_value(ChangeCause.NEW_FACT)
+            self.form.changed.emit("amount")
+            self.form.focus("reason")
+
+    # Saving
+
+    def _read_shown(self, key: str) -> Any:
+        """Return the value of a field, or None if it does not apply."""
+        return None if self.form.fields[key].isHidden() else self.form.value(key)
 
     def _build_quoted_command(self, year: int) -> SaveEnrolment:
-        is_chosen = year == self.fields.season.value()
+        edits = self.members.value()
+        choices = self._enrolment.seasons[year].choices
         return SaveEnrolment(
-            party_ids=self._enrolment.party_ids,
+            party_ids=tuple(edits),
             year=year,
-            edit=self.fields.read_edit(year),
-            is_choice_only=self._is_choice_only or not self._may_enrol,
-            amount=self.fields.amount.value() if is_chosen else None,
-            over=self._enrolment.seasons[year].choices,
+            own_edits=edits,
+            is_choice_only=not self._enrols,
+            is_renewal=self._enrolment.is_renewal,
+            is_mistake=self._is_mistake,
+            changed_on=None if self._is_change else self._read_shown("changed_on"),  # a change's date moves no total
+            amount=self._read_shown("amount"),
+            over={party_id: choices[party_id] for party_id in edits if party_id in choices},
         )
 
     def _build_command(self, values: dict[str, Any]) -> SaveEnrolment:
-        command = replace(self._build_quoted_command(values["season_year"]), changed_on=values["changed_on"])
-        if self._is_refunded:
-            command = replace(command, refund_method=values["refund_method"], refunded_on=values["refunded_on"])
+        command = replace(
+            self._build_quoted_command(values["season_year"]),
+            changed_on=self._read_shown("changed_on"),
+            reason=values["reason"],
+            refund_method=self._read_shown("refund_method"),
+            refunded_on=self._read_shown("refunded_on"),
+        )
         if self.fields.quote is not None and command.amount is None:
             command = replace(command, seen_amount=self.fields.quote.after)
         return command
 
 
-def _add_fields(form: FormWidget, fields: EnrolmentFields, rate_title: str) -> None:
-    fields.add_season()
-    fields.add_rate(rate_title, 6)
-    form.add_date("changed_on", _("Date of the change"), tense=DateTense.PAST, span=6)
-    fields.add_activities()
-    fields.add_discount()
-
-    # It stays hidden for several members, and must not leave a gap before the refund.
-    fields.add_amount(3 if len(fields.offer.choices) == 1 else COLUMNS)
-    hint = _("Without a refund, it is kept as credit.")
-    form.add_checkbox("is_refunded", _("Excess received"), text="", span=6, help=hint)
-    methods = [(method, _(PAYMENT_METHOD_LABELS[method])) for method in _REFUND_METHODS]
-    form.add_choice("refund_method", _("Refunded by"), PaymentMethod.TRANSFER, methods, span=3)
-    form.add_date("refunded_on", _("Refunded on"), tense=DateTense.PAST, span=6)
+def _format_title(draft: EnrolmentDraft) -> str:
+    if draft.is_renewal:
+        return _("Renewal")
+    if len(draft.names) == 1:
+        return _("Enrolment of {name}", name=next(iter(draft.names.values())))
+    return _("Enrolment of {count} members", count=len(draft.names))

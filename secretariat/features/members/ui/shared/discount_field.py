@@ -33,7 +33,7 @@ class DiscountField(QWidget):
         self._currency = currency
 
         self.number = with_accessible_name(QLineEdit(), _("Discount"), max_width=90)
-        units = [(_PERCENT, "%"), (_AMOUNT, currency.symbol)]
+        units = [(_AMOUNT, currency.symbol), (_PERCENT, "%")]
         self.unit = with_accessible_name(ComboField(units), _("Percentage or amount"))
         self.unit.setMinimumContentsLength(len(currency.symbol))
 
@@ -75,7 +75,7 @@ class DiscountField(QWidget):
 
     def set_value(self, discount: Discount | None) -> None:
         if discount is None:
-            self.set_raw_input(("", _PERCENT, None, ""))
+            self.set_raw_input(("", _AMOUNT, None, ""))
         elif discount.amount is None:
             self.set_raw_input((str(discount.percent), _PERCENT, discount.year, discount.reason))
         else:
