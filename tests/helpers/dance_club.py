@@ -4,7 +4,6 @@ from datetime import UTC, date, datetime
 from decimal import Decimal
 from typing import Any
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.dues.commands import Cheque, RecordPayment, SaveEnrolment, StartSeason
@@ -12,6 +11,7 @@ from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from tests.helpers.club import create_club
+from tests.helpers.due_amounts import quote_renewal
 from tests.helpers.families import add_person
 
 _RATES = (Rate(name="Foyer", amount=Decimal(20), is_per_household=True), Rate(name="Soutien", amount=Decimal(60)))

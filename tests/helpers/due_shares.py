@@ -4,13 +4,13 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
-from secretariat.features.dues.commands import AdjustDue, RecordPayment
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.queries.share_names import load_named_shares
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.members.commands import NewGuardian
 from tests.helpers.club import create_club
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 
 

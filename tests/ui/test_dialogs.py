@@ -25,7 +25,6 @@ from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
 from secretariat.features.dues.ui.new_season_dialog import NewSeasonDialog, open_new_season_dialog
 from secretariat.features.dues.ui.request_dues_dialogs import RequestAnnualDuesDialog, RequestMissingDuesDialog
-from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog, ask_and_enrol
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
 from secretariat.features.dues.ui.shared.payment_edit_dialog import PaymentEditDialog, open_payment_edit_dialog
@@ -280,12 +279,6 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
         lambda actions, _rows: open_payment_edit_dialog(
             actions.page, next(row.id for row in actions.page.context.opened.dues.payments() if row.is_received)
         )
-    ),
-    EnrolDialog: lambda window: ask_and_enrol(
-        window,
-        window.context,
-        [row.id for row in window.context.opened.overview.rows()[:3]],
-        window.context.today().year + 1,
     ),
     ActionQuestionDialog: opened_by(
         lambda window: ActionQuestionDialog(

@@ -205,6 +205,16 @@ class MemberHistoryEntry:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class NextEnrolment:
+    """Hold what a member takes in the season after the one on screen, and what is left to pay for it."""
+
+    season: str
+    rate: str
+    activities: tuple[str, ...]
+    unpaid: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MemberOverview:
     """Hold everything that the inspector shows of one member. Her rate, activities and discount are a season's."""
 
@@ -213,6 +223,7 @@ class MemberOverview:
     activities: tuple[str, ...]
     discount: Discount | None
     is_enrolled: bool
+    next_enrolment: NextEnrolment | None
     family_contact: FamilyContact
     missing_papers: tuple[MissingPaper, ...]
     dues_status: DuesStatusResult

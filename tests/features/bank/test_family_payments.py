@@ -5,14 +5,13 @@ from decimal import Decimal
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.commands import AdjustDue
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.ledger.rules.periods import AccountingPeriod
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import Families, add_families
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.bank_sample import import_bank_lines

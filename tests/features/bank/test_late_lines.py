@@ -7,7 +7,6 @@ from decimal import Decimal
 import pytest
 from sqlalchemy import update
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, ValidationError
 from secretariat.core.questions import answering
@@ -20,7 +19,7 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text.checks import describe_balance_check
 from secretariat.features.bank.text.matches import format_match_clue
 from secretariat.features.closing.rows import ClosingIssueKind
-from secretariat.features.dues.commands import AdjustDue, RecordPayment
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.bank_match_checks import BankMatchConflictError
 from secretariat.features.ledger.commands import SaveAccount
 from secretariat.features.ledger.models import Transaction
@@ -28,6 +27,7 @@ from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, Pa
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
 from tests.helpers.club_year import record
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.bank import HEADERS, take
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines

@@ -10,7 +10,6 @@ from typing import Any
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError, OperationCancelledError, ValidationError
@@ -23,7 +22,7 @@ from secretariat.features.closing.rows import AccountingDocumentKind, ClosingIss
 from secretariat.features.closing.rules.chart_of_accounts import JournalCode, LedgerAccount
 from secretariat.features.closing.service import EmptyPeriodError
 from secretariat.features.closing.text import format_gift_declaration_reminder
-from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue, CancelPayment
+from secretariat.features.dues.commands import AddDueLines, CancelDue, CancelPayment
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.commands import (
@@ -47,6 +46,7 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod, compute_
 from secretariat.features.members.commands import ChangeState, NewGuardian
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import State
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services import accounting_sample as sample
@@ -576,6 +576,6 @@ def test_a_locked_due_is_an_expense_only_if_given_up(
     app.closing.lock(date(2027, 12, 31))
 
     change = {"reason": "Décision du bureau", "changed_on": changed_on}
-    app.dues.adjust_due(AdjustDue(id=brume.id, version=brume.version, amount=Decimal(300), **change))
+    set_due_amount(app, brume, 300, **change)
     app.dues.cancel_dues([CancelDue(id=caillou.id, version=caillou.version, **change)])
     assert list_entry_amounts(app, NEXT_YEAR, JournalCode.DUES) == [{account: 300, "4110": -300}] * 2

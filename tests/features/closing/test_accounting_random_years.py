@@ -15,7 +15,6 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
@@ -45,6 +44,7 @@ from secretariat.features.ledger.rules.kinds import (
     ReceivableKind,
 )
 from secretariat.features.ledger.rules.periods import AccountingPeriod
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.services import accounting_sample as sample
 from tests.helpers.services import event_tickets
 from tests.helpers.services.accounting_sample import NEXT_YEAR, YEAR, pay, set_clock_date
@@ -339,10 +339,8 @@ class Treasurer:
     def do_adjust_due(self) -> None:
         due = self._choose_receivable(ReceivableKind.DUE, is_open=False)
         amount = self._choose_amount(1500)
-        values = {"amount": amount, "reason": "Accord", "keep_credit": self.random.random() < 0.5}
-        self.app.dues.adjust_due(
-            commands.AdjustDue(id=due.id, version=due.version, changed_on=self.app.today, **values)
-        )
+        row = next(row for row in self.app.dues.member_dues(due.party_id) if row.id == due.id)
+        set_due_amount(self.app, row, amount, "Accord", changed_on=self.app.today)
         self.notes.billed.append((self.app.today, amount - due.amount))
 
     def do_cancel_due(self) -> None:

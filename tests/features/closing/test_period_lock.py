@@ -13,7 +13,6 @@ from zoneinfo import ZoneInfo
 import pytest
 from sqlalchemy import Date, select
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
@@ -27,7 +26,7 @@ from secretariat.features.closing.commands import UnlockAccounts
 from secretariat.features.closing.commit_hooks import LOCKED_TABLES
 from secretariat.features.closing.rules.errors import LockedDateError, PeriodLockedError
 from secretariat.features.closing.service import InvalidLockDateError
-from secretariat.features.dues.commands import AdjustDue, CancelPayment, RecordChequeDeposit, RecordPayment
+from secretariat.features.dues.commands import CancelPayment, RecordChequeDeposit, RecordPayment
 from secretariat.features.dues.models import Instalment
 from secretariat.features.ledger.commands import (
     ReceiptFile,
@@ -49,6 +48,7 @@ from secretariat.features.ledger.rules.kinds import (
     PaymentReversal,
 )
 from secretariat.features.ledger.rules.periods import AccountingPeriod
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.services.accounting_sample import NEXT_YEAR, YEAR
 from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues
 from tests.helpers.tables import dump_tables

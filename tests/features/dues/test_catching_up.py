@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
@@ -16,6 +15,7 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment, StartSeason
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from tests.helpers.club import create_club
+from tests.helpers.due_amounts import quote_renewal
 from tests.helpers.families import add_person
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.online_orders import (

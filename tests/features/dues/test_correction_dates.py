@@ -6,13 +6,11 @@ from typing import Any
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.dues.commands import (
-    AdjustDue,
     CancelDue,
     CancelPayment,
     RecordPayment,
@@ -25,6 +23,7 @@ from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 
 SEPTEMBER = date(2026, 9, 15)
@@ -65,9 +64,9 @@ def pay(app: Application, party_id: int, amount: int, on: date = SEPTEMBER, **fi
     )
 
 
-def adjust(app: Application, party_id: int, amount: int, **fields: Any) -> None:
+def adjust(app: Application, party_id: int, amount: int, changed_on: date | None = None) -> None:
     due = app.dues.member_dues(party_id)[-1]
-    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(amount), reason="Accord", **fields))
+    set_due_amount(app, due, amount, "Accord", changed_on)
 
 
 def get_id_and_version(app: Application, payment_id: int) -> dict[str, Any]:

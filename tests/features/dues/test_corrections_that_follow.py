@@ -21,6 +21,7 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
 from tests.helpers.dance_club import DanceClub
+from tests.helpers.due_amounts import quote_renewal
 from tests.helpers.families import add_person
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
 
@@ -132,7 +133,7 @@ def test_a_class_added_to_a_past_season_asks_about_the_renewal(club: DanceClub, 
 
     assert all(words in question for words in ("Éveil", "2027-2028", "Bea Noel", "200,00 €"))
     assert club.asked() == {2026: 570, 2027: renewed}
-    assert club.app.dues.preview_enrolment([club.bea], 2028).dues[0].owed == renewed
+    assert quote_renewal(club.app, club.bea, 2028) == renewed
 
 
 def test_a_class_that_the_renewal_already_has_asks_nothing(club: DanceClub) -> None:

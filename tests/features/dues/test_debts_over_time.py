@@ -6,6 +6,7 @@ import shutil
 from contextlib import closing, suppress
 from datetime import date, datetime, timedelta
 from decimal import Decimal
+from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
@@ -14,12 +15,11 @@ import pytest
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.db.store import Store
-from secretariat.features.dues.commands import AdjustDue, CallMissingDues, CancelDue, CancelPayment, RecordPayment
+from secretariat.features.dues.commands import CallMissingDues, CancelDue, CancelPayment, RecordPayment
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.models import Credit, Split, Transaction
@@ -28,6 +28,7 @@ from secretariat.features.ledger.rules.kinds import AdjustmentKind
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.models import Membership
 from secretariat.features.members.rules.members import State
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.services.dues_sample import (
     add_member,
     build_dues_call,
@@ -114,9 +115,7 @@ def test_a_reduction_and_a_cancellation_count_only_from_their_date(app: Applicat
     (brume,) = app.dues.member_dues(members["Brume"])
     (nacelle,) = app.dues.member_dues(members["Nacelle"])
     for amount, reason in ((450, "Jeune entreprise"), (500, "Effectif")):
-        version = app.dues.member_dues(members["Brume"])[0].version
-        command = AdjustDue(id=brume.id, version=version, amount=Decimal(amount), reason=reason, changed_on=app.today)
-        assert_undoable(app, lambda command=command: app.dues.adjust_due(command))
+        assert_undoable(app, partial(set_due_amount, app, brume, amount, reason, app.today))
     app.dues.cancel_dues(
         [CancelDue(id=nacelle.id, version=nacelle.version, reason="Liquidation", changed_on=app.today)]
     )

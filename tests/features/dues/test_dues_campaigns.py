@@ -8,7 +8,6 @@ from decimal import Decimal
 import pytest
 from sqlalchemy import event
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.errors import OperationCancelledError, StaleRecordError, UserError, ValidationError
 from secretariat.core.progress import Progress
@@ -17,7 +16,6 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import (
-    AdjustDue,
     CallDues,
     CallMissingDues,
     CancelDue,
@@ -34,6 +32,7 @@ from secretariat.features.dues.service.collection import DuePaidError
 from secretariat.features.members.commands import Readmit
 from secretariat.features.members.models import Headcount, Membership
 from secretariat.features.members.rules.members import State
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.services.dues_sample import (
     DUE_ON,
     SCHOOLS,

@@ -6,11 +6,9 @@ from decimal import Decimal
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.features.dues.commands import (
-    AdjustDue,
     CancelPayment,
     Cheque,
     CorrectPayment,
@@ -23,6 +21,7 @@ from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import Families, add_families, add_person
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.accounting_sample import pay

@@ -9,10 +9,8 @@ from decimal import Decimal
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.features.dues.commands import (
-    AdjustDue,
     Cheque,
     EditPayment,
     RecordChequeDeposit,
@@ -27,6 +25,7 @@ from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.queries.conditions import is_booked
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from tests.helpers.dance_club import DanceClub
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 from tests.helpers.services.events import draft
 from tests.helpers.tables import assert_undoable

@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.features.accounts_tab.report_service import FinancialReportService
 from secretariat.features.closing.rows import ClosingIssueKind
-from secretariat.features.dues.commands import AdjustDue, EditPayment
+from secretariat.features.dues.commands import EditPayment
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from secretariat.features.merge.commands import MergeRecords
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.marked_club import OCTOBER, MarkedClub

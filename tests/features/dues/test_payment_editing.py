@@ -6,21 +6,20 @@ from typing import Any
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.questions import answering
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.commands import AdjustDue, EditPayment, RefundCredit
+from secretariat.features.dues.commands import EditPayment, RefundCredit
 from secretariat.features.dues.queries.deposits import load_slip_corrections
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.ledger.duplicates import DuplicateChequeError
 from secretariat.features.ledger.models import DepositSlip
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_default_account_id
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentMethod
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.accounting_sample import match_bank_line, pay, statement

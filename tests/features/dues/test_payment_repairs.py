@@ -5,12 +5,12 @@ from decimal import Decimal
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.questions import answering
-from secretariat.features.dues.commands import AdjustDue, CancelDue, EditPayment
+from secretariat.features.dues.commands import CancelDue, EditPayment
 from secretariat.features.dues.service.collection import DuePaidError
 from secretariat.features.events.commands.events import RegisterParticipant
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services import event_tickets

@@ -8,7 +8,6 @@ from decimal import Decimal
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
@@ -16,7 +15,6 @@ from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.closing.rules.errors import PeriodLockedError
 from secretariat.features.dues.commands import (
-    AdjustDue,
     AllocatePaymentCredit,
     CancelPayment,
     CorrectPayment,
@@ -25,6 +23,7 @@ from secretariat.features.dues.commands import (
 from secretariat.features.dues.documents.letter_blocks import build_payments_table
 from secretariat.features.ledger.rules.errors import PartlyRefundedError
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay, set_clock_date, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.refunds import APRIL, BANK, CASH, CHEQUES, MARCH, MAY, moves, prepare_overpayment, refund
@@ -117,11 +116,8 @@ def test_dues_that_are_lowered_below_what_was_paid_leave_a_credit_to_refund(app:
     member = prepare_with_dues(app)["Brume"]
     pay(app, member, 600, MARCH)
     (due,) = app.dues.member_dues(member)
-    lowered = AdjustDue(
-        id=due.id, version=due.version, amount=Decimal(450), reason="Départ", keep_credit=True, changed_on=app.today
-    )
 
-    assert_undoable(app, lambda: app.dues.adjust_due(lowered))
+    assert_undoable(app, lambda: set_due_amount(app, due, 450, "Départ", app.today))
     app.dues.refund_credit(refund(app, 150, app.today))
     assert app.dues.member_dues(member)[0].balance == 0
     assert app.dues.member_dues(member, MAY)[0].paid == 600

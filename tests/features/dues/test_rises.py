@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.accounts_tab.transaction_list import TransactionListService
@@ -16,7 +15,6 @@ from secretariat.features.closing.documents.export_tables import build_accountin
 from secretariat.features.closing.rows import AccountingDocumentKind
 from secretariat.features.dues.commands import (
     AddDueLines,
-    AdjustDue,
     AgreeInstalments,
     CancelPayment,
     RecordPayment,
@@ -35,6 +33,7 @@ from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 from tests.helpers.services.dues_letters_sample import read_letter_texts
 from tests.helpers.services.events import draft

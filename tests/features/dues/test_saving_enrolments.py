@@ -10,16 +10,14 @@ from decimal import Decimal
 import pytest
 from sqlalchemy import select
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import answering
 from secretariat.core.roles import Role
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.dues.commands import AdjustDue, SaveEnrolment, SetDiscount
+from secretariat.features.dues.commands import SaveEnrolment, SetDiscount
 from secretariat.features.dues.queries.due_shares import load_due_shares
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.models import ReceivableAdjustment, Refund
@@ -28,6 +26,7 @@ from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.club import CHOIR_RATES, give_discount
 from tests.helpers.dance_club import DanceClub
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from tests.helpers.families import add_person
 from tests.helpers.services.online_orders import import_members_list
 

@@ -4,16 +4,13 @@ from __future__ import annotations
 
 import io
 from datetime import date
-from decimal import Decimal
 from xml.etree.ElementTree import Element, fromstring
 
 import pypdfium2
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.i18n import _
-from secretariat.features.dues.commands import AdjustDue
 from secretariat.features.invoices.commands import CreditInvoice
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.text import format_undeliverable_invoice_warning
@@ -21,6 +18,7 @@ from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.correspondence import LETTER_KEY
 from secretariat.features.members.models import Party
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.services.dues_letters_sample import create_debtors, pay
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle
 

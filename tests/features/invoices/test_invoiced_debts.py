@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.bootstrap import open_association
 from secretariat.core.clock import FixedClock
@@ -17,7 +16,7 @@ from secretariat.core.errors import OperationCancelledError
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_feed import Changes
-from secretariat.features.dues.commands import AdjustDue, CancelDue
+from secretariat.features.dues.commands import CancelDue
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM, DuesStatus
 from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.events.models import Event
@@ -33,6 +32,7 @@ from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.cli.runner import Run
 from tests.helpers.club import create_club
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text

@@ -12,7 +12,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.bootstrap import open_association
 from secretariat.core.clock import FixedClock
@@ -26,7 +25,7 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.export_service import FullExportService
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
-from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue, RecordPayment
+from secretariat.features.dues.commands import AddDueLines, CancelDue, RecordPayment
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
@@ -53,6 +52,7 @@ from secretariat.features.members.models import Party
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import Channel, PartyKind
 from tests.helpers.club import create_club
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 from tests.helpers.mail_server import USER
 from tests.helpers.pdf.pdf_samples import flat
@@ -276,14 +276,9 @@ def test_a_custom_letter_text_keeps_the_invoices_required_details(app: Applicati
 def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, members: dict[str, int]) -> None:
     (invoice,) = issue(app, members["Écume"])
     due = due_of(app, members["Écume"])
-    lower = AdjustDue(id=due.id, version=due.version, amount=Decimal(300), reason="effectif")
 
-    for change in (
-        lambda: app.dues.adjust_due(lower),
-        lambda: app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20))),
-    ):
-        with pytest.raises(InvoiceImmutableError, match="FAC-2027-0001"):
-            change()
+    with pytest.raises(InvoiceImmutableError, match="FAC-2027-0001"):
+        app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
 
     # Neither a credited invoice nor a credit note can be credited.
     note = app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice, reason="effectif"))
@@ -291,7 +286,7 @@ def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, memb
         with pytest.raises(InvoiceImmutableError):
             app.service(InvoicesService).credit_invoice(CreditInvoice(id=document_id, reason="encore"))
 
-    app.dues.adjust_due(lower)
+    set_due_amount(app, due, 300, "effectif")
     issue(app, members["Écume"])
     assert [(row.number, row.total, row.is_active) for row in app.service(InvoicesService).invoices().rows] == [
         ("FAC-2027-0001", 600, False),

@@ -7,9 +7,8 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
-from secretariat.features.dues.commands import AdjustDue, SaveEnrolment
+from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.queries.due_shares import load_due_shares
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity
@@ -19,6 +18,7 @@ from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 
 

@@ -8,13 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, StaleRecordError
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.db.store import Store
-from secretariat.features.dues.commands import AdjustDue
 from secretariat.features.dues.models import Due
 from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.invoices.commands import IssueInvoices
@@ -27,6 +25,7 @@ from secretariat.features.members.commands import AddConsent, AddMember, ChangeS
 from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind, Purpose, State
 from secretariat.features.merge.rules import CannotMergeError, CannotUnmergeError, PartyKindMismatchError
 from secretariat.features.tasks.models import Task
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.services.accounting_sample import add_invoicing_details, pay, set_clock_date
 from tests.helpers.services.duplicates_sample import SIRET, edit, merge, prepare_duplicates
 from tests.helpers.services.meetings_sample import COMPANIES, HELD_ON

@@ -10,7 +10,6 @@ from pathlib import Path
 import pytest
 from sqlalchemy import select
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.application.integrity_checks import build_integrity_report
 from secretariat.core.clock import FixedClock
@@ -20,7 +19,7 @@ from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.dues.commands import AdjustDue, RecordPayment
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
@@ -34,6 +33,7 @@ from secretariat.features.privacy.erasure import ErasureBlockedError
 from secretariat.features.privacy.rules.data_rights import DataSubjectRight, RetentionCategory
 from secretariat.features.tasks.commands import AddNote
 from secretariat.features.tasks.models import PartyFile
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.services import dues_sample
 from tests.helpers.services.accounting_sample import YEAR, set_clock_date
 from tests.helpers.services.privacy_sample import (
@@ -84,8 +84,7 @@ def locked_sample(app: Application, sample: PrivacySample) -> PrivacySample:
 def invoiced_sample(app: Application, sample: PrivacySample) -> PrivacySample:
     """Return the sample with a paid invoice that names the member on one of its lines."""
     due = next(row for row in app.dues.campaign_detail().rows if row.party_id == sample.member)
-    badge = AdjustDue(id=due.id, version=due.version, amount=due.called + 1, reason=f"Badge de {MEMBER_NAME}")
-    app.dues.adjust_due(badge)
+    set_due_amount(app, due, due.called + 1, f"Badge de {MEMBER_NAME}")
     app.dues.record_payment(RecordPayment(party_id=sample.member, paid_on=app.today, amount=Decimal(1)))
     app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
     return sample

@@ -6,9 +6,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Self
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.features.dues.commands import (
-    AdjustDue,
     CancelPayment,
     RecordPayment,
     RefundCredit,
@@ -23,6 +21,7 @@ from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod, 
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import State
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 from tests.helpers.histories.treasurer import (
     ACTIVITY_PRICES,
@@ -154,15 +153,7 @@ class GiveUpDebt(Fact):
         if due is None or due.balance < self.amount:
             raise UnexpectedScreenError("she owes less")
 
-        command = AdjustDue(
-            id=due.id,
-            version=due.version,
-            amount=due.called - self.amount,
-            reason="Geste",
-            changed_on=self.day,
-            keep_credit=True,
-        )
-        treasurer.app.dues.adjust_due(command)
+        set_due_amount(treasurer.app, due, due.called - self.amount, "Geste", self.day)
 
 
 @dataclass(frozen=True)

@@ -8,15 +8,15 @@ from decimal import Decimal
 from random import Random
 from typing import Any
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.core.questions import ActionQuestion, answering
-from secretariat.features.dues.commands import AdjustDue, CancelPayment, EditPayment
+from secretariat.features.dues.commands import CancelPayment, EditPayment
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.merge.service import MergeService
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.histories.facts import (
     GUEST_SURCHARGE,
     Bounce,
@@ -247,15 +247,7 @@ class WrongAgreedAmount(Mistake):
 
         # After a credit note the form no longer takes the day of joining. Without a date, it corrects a mistake too.
         was_invoiced = any(due.id in row.receivable_ids for row in treasurer.invoices.invoices().rows)
-        command = AdjustDue(
-            id=due.id,
-            version=due.version,
-            amount=due.called - self.excess,
-            reason=_REASON,
-            keep_credit=True,
-            changed_on=None if was_invoiced else self.fact.day,
-        )
-        treasurer.app.dues.adjust_due(command)
+        set_due_amount(treasurer.app, due, due.called - self.excess, _REASON, None if was_invoiced else self.fact.day)
 
 
 @dataclass

@@ -41,7 +41,6 @@ from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.request_dues_dialogs import RequestDuesDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.side_forms import (
-    build_adjust_due_form,
     build_debtor_note_form,
     build_instalments_form,
 )
@@ -121,7 +120,6 @@ from tests.helpers.ui import registration_forms
 from tests.helpers.ui.book_driver import open_refund_form, open_waiver_form
 from tests.helpers.ui.controls import (
     choose_duplicate,
-    choose_edit,
     choose_entry,
     choose_in_button_menu,
     choose_new,
@@ -219,12 +217,6 @@ def in_scales(window: MainWindow) -> None:
     page.show_subtab("scale")
     settle(window)
     choose_new(window)
-
-
-def edit_a_due(window: MainWindow) -> None:
-    window.go_to(DuesRoute())
-    settle(window)
-    choose_edit(window)
 
 
 def instalments(window: MainWindow) -> None:
@@ -466,9 +458,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_saved_list_dialog, a_list),
     ],
     "members, death": [(secretariat.features.members_tab.ui.contact_death_dialog._show_death_dialog, a_death)],
-    "dues, campaign": [
-        (build_adjust_due_form, edit_a_due),
-    ],
+    "dues, campaign": [],
     "dues, subsidies": [
         (GrantForm, new_on_page(GrantsRoute())),
         (GrantList.give_up_remainder, give_up_grant_remainder),

@@ -10,14 +10,18 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.models import Association
+from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.queries import load_dues_statuses, load_member_dues
+from secretariat.features.dues.queries.season_periods import load_period, load_season
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.queries.messages import load_party_messages
 from secretariat.features.members.queries.dues_options import load_activity_names, load_rate_names
 from secretariat.features.members.queries.family_directory import load_family_contact
 from secretariat.features.members.queries.member_detail import load_member_detail
 from secretariat.features.members.queries.photos import load_photos
 from secretariat.features.members.queries.required_papers import load_missing_papers
-from secretariat.features.members.queries.season_members import load_members_on
+from secretariat.features.members.queries.season_members import load_members_on, load_season_members
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT
 from secretariat.features.members.rules.members import PartyKind
@@ -30,6 +34,7 @@ from secretariat.features.members_tab.rows import (
     FullMemberRecord,
     MemberOverview,
     MemberTimelineEntry,
+    NextEnrolment,
     PhoneSuggestion,
 )
 from secretariat.features.tasks.queries import load_tasks
@@ -51,22 +56,41 @@ def load_member_overview(session: Session, party_id: int, on: date, year: int | 
     membership = detail.membership
     headcount = next((row for row in detail.headcounts if row.counted_on <= on), None)
     is_person = detail.kind is PartyKind.PERSON
+    dues = load_member_dues(session, party_id, on)
     return MemberOverview(
         detail=detail,
         rate=load_rate_names(session)[member.category_id] if member else "",
         activities=tuple(member.name_activities(load_activity_names(session)).values()) if member else (),
         discount=member.discount if member else None,
         is_enrolled=member is not None and member.is_enrolled,
+        next_enrolment=_load_next_enrolment(session, party_id, day, dues),
         family_contact=load_family_contact(session, party_id, on) if is_person else NO_FAMILY_CONTACT,
         missing_papers=load_missing_papers(session, on, [party_id], listed_on=day).get(party_id, ()),
         dues_status=dues_status,
         status=compute_member_status(membership.state, dues_status.standing) if membership else None,
         headcount=headcount.count if headcount else None,
         headcount_on=headcount.counted_on if headcount else None,
-        dues=load_member_dues(session, party_id, on),
+        dues=dues,
         attended=load_party_attendance(session, party_id),
         messages=load_party_messages(session, party_id, on),
         history=load_member_history(session, party_id),
+    )
+
+
+def _load_next_enrolment(session: Session, party_id: int, day: date, dues: Sequence[DueRow]) -> NextEnrolment | None:
+    """Load a member's enrolment for the season after that of a day, if she has one. ``dues`` are all hers."""
+    year = load_period(session, day).year + 1
+    if session.scalar(select(Enrolment.id).filter_by(party_id=party_id, year=year)) is None:
+        return None
+
+    member = load_season_members(session, year, [party_id]).get(party_id)
+    if member is None or not member.is_enrolled:
+        return None
+    return NextEnrolment(
+        season=load_season(session, year).label,
+        rate=load_rate_names(session)[member.category_id],
+        activities=tuple(member.name_activities(load_activity_names(session)).values()),
+        unpaid=sum((due.unpaid for due in dues if due.year == year and not due.is_cancelled), ZERO),
     )
 
 

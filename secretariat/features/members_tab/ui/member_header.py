@@ -81,7 +81,10 @@ class MemberHeader(Panel):
         self._short_name.setText(detail.name)
 
         self._facts.setText(_format_key_facts(member, with_headcount=is_large))
-        self.pills.set_pills([*_iter_status_pills(member, setting), *_iter_detail_pills(member, setting)])
+        pills = [*_iter_status_pills(member, setting), *_iter_detail_pills(member, setting)]
+        if member.next_enrolment is not None:
+            pills += _iter_next_season_pills(member.next_enrolment, setting)
+        self.pills.set_pills(pills)
 
 
 def _format_key_facts(member: MemberOverview, *, with_headcount: bool) -> str:
@@ -103,8 +106,8 @@ def _format_key_facts(member: MemberOverview, *, with_headcount: bool) -> str:
 
 
 def _iter_status_pills(member: MemberOverview, setting: MemberPageSettings) -> Iterator[PillSpec]:
-    """Yield the pills of the season, if it is not the running one, the status, the renewal and a coming state."""
-    if not setting.is_season_running:
+    """Yield the pills of the season, unless it is obvious, the status, the renewal and a coming state."""
+    if not setting.is_season_running or member.next_enrolment is not None:
         yield PillSpec(text=setting.season.label, tone="info")
 
     if member.status is not None and member.status is not MemberStatus.TO_RENEW:
@@ -147,3 +150,13 @@ def _iter_detail_pills(member: MemberOverview, setting: MemberPageSettings) -> I
         yield PillSpec(text=_("{name}: {value}", name=_("Discount"), value=size))
     if member.detail.is_archived:
         yield PillSpec(text=_("Archived"), sign="none")
+
+
+def _iter_next_season_pills(enrolment: NextEnrolment, setting: MemberPageSettings) -> Iterator[PillSpec]:
+    """Yield the pills of a renewal: its season, what is left to pay, the rate and the activities."""
+    yield PillSpec(text=_("Enrolled for {year}", year=enrolment.season), tone="info")
+    if enrolment.unpaid:
+        amount = locale_formatting.format_money(enrolment.unpaid, setting.currency)
+        yield PillSpec(text=_("{amount} left", amount=amount), tone="warn")
+    for name in (enrolment.rate, *enrolment.activities):
+        yield PillSpec(text=name)

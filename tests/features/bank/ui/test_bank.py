@@ -10,7 +10,6 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.locale_formatting import format_month_year
 from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute
@@ -19,11 +18,12 @@ from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.ui.reconciliation_view import BankView
 from secretariat.features.closing.routes import AccountingRoute
-from secretariat.features.dues.commands import AdjustDue, CancelPayment
+from secretariat.features.dues.commands import CancelPayment
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.startup.ui.main_window import MainWindow
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.services.bank_sample import accept_first_proposals, classed, import_bank_lines
 from tests.helpers.services.grants import granted
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text

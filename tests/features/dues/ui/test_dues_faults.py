@@ -206,7 +206,6 @@ def test_everyday_actions_have_a_visible_button_or_menu_entry(demo_window: MainW
     offered = {action.text() for action in list_entries(menu)}
     assert {
         "Promesse de paiement, prélèvement ou désaccord…",
-        "Modifier le montant dû…",
         "Annuler la cotisation…",
     } <= offered
 

@@ -37,7 +37,7 @@ from secretariat.features.dues.search import load_overdue_details
 from secretariat.features.dues.ui.new_season_dialog import NewSeasonDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.season_columns import EARLIER, TO_RENEW
-from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog
+from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
@@ -306,17 +306,16 @@ def test_september_keeps_renewals_and_earlier_debts_out_of_what_is_owed(club: Cl
     assert_no_cut_text(card)
 
 
-def test_enrolling_one_member_proposes_her_housemates_who_can_be_unticked(club: Club) -> None:
+def test_renewing_one_member_offers_her_relatives_unticked(club: Club) -> None:
     club.app.members.group_into_household([club.ids["Alice"], club.ids["Bruno"]])
     club.open_next_season()
     club.choose_action("Alice", "Réinscrire")
-    dialog = club.page.findChild(EnrolDialog)
-    assert flat(dialog.total.text()) == "2 adhérents · 65,00 €"
+    dialog = club.page.findChild(EnrolmentDialog)
+    rows = [(row.tick.text(), row.is_ticked, flat(row.amount.text())) for row in dialog.members.rows]
+    assert rows == [("Alice Martin", True, "40,00 €"), ("Bruno Martin", False, "")]
     assert_accessible(dialog)
 
-    dialog.table.ticked.emit(dialog.model.rows[1:], False)
-    club.settle()
-    club.click(dialog.save_button)
+    club.click(dialog.record)
     assert club.statuses() == dict.fromkeys(RATES, "À renouveler") | {"Alice": "Pas payé"}
     assert club.view.season.totals.figures.late.amount == 0
 
@@ -324,7 +323,7 @@ def test_enrolling_one_member_proposes_her_housemates_who_can_be_unticked(club: 
 def test_enrolling_without_a_selection_enrols_everybody(club: Club) -> None:
     club.open_next_season()
     club.click(club.view.enrol)
-    club.click(club.page.findChild(EnrolDialog).save_button)
+    club.click(club.page.findChild(EnrolmentDialog).record)
     assert club.statuses() == dict.fromkeys(RATES, "Pas payé") | {"Emma": "Gratuit"}
     assert club.view.season.totals.asked == 130
 
@@ -335,7 +334,7 @@ def test_a_member_who_holds_a_credit_is_offered_for_enrolment(club: Club) -> Non
     club.move_to(date(2027, 9, 20))
 
     club.click(club.view.enrol_with_credit)
-    club.click(club.page.findChild(EnrolDialog).save_button)
+    club.click(club.page.findChild(EnrolmentDialog).record)
     assert club.statuses()["Alice"] == "Payé"
     assert club.totals() == (40, 0)
     assert club.view.credit_offer.isHidden()
@@ -348,7 +347,7 @@ def test_a_cancelled_due_can_be_requested_again_from_the_menu(club: Club) -> Non
     assert club.statuses()["Alice"] == "Annulée"
     assert club.totals() == (0, 130 - 40)
 
-    club.click(club.page.findChild(EnrolDialog).save_button)
+    club.click(club.page.findChild(EnrolmentDialog).record)
     assert club.statuses()["Alice"] == "Pas payé"
     assert club.totals() == (0, 130)
 
@@ -359,8 +358,12 @@ def test_an_enrolment_takes_an_activity_and_the_list_filters_on_it(club: Club) -
 
     club.choose_action("Alice", "Modifier l’inscription…")
     club.settle()
-    dialog = club.page.findChild(FormDialog)
-    dialog.form.set_values({"activity_ids": [piano_id], "discount": Discount(percent=10, reason="fratrie")})
+    dialog = club.page.findChild(EnrolmentDialog)
+    fields = dialog.members.rows[0].fields
+    fields.activities.set_value([piano_id])
+    fields.discount.set_value(Discount(percent=10, reason="fratrie"))
+    dialog.members.value_changed.emit()
+    club.settle()
     club.click(dialog.record)
 
     club.view.activity.set_value(piano_id)
@@ -377,8 +380,11 @@ def test_a_lasting_discount_given_on_next_seasons_list_leaves_this_season_alone(
     club.choose_action("Alice", "Modifier l’inscription…")
     club.settle()
     dialog = club.page.findChild(FormDialog)
-    club.qtbot.keyClicks(dialog.form.fields["discount"].control.number, "50")
-    club.click(dialog.save_choice)
+    club.qtbot.keyClicks(dialog.members.rows[0].fields.discount.number, "50 %")
+    club.click(dialog.more)
+    club.click(dialog.form.fields["is_choice_only"].control)
+    assert dialog.record.text() == "Enregistrer"
+    club.click(dialog.record)
     assert club.view.season.rows[0].expected == 20
     assert club.totals() == (0, 130)
 
@@ -392,7 +398,7 @@ def test_giving_a_discount_a_reason_keeps_its_size_and_duration(club: Club, app:
     club.choose_action("Alice", "Modifier l’inscription…")
     club.settle()
     dialog = club.page.findChild(FormDialog)
-    club.qtbot.keyClicks(dialog.form.fields["discount"].control.reason, "Arbitre")
+    club.qtbot.keyClicks(dialog.members.rows[0].fields.discount.reason, "Arbitre")
     club.click(dialog.record)
     assert app.members.member(alice_id).discount == Discount(percent=50, year=year, reason="Arbitre")
 
@@ -492,8 +498,9 @@ def test_enrolling_names_the_activities_in_the_amount(club: Club) -> None:
     club.ids["Zoé"] = add_person(club.app, "Zoé Petit", activity_ids=(club.app.dues.activities()[0].activity_id,))
     club.open_next_season()
     club.choose_action("Zoé", "Réinscrire")
-    dialog = club.page.findChild(EnrolDialog)
-    assert dialog.model.rows[0].rate == "Normal + Piano"
+    dialog = club.page.findChild(EnrolmentDialog)
+    assert dialog.members.rows[0].fields.activities.describe_value() == "Piano"
+    assert flat(dialog.members.rows[0].amount.text()) == "190,00 €"
     dialog.reject()
 
 
@@ -597,7 +604,7 @@ def test_ticks_are_cleared_once_members_are_enrolled(club: Club, names: tuple[st
     tick(club, *names)
 
     club.click(club.view.enrol)
-    club.click(club.page.findChild(EnrolDialog).save_button)
+    club.click(club.page.findChild(EnrolmentDialog).record)
     assert_ticks_were_cleared(club)
 
 
@@ -642,11 +649,12 @@ def test_a_forgotten_member_is_renewed_in_a_season_that_is_over(club: Club) -> N
     assert club.view.enrol.isVisible()
 
     club.click(club.view.enrol)
-    dialog = club.page.findChild(EnrolDialog)
-    assert not dialog.save_button.isEnabled()
-    dialog.table.ticked.emit([dialog.model.row_at(0)], True)
-    club.settle()
-    club.click(dialog.save_button)
+    dialog = club.page.findChild(EnrolmentDialog)
+    club.click(dialog.record)
+    assert dialog.form.fields["members"].message == "Cochez les adhérents à réinscrire."
+    assert dialog.form.fields["changed_on"].control.placeholderText() == "01/09/2027"
+    club.click(dialog.members.rows[0].tick)
+    club.click(dialog.record)
 
     assert [due.party_id for due in club.app.dues.debts(date(2027, 9, 1)) if due.year == 2027] == [club.ids["Alice"]]
 

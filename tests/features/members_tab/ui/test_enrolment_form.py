@@ -1,7 +1,6 @@
 """Test the form of an enrolment, opened from a record, for ticked members and for a new one."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -11,6 +10,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QWidget
 
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
+from secretariat.features.dues.ui.shared.choice_fields import ChoiceFields
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog, open_enrolment_dialog
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members_tab.ui.editor import MemberEditor
@@ -58,8 +58,13 @@ class Screen:
         self.wait()
         editor = self.page.editing.editor
         editor.form.fields["housemate_id"].control.set_value(club.bea)
+        editor.member_form.enrolment.rate.set_value(club.app.dues.enrolment(club.bea, 2026).category_id)
         self.click(editor.member_form.enrolment.activities.boxes[club.eveil])
         return editor
+
+
+def get_choices(dialog: EnrolmentDialog) -> ChoiceFields:
+    return dialog.members.rows[0].fields
 
 
 def read_text(widget: QWidget) -> str:
@@ -86,7 +91,7 @@ def screen(club: DanceClub, app_theme: Theme) -> Iterator[Screen]:
 
 def test_stopping_a_class_with_a_part_refund_takes_six_clicks(club: DanceClub, screen: Screen) -> None:
     dialog = screen.open_first_member()
-    screen.click(dialog.fields.activities.boxes[club.jazz])
+    screen.click(get_choices(dialog).activities.boxes[club.jazz])
     assert read_text(dialog.fields.total.text) == "Total pour 2026-2027 : 70,00 € au lieu de 370,00 €"
     screen.type(dialog.fields.amount, "170")
     assert read_text(dialog.refund) == "Rembourser 200,00 €"
@@ -101,7 +106,7 @@ def test_stopping_a_class_with_a_part_refund_takes_six_clicks(club: DanceClub, s
 
 def test_a_refund_takes_the_date_typed_instead_of_today(club: DanceClub, screen: Screen) -> None:
     dialog = screen.open_first_member()
-    screen.click(dialog.fields.activities.boxes[club.jazz])
+    screen.click(get_choices(dialog).activities.boxes[club.jazz])
     screen.type(dialog.form.get_control("changed_on", DateEdit), "01/12/2026")
     screen.click(dialog.refund)
     refunded_on = dialog.form.get_control("refunded_on", DateEdit)
@@ -116,7 +121,7 @@ def test_a_refund_takes_the_date_typed_instead_of_today(club: DanceClub, screen:
 
 def test_the_date_of_a_refund_shows_as_that_of_the_change(club: DanceClub, screen: Screen) -> None:
     dialog = screen.open_first_member()
-    screen.click(dialog.fields.activities.boxes[club.jazz])
+    screen.click(get_choices(dialog).activities.boxes[club.jazz])
     screen.click(dialog.refund)
 
     screen.type(dialog.form.get_control("refunded_on", DateEdit), "10/12/2026")
@@ -129,24 +134,25 @@ def test_the_date_of_a_refund_shows_as_that_of_the_change(club: DanceClub, scree
 
 def test_the_main_button_charges_an_added_class_this_season(club: DanceClub, screen: Screen) -> None:
     dialog = screen.open_first_member()
-    screen.click(dialog.fields.activities.boxes[club.eveil])
+    screen.click(get_choices(dialog).activities.boxes[club.eveil])
     screen.click(dialog.record)
     assert club.asked() == {2026: 370 + 200}
     assert club.renewal() == 370 + 200
 
 
 def stop_jazz_for_next_season(club: DanceClub, screen: Screen) -> EnrolmentDialog:
-    """Untick Jazz in June, check that the season is asked with both amounts, and choose the next one."""
+    """Untick Jazz in June, check that the season is asked, and choose the next one."""
     club.open_next_season()
     dialog = screen.open_first_member()
     seasons = dialog.fields.season.buttons
-    screen.click(dialog.fields.activities.boxes[club.jazz])
+    screen.click(get_choices(dialog).activities.boxes[club.jazz])
     screen.click(dialog.record)
     assert dialog.form.invalid_keys() == ("season_year",)
-    assert [read_text(button) for button in seasons.values()] == ["2026-2027 (70,00 €)", "2027-2028 (70,00 €)"]
 
     screen.click(seasons[2027])
     assert read_text(dialog.record) == "Inscrire"
+    assert [read_text(button) for button in seasons.values()] == ["2026-2027", "2027-2028"]
+    assert read_text(dialog.fields.total.text) == "Total pour 2027-2028 : 70,00 €"
     return dialog
 
 
@@ -158,7 +164,9 @@ def test_in_june_the_main_button_enrols_for_the_chosen_season(club: DanceClub, s
 
 def test_in_june_saving_the_choice_changes_the_renewal_without_enrolling(club: DanceClub, screen: Screen) -> None:
     dialog = stop_jazz_for_next_season(club, screen)
-    screen.click(dialog.save_choice)
+    screen.click(dialog.more)
+    screen.click(dialog.form.fields["is_choice_only"].control)
+    screen.click(dialog.record)
     assert club.asked() == {2026: 370}
     assert club.renewal() == 20 + 50
 
@@ -167,7 +175,7 @@ def test_a_season_that_has_ended_asks_for_the_date(club: DanceClub, screen: Scre
     club.go_to(date(2028, 10, 10))
     dialog = screen.open_first_member()
     screen.click(dialog.fields.season.buttons[2026])
-    screen.click(dialog.fields.activities.boxes[club.eveil])
+    screen.click(get_choices(dialog).activities.boxes[club.eveil])
     screen.click(dialog.record)
     assert dialog.form.invalid_keys() == ("changed_on",)
 
@@ -182,7 +190,7 @@ def test_editing_several_enrolments_keeps_the_fields_that_were_not_changed(club:
     screen.page.actions_.change_enrolment(screen.page.model.rows)
     screen.wait()
     dialog = QApplication.activeModalWidget()
-    screen.click(dialog.fields.activities.boxes[club.licence])
+    screen.click(get_choices(dialog).activities.boxes[club.licence])
     screen.click(dialog.record)
     assert club.asked() == {2026: 370}
     assert club.asked(anne) == {2026: 60 + 200 + 50}
@@ -209,17 +217,21 @@ def test_a_new_member_for_next_season_is_not_enrolled_in_this_one(club: DanceClu
     assert club.asked(mia) == {2027: 20 + 200}
 
 
-def test_a_childs_birth_date_replaces_the_proposed_adult_rate(club: DanceClub, screen: Screen) -> None:
-    first, second = club.app.dues.rates()
-    club.app.dues.save_rates([replace(first, name="Adulte"), replace(second, name="Enfant")])
+def test_a_new_member_has_no_rate_until_one_is_chosen_and_a_discount_in_euros(club: DanceClub, screen: Screen) -> None:
     screen.page.editing.open_new(name="Tom Roy")
     screen.wait()
     editor = screen.page.editing.editor
+    enrolment = editor.member_form.enrolment
+    assert read_text(enrolment.total.text) == "Choisissez le tarif."
 
-    screen.type(editor.form.fields["born_on"].control, "05/05/2018")
+    screen.click(editor.record)
+    assert editor.form.invalid_keys() == ("category_id",)
+    assert editor.form.fields["category_id"].message == "Choisissez le tarif."
 
-    assert editor.member_form.enrolment.rate.currentText() == "Enfant"
-    assert read_text(editor.member_form.enrolment.total.text) == "Total pour 2026-2027 : 60,00 €"
+    QTest.keyClicks(enrolment.rate, "Soutien")
+    editor.member_form.show_more()
+    screen.type(enrolment.choices.discount.number, "20")
+    assert read_text(enrolment.total.text) == "Total pour 2026-2027 : 40,00 €"
 
 
 def test_a_discount_for_several_members_warns_that_it_replaces_an_individual_one(
@@ -230,7 +242,7 @@ def test_a_discount_for_several_members_warns_that_it_replaces_an_individual_one
     screen.wait()
     dialog = QApplication.activeModalWidget()
 
-    screen.type(dialog.fields.discount.number, "5")
+    screen.type(get_choices(dialog).discount.number, "5")
 
     assert any("1 adhérent a déjà une réduction" in read_text(text) for text in dialog.findChildren(QLabel))
     screen.click(dialog.record)
@@ -240,7 +252,7 @@ def test_the_form_warns_that_a_held_cheque_exceeds_the_new_total(club: DanceClub
     club.add_member_with_held_cheque()
     dialog = screen.open_first_member()
 
-    screen.click(dialog.fields.activities.boxes[club.licence])
+    screen.click(get_choices(dialog).activities.boxes[club.licence])
 
     shown = " ".join(read_text(text) for text in dialog.fields.total.findChildren(QLabel))
     assert "Jade Abel dépassent de 50,00 € la somme due" in shown

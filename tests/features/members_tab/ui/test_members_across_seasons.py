@@ -7,7 +7,6 @@ import pytest
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import ActionQuestion
@@ -21,6 +20,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.inspector_items import ListEntryButton
 from tests.helpers.club import create_club
+from tests.helpers.due_amounts import quote_renewal
 from tests.helpers.ui.money_received import list_ticked_debts
 from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
 
@@ -127,7 +127,7 @@ def test_a_discount_given_to_ticked_members_is_kept_next_season(club: Club) -> N
     club.page.actions_.change_enrolment(club.page.view.selected_rows())
     club.wait()
     dialog = QApplication.activeModalWidget()
-    QTest.keyClicks(dialog.fields.discount.number, "10")
+    QTest.keyClicks(dialog.members.rows[0].fields.discount.number, "10 %")
     club.submit_dialog()
     assert club.questions == []
 

@@ -608,7 +608,7 @@ def test_an_activity_given_to_ticked_members_is_a_group_to_search_filter_and_pri
     next(action for action in club.bulk.findChildren(QAction) if "inscription" in action.text()).trigger()
     wait(club)
     dialog = find_dialog(club, EnrolmentDialog)
-    dialog.fields.activities.boxes[piano].click()
+    dialog.members.rows[0].fields.activities.boxes[piano].click()
     wait(club)
     dialog.submit()
     wait(club)
