@@ -1,5 +1,6 @@
 """Test the dates of corrections and new facts, and that advances pay dues on the first day that both existed."""
 
+from dataclasses import replace
 from datetime import UTC, date, datetime
 from decimal import Decimal
 from typing import Any
@@ -14,7 +15,6 @@ from secretariat.features.dues.commands import (
     CancelDue,
     CancelPayment,
     RecordPayment,
-    RefundCredit,
     ReserveCredit,
     SaveEnrolment,
 )
@@ -96,11 +96,11 @@ def test_raising_a_due_that_was_too_low_uses_the_advance_in_the_dues_own_year(ap
 
 
 def test_an_overpayment_to_refund_pays_no_other_due_and_is_refunded_on_its_day(app: Application, anne: int) -> None:
-    payment_id = pay(app, anne, 150)
+    pay(app, anne, 150)
     app.dues.enrol([anne], 2027)
 
-    adjust(app, anne, 100, is_to_refund=True)
-    app.dues.refund_credit(RefundCredit(**get_id_and_version(app, payment_id), amount=Decimal(50), refunded_on=APRIL))
+    correction = SaveEnrolment(party_ids=(anne,), year=2026, amount=Decimal(100), is_mistake=True)
+    app.dues.save_enrolment(replace(correction, refund_method=PaymentMethod.CASH, refunded_on=APRIL))
 
     assert read_year(app) == (100, 150, 0)
     assert read_year(app, 2027) == (0, 300, 0)

@@ -20,6 +20,7 @@ from secretariat.features.members_tab.member_display_status import (
 )
 from secretariat.features.members_tab.rows import (
     MemberOverview,
+    NextEnrolment,
 )
 from secretariat.features.members_tab.ui import cell_values
 from secretariat.features.members_tab.ui.page_data import MemberPageSettings
