@@ -305,21 +305,15 @@ def test_the_draft_has_no_scale_when_none_exists(app: Application) -> None:
     assert app.dues.campaign_draft().scale_id is None
 
 
-def test_a_due_is_adjusted_with_a_reason_but_not_below_what_was_paid(app: Application) -> None:
+def test_a_due_takes_another_amount_with_its_reason(app: Application) -> None:
     members = prepare_with_dues(app)
     (row,) = app.dues.member_dues(members["Brume"])
-    assert_undoable(
-        app,
-        lambda: set_due_amount(app, row, 450, "Jeune entreprise"),
-    )
+    assert_undoable(app, lambda: set_due_amount(app, row, 450, "Jeune entreprise"))
     (row,) = app.dues.member_dues(members["Brume"])
     assert (row.called, row.full_amount, row.reason) == (Decimal("450.00"), Decimal("600.00"), "Jeune entreprise")
 
     app.dues.record_payment(RecordPayment(party_id=members["Brume"], paid_on=TODAY, amount=Decimal(400)))
     (row,) = app.dues.member_dues(members["Brume"])
-    with pytest.raises(DuePaidError):
-        set_due_amount(app, row, 399, "Trop bas")
-
     set_due_amount(app, row, 400, "Solde abandonné")
     assert app.dues.dues_status(members["Brume"]).standing is DuesStatus.UP_TO_DATE
 

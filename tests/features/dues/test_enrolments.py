@@ -7,7 +7,6 @@ from decimal import Decimal
 
 import pytest
 
-from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.clock import FixedClock
@@ -31,8 +30,8 @@ from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
 from secretariat.features.dues.rules.settlement import DuesStatus, Prorata
-from secretariat.features.dues.service.renewals import NobodyToEnrolError
 from secretariat.features.dues.service.payment_checks import NothingOwedError
+from secretariat.features.dues.service.renewals import NobodyToEnrolError
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.rules.discounts import Discount
@@ -40,6 +39,7 @@ from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import CHOIR_RATES, create_club, give_discount
 from tests.helpers.departures import record_departure
+from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 
 UP_TO_DATE = DuesStatus.UP_TO_DATE

@@ -274,6 +274,7 @@ def test_changing_one_seasons_activities_leaves_the_other_season_unchanged(club:
 
     # 2026 is 20 + Jazz 300. 2027 is 20 + Éveil 200 + Licence 50, which the renewal for 2028 proposes again.
     assert club.asked() == {2026: 320, 2027: 270}
+    club.go_to(date(2028, 6, 10))
     assert quote_renewal(club.app, club.bea, 2028) == 270
 
 

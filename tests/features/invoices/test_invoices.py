@@ -514,7 +514,7 @@ def test_an_invoiced_due_stays_protected_while_invoices_are_off(app: Application
     app.association.set_feature_enabled("invoices", is_enabled=False)
     due = due_of(app, members["Écume"])
     with pytest.raises(InvoiceImmutableError, match=r"FAC-2027-0001.*Réglages › Fonctionnalités"):
-        set_due_amount(app, due, 300, "Erreur")
+        app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
 
 
 def test_cancelling_an_invoiced_due_issues_its_credit_note(app: Application, members: dict[str, int]) -> None:
