@@ -17,7 +17,7 @@ from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.association.commands import CreateAssociation, UpdateAssociation
 from secretariat.features.association.rules.enums import MembershipYearKind
 from secretariat.features.dues.commands import (
-    AdjustDue,
+    AddDueLines,
     CallDues,
     CancelDue,
     RecordPayment,
@@ -602,7 +602,7 @@ def test_a_cancelled_due_cannot_be_adjusted(app: Application, rates: dict[str, i
     app.dues.cancel_dues([copy_fields(CancelDue, app.dues.member_dues(anne)[0], reason="Malade")])
 
     with pytest.raises(UserError, match="annulée"):
-        app.dues.adjust_due(copy_fields(AdjustDue, app.dues.member_dues(anne)[0], amount=Decimal(50)))
+        app.dues.add_due_lines(copy_fields(AddDueLines, app.dues.member_dues(anne)[0], vat_rate=Decimal(20)))
 
 
 def test_a_cancelled_due_returns_only_if_its_member_is_enrolled_by_name(

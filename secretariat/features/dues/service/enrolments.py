@@ -1,12 +1,15 @@
 """Renew members, change one season's enrolment, and price activities."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import select
 
 from secretariat.core.i18n import N_, for_screen
+from secretariat.core.questions import answering
+from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import has_automatic_dues
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
@@ -91,15 +94,21 @@ class EnrolmentActions(BaseService):
         with self._store.read() as unit:
             return load_renewal_draft(unit.session, self._today(unit), party_ids, year)
 
+    @contextmanager
+    def _rehearse(self) -> Iterator[WriteUnit]:
+        """Open a unit that is rolled back. Its questions wait for the real action, and take the likelier answer."""
+        with answering(lambda question: question.highlights_alternative), self._store.rehearse() as unit:
+            yield unit
+
     def quote_enrolment(self, command: SaveEnrolment) -> EnrolmentQuote:
         """Compute the amounts that :meth:`save_enrolment` would give, without saving. The date may be missing."""
-        with self._store.rehearse() as unit:
+        with self._rehearse() as unit:
             # A refund changes no amount of the quote.
             return save_enrolment(unit, replace(command, seen_amount=None, refund_method=None), needs_date=False)
 
     def quote_new_member(self, command: AddMember) -> EnrolmentQuote:
         """Compute the amounts that adding a member would give, without saving."""
-        with self._store.rehearse() as unit:
+        with self._rehearse() as unit:
             today = self._today(unit)
             (party_id,) = insert_members(unit, [command], today)
             link_relatives(unit, party_id, command)

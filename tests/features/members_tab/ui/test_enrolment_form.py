@@ -257,3 +257,14 @@ def test_the_form_warns_that_a_held_cheque_exceeds_the_new_total(club: DanceClub
     shown = " ".join(read_text(text) for text in dialog.fields.total.findChildren(QLabel))
     assert "Jade Abel dépassent de 50,00 € la somme due" in shown
     screen.click(dialog.record)
+
+
+def test_the_record_shows_a_renewal_beside_the_season_that_is_paid(club: DanceClub, screen: Screen) -> None:
+    club.open_next_season()
+    club.change_bea(add=club.eveil, stop=club.jazz, year=2027)
+
+    screen.open_first_member().reject()
+
+    pills = " ".join(screen.page.inspector.identity.pills.accessibleName().split())
+    assert pills.startswith("2026-2027, Payé, Foyer, Jazz, Licence, ")
+    assert pills.endswith("Inscription 2027-2028, reste 270,00 €, Foyer, Éveil, Licence")

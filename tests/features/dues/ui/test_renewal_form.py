@@ -1,0 +1,242 @@
+"""Test renewals and changes of amount in the form of an enrolment, with the mouse."""
+
+from collections.abc import Iterator
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QApplication, QComboBox, QWidget
+
+from secretariat.application import Application
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.routes import CampaignYearRoute
+from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.shared.enrolment_dialog import ChangeCause, EnrolmentDialog
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.members_tab.queries.member_record import load_member_overview
+from secretariat.ui.background_jobs import JobRunner
+from secretariat.ui.theme import Theme
+from tests.helpers.family_club import FamilyClub
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.money_received import find_debt_boxes
+from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+pytestmark = pytest.mark.gate
+
+_ON_THE_BOX = QPoint(8, 10)
+
+
+class Screen:
+    """Drive the dues tab, and count the clicks."""
+
+    def __init__(self, page: DuesPage) -> None:
+        self.page = page
+        self.view = page.season
+        self.wait = make_settle(page.context.runner)
+        self.user = SimulatedUser(lambda: [page.context.runner])
+        self.click_count = 0
+
+    def show_season(self, year: int) -> None:
+        self.page.refresh()
+        self.page.go_to(CampaignYearRoute(year))
+        self.wait()
+
+    def click(self, widget: QWidget, at: QPoint | None = None) -> None:
+        assert widget.isVisible()
+        self.user.click(widget, at)
+        self.click_count += 1
+        self.wait()
+
+    def click_member(self, party_id: int) -> None:
+        table = self.view.list.table
+        name = table.model().index(table.rows_model().line_of(party_id), 1)
+        self.click(table.viewport(), table.visualRect(name).center())
+
+    def choose(self, combo: QComboBox, text: str) -> None:
+        self.click(combo)
+        self.user.wait(600)  # a list ignores a click that follows its opening too closely
+        option = combo.model().index(combo.findText(text), 0)
+        self.click(combo.view().viewport(), combo.view().visualRect(option).center())
+
+    def open_renewal(self) -> EnrolmentDialog:
+        self.click(self.view.enrol)
+        return QApplication.activeModalWidget()
+
+    def open_enrolment(self, party_id: int) -> EnrolmentDialog:
+        self.click_member(party_id)
+        self.view.edit_record()
+        self.wait()
+        return QApplication.activeModalWidget()
+
+
+def read_text(widget: QWidget) -> str:
+    return " ".join(widget.text().split())
+
+
+@pytest.fixture
+def club(app: Application) -> FamilyClub:
+    """Return the club where « Jeune » costs 150 and « Compétition » 200, with 20 off from the second enrolment."""
+    return FamilyClub(app)
+
+
+@pytest.fixture
+def screen(club: FamilyClub, app_theme: Theme) -> Iterator[Screen]:
+    for context in recording_context(club.app, JobRunner(), app_theme, []):
+        context.member_kind = MemberKind.PERSONS
+        screen = Screen(DuesPage(context))
+        for _page in show_page(screen.page, screen.wait):
+            yield screen
+
+
+@pytest.fixture
+def children(club: FamilyClub, screen: Screen) -> tuple[int, int]:
+    """Show next season in June, and return Lucie and Arthur, who paid « Jeune » for this one."""
+    lucie = club.add("Lucie Morel", born_on=date(2012, 3, 1))
+    arthur = club.add("Arthur Morel", relative=lucie, born_on=date(2016, 5, 1))
+    club.app.dues.mark_paid([lucie, arthur], PaymentMethod.TRANSFER, club.app.today)
+    club.open_next_season()
+    screen.show_season(2027)
+    return lucie, arthur
+
+
+def test_a_renewal_without_change_takes_three_clicks(
+    club: FamilyClub, screen: Screen, children: tuple[int, int]
+) -> None:
+    _lucie, arthur = children
+    screen.click_member(arthur)
+    screen.click(screen.open_renewal().record)
+
+    assert screen.click_count == 3
+    assert club.list_asked(*children, year=2027) == [None, 150]
+
+
+def test_two_children_change_group_and_pay_with_one_cheque_in_eleven_clicks(
+    club: FamilyClub, screen: Screen, children: tuple[int, int]
+) -> None:
+    lucie, _arthur = children
+    screen.click_member(lucie)
+    dialog = screen.open_renewal()
+    for row in dialog.members.rows:
+        screen.choose(row.fields.rate, "Compétition")
+    assert [read_text(row.amount) for row in dialog.members.rows] == ["180,00 €", "200,00 €"]
+    assert read_text(dialog.fields.total.text) == "Total pour 2027-2028 : 380,00 €"
+    assert_accessible(dialog)
+    assert_no_cut_text(dialog)
+    screen.click(dialog.record)
+
+    screen.click(screen.view.paid_button)
+    payment = QApplication.activeModalWidget()
+    (brother,) = (box for box in find_debt_boxes(payment.form).values() if not box.isChecked())
+    screen.click(brother, _ON_THE_BOX)
+    screen.click(payment.form.number)
+    screen.user.type("1234567")
+    screen.click(payment.record)
+
+    assert screen.click_count == 11
+    assert club.list_asked(*children, year=2027) == [200, 180]
+    assert club.list_asked(*children) == [150, 130]
+    cheque = club.app.dues.payments()[0]
+    assert (cheque.amount, cheque.cheque_number) == (380, "1234567")
+    assert not club.app.dues.debts(date(2027, 9, 1))
+
+
+def test_each_renewed_child_has_her_own_activities_and_discount(
+    club: FamilyClub, screen: Screen, children: tuple[int, int]
+) -> None:
+    dialog = screen.open_renewal()
+    arthur, lucie = dialog.members.rows
+    screen.click(lucie.fields.activities.boxes[club.activities["Stage"]], _ON_THE_BOX)
+    screen.click(arthur.add_discount)
+    screen.user.type("50")
+    screen.click(dialog.record)
+
+    assert club.list_asked(*children, year=2027) == [150 + 100, 150 - 50]
+
+
+def test_closing_a_renewal_keeps_what_was_chosen(screen: Screen, children: tuple[int, int]) -> None:
+    screen.click_member(children[0])
+    dialog = screen.open_renewal()
+    screen.choose(dialog.members.rows[0].fields.rate, "Compétition")
+    dialog.reject()
+    screen.wait()
+
+    dialog = screen.open_renewal()
+
+    assert [(row.is_ticked, row.fields.rate.currentText()) for row in dialog.members.rows] == [
+        (True, "Compétition"),
+        (True, "Jeune"),
+    ]
+    screen.click(dialog.record)
+
+
+def test_dozens_are_renewed_together_and_one_of_them_changes_rate(club: FamilyClub, screen: Screen) -> None:
+    party_ids = [club.add(f"Jo Martin{letter}") for letter in "abcdefghijklmnopqrstuvwx"]
+    club.open_next_season()
+    screen.show_season(2027)
+
+    dialog = screen.open_renewal()
+    first = dialog.members.rows[0]
+    assert first.summary.whole_text() == "Jeune"
+    screen.click(first.edit)
+    screen.choose(first.fields.rate, "Compétition")
+    assert dialog.record.text() == "Réinscrire 24 adhérents"
+    screen.click(dialog.record)
+
+    assert club.list_asked(*party_ids, year=2027) == [200] + [150] * 23
+
+
+def test_a_child_renewed_by_a_colleague_meanwhile_refuses_the_whole_renewal(
+    club: FamilyClub, screen: Screen, children: tuple[int, int]
+) -> None:
+    dialog = screen.open_renewal()
+    club.app.dues.enrol([children[0]], 2027)
+
+    screen.click(dialog.record)
+
+    assert dialog.problems.isVisible()
+    assert club.list_asked(*children, year=2027) == [150, None]
+    dialog.reject()
+
+
+@pytest.fixture
+def debtor(club: FamilyClub, screen: Screen) -> int:
+    """Show this season on 15 January, and return Lucie, who has paid 100 of 150."""
+    lucie = club.add("Lucie Morel")
+    club.app.dues.record_payment(RecordPayment(party_id=lucie, paid_on=club.app.today, amount=Decimal(100)))
+    club.go_to(date(2027, 1, 15))
+    screen.show_season(2026)
+    return lucie
+
+
+def test_giving_up_the_rest_lowers_the_due_from_today_with_its_reason(
+    club: FamilyClub, screen: Screen, debtor: int
+) -> None:
+    dialog = screen.open_enrolment(debtor)
+    assert read_text(dialog.give_up) == "Renoncer au reste à payer (50,00 €)"
+    screen.click(dialog.give_up)
+    screen.user.type("Blessure")
+    screen.click(dialog.record)
+
+    (due,) = club.app.dues.member_dues(debtor)
+    assert (due.called, due.balance, due.reason) == (100, 0, "Blessure")
+    assert club.app.dues.member_dues(debtor, date(2027, 1, 14))[0].called == 150
+
+
+@pytest.mark.parametrize(
+    ("cause", "in_december"), [(ChangeCause.MISTAKE, (200, "Compétition")), (ChangeCause.NEW_FACT, (150, "Jeune"))]
+)
+def test_only_an_entry_mistake_changes_the_past(
+    club: FamilyClub, screen: Screen, debtor: int, cause: ChangeCause, in_december: tuple[int, str]
+) -> None:
+    dialog = screen.open_enrolment(debtor)
+    screen.choose(dialog.members.rows[0].fields.rate, "Compétition")
+    screen.click(dialog.cause.buttons[cause], _ON_THE_BOX)
+    screen.click(dialog.record)
+
+    assert club.list_asked(debtor) == [200]
+    with club.app.store.read() as unit:
+        december = load_member_overview(unit.session, debtor, date(2026, 12, 1))
+    assert (december.dues[0].called, december.rate) == in_december
