@@ -126,7 +126,7 @@ class NewAssociationDialog(ModalDialog):
         self.brackets = BracketsEditor()
         self.has_brackets = ComboField([(False, _("By category")), (True, _("By headcount"))])
         self.vat = ComboField()
-        with_accessible_name(self.has_brackets, _("Rates"))
+        with_accessible_name(self.has_brackets, _("Rates"), min_width=180)
         with_accessible_name(self.vat, _("VAT"))
         self._network_choices = wrap_layout(row(self.has_brackets, (self.vat, 1), margins=(0, 0, 0, 6)))
         self._vat_hint = label(_("The tax will be added: rates and dues are then shown with it."), "muted", wrap=True)

@@ -129,7 +129,9 @@ class ScreenTotals:
 
     def _read_home(self) -> Iterator[None]:
         page = yield from self._open("home")
-        self.figures["active members"]["Accueil"] = _parse_amount(page.figures["members"].shown.figure)
+        members = page.figures["members"].shown
+        name = "enrolled members" if members.title == "Inscrits" else "active members"
+        self.figures[name]["Accueil"] = _parse_amount(members.figure)
 
         # Until dues are requested, the sentence has no amount.
         amounts = _AMOUNT.findall(page.figures["dues"].shown.sentence)
