@@ -305,7 +305,14 @@ def test_weeks_of_use_without_any_external_backup_give_a_todo() -> None:
 def test_a_season_counts_arrivals_from_its_first_month() -> None:
     rows: Any = [
         SimpleNamespace(
-            joined_on=day, left_on=None, state=State.ACTIVE, name="A", is_unreachable=False, missing_papers=()
+            joined_on=day,
+            left_on=None,
+            state=State.ACTIVE,
+            name="A",
+            is_unreachable=False,
+            missing_papers=(),
+            is_enrolled=False,
+            is_to_renew=False,
         )
         for day in (date(2026, 8, 31), date(2026, 9, 1), date(2027, 1, 5))
     ]
@@ -317,7 +324,13 @@ def test_a_season_counts_arrivals_from_its_first_month() -> None:
 
 def test_an_arrival_to_come_is_not_counted_yet() -> None:
     coming: Any = SimpleNamespace(
-        joined_on=date(2027, 2, 3), left_on=None, state=State.ACTIVE, is_unreachable=False, missing_papers=()
+        joined_on=date(2027, 2, 3),
+        left_on=None,
+        state=State.ACTIVE,
+        is_unreachable=False,
+        missing_papers=(),
+        is_enrolled=False,
+        is_to_renew=False,
     )
 
     figures = compute_member_figures(
@@ -345,6 +358,9 @@ def test_member_figures_count_arrivals_departures_and_the_trend_of_twelve_months
         values = {
             "joined_on": joined,
             "left_on": left,
+            "is_enrolled": False,
+            "is_to_renew": False,
+            "has_left": left is not None,
             "state": state,
             "name": "A",
             "is_unreachable": False,
@@ -376,7 +392,7 @@ def test_member_figures_count_arrivals_departures_and_the_trend_of_twelve_months
 
 
 def test_events_count_by_month_without_the_cancelled_ones() -> None:
-    held = build_event(date(2027, 1, 5), status=EventStatus.HELD, counts=RegistrationCounts(present=12))
+    held = build_event(date(2027, 1, 5), status=EventStatus.HELD, attendance=12)
     coming = build_event(date(2027, 9, 5))
     cancelled = build_event(date(2027, 9, 6), status=EventStatus.CANCELLED)
     last_year = build_event(date(2026, 9, 6), status=EventStatus.HELD)

@@ -186,7 +186,7 @@ def test_a_cancelled_payment_raises_the_price_only_if_the_user_agrees(
 
 
 def test_a_late_member_keeps_the_member_price_in_a_new_association(app: Application) -> None:
-    event_id = prepare_workshop(app)
+    event_id = prepare_workshop(app, has_late_rule=False)
 
     result = app.events.add_walk_in(RegisterParticipant(event_id=event_id, name="Atelier Brume"))
 

@@ -9,7 +9,12 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.events.commands.tickets import EditRegistration, ImportParticipants, ParticipantFile
+from secretariat.features.events.commands.tickets import (
+    EditRegistration,
+    ImportParticipants,
+    ParticipantFile,
+    SetTicketTypes,
+)
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.participant_import import planned_action_labels
 from secretariat.features.events.rules.participant_import.columns import detect_participant_columns
@@ -113,10 +118,11 @@ TWELVE_TICKETS = (
 
 
 @cached_setup
-def prepare_workshop(app: Application, *, capacity: int | None = 24) -> int:
+def prepare_workshop(app: Application, *, capacity: int | None = 24, has_late_rule: bool = True) -> int:
     """Create the workshop of 15 June with the sample members, and return the event id.
 
     Caillou has paid its dues; Brume and Nacelle have been overdue since the end of February.
+    With ``has_late_rule``, the association has chosen that they pay as guests.
     """
     firms = prepare_with_dues(app) | {name: add_member(app, name) for name in ("Cobalt Sécurité", "Corail Interactive")}
     app.dues.record_payment(RecordPayment(party_id=firms["Caillou"], paid_on=date(2027, 2, 1), amount=Decimal(300)))
@@ -138,7 +144,10 @@ def prepare_workshop(app: Application, *, capacity: int | None = 24) -> int:
             unit.add(Contact(organisation_id=firms[firm], person_id=person.id, email=email, function="Direction"))
 
     prices = {"member_price": Decimal(45), "guest_price": Decimal(90), "capacity": capacity}
-    return app.events.create_event(draft("Atelier Facture électronique", date(2027, 6, 15), **prices))
+    event_id = app.events.create_event(draft("Atelier Facture électronique", date(2027, 6, 15), **prices))
+    if has_late_rule:
+        app.tickets.set_ticket_types(SetTicketTypes(event_id=event_id, ticket_types=(), late_pay_as_guests=True))
+    return event_id
 
 
 def encode_lines(*lines: str) -> bytes:

@@ -52,8 +52,8 @@ def open_state_change_dialog(
     def show_fields() -> None:
         is_archiving = choices.value() == _ARCHIVE
         archive_hint.setVisible(is_archiving)
-        for key in ("since", "decided_by", "reason"):
-            form.fields[key].setVisible(not is_archiving)
+        for key, field in form.fields.items():
+            field.setVisible(key == "state" or not is_archiving)
 
     def build_action(values: dict[str, Any]) -> Callable[[], None]:
         if values["state"] == _ARCHIVE:
