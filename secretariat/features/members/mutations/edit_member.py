@@ -35,7 +35,7 @@ from secretariat.features.members.mutations.party_names import (
     update_party_names,
 )
 from secretariat.features.members.rules.errors import InUseError
-from secretariat.features.members.rules.field_definitions import MEMBERSHIP_FACTS, PARTY_FACTS
+from secretariat.features.members.rules.field_definitions import CONTACT_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.members import (
     PartyKind,
     find_departement_or_province,
@@ -90,7 +90,7 @@ def edit_party(unit: WriteUnit, command: EditMember) -> Party:
     if command.parent_name:
         changes["parent_id"] = find_or_add_parents(unit, [(party.id, command.parent_name)]).get(party.id)
     declare_custom_fields(unit, changes.get("extra", ()))
-    if changes.keys() & {"email", "phone", "mobile"}:
+    if changes.keys() & CONTACT_FACTS:
         drop_details_copied_from(unit, party)
 
     # Edit the membership first: a query after the party has changed would flush the party in two updates.

@@ -146,3 +146,6 @@ class OrganisationField(enum.StrEnum):
     TURNOVER_BRACKET = enum.auto()
     VAT_NUMBER = enum.auto()
     WEBSITE = enum.auto()
+
+
+CONTACT_FACTS = list_fields_tagged(CONTACT_DETAIL)

@@ -13,7 +13,7 @@ from secretariat.core.name_matching import NameChoice
 from secretariat.core.text_normalization import name_key
 from secretariat.features.members.rules.age import is_minor
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
-from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
+from secretariat.features.members.rules.field_definitions import CONTACT_FACTS, LOCATION_FACTS
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.ui.shared.field_widgets import FormattedCodeEdit, build_phone_edit
 from secretariat.features.members_tab.rows import MemberRow
@@ -25,7 +25,6 @@ from secretariat.ui.widgets.name_picker import NamePicker, ParentPicker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _GUARDIAN_DETAIL_KEYS = ("guardian_email", "guardian_phone")
-_OWN_DETAIL_KEYS = ("email", "phone", "mobile")
 _JOINS_KEY = "joins_guardian_family"
 _SECOND_EMAIL_KEY = f"extra.{SECOND_EMAIL.name}"
 
@@ -127,8 +126,8 @@ class FamilyFields(QObject):
         # Before a child has a guardian, her own fields hold her parent's details.
         is_first_named = self._guardian.outsider() and self._form.fields["guardian_email"].isHidden()
         if is_first_named and self._stored_guardian is None and not any(map(self._form.value, _GUARDIAN_DETAIL_KEYS)):
-            email, phone, mobile = map(self._form.value, _OWN_DETAIL_KEYS)
-            self._set_guardian_details([email, phone or mobile])
+            phone = self._form.value("phone") or self._form.value("mobile")
+            self._set_guardian_details([self._form.value("email"), phone])
 
     def _set_guardian_details(self, details: Sequence[str]) -> None:
         for key, text in zip(_GUARDIAN_DETAIL_KEYS, details, strict=True):
@@ -204,7 +203,7 @@ class FamilyFields(QObject):
         self._offer_second_parent()
 
         guardian_details = ["", *map(form.value, _GUARDIAN_DETAIL_KEYS)]
-        for key in _OWN_DETAIL_KEYS:
+        for key in CONTACT_FACTS:
             is_used = form.value(key) not in guardian_details or form.fields[key].control.hasFocus()
             set_shown(form.fields[key], not is_named or is_used or self._shows_own_details)
 
@@ -244,8 +243,14 @@ class FamilyFields(QObject):
         if relative is None or any(form.value(key) for key in LOCATION_FACTS):
             return
 
-        address = {key: relative.get_other(key) for key in ("street", "building", "locality", "country")}
-        address |= {"postcode": relative.postcode, "city": relative.city}
+        address = {
+            "street": relative.get_other("street"),
+            "building": relative.get_other("building"),
+            "locality": relative.get_other("locality"),
+            "country": relative.get_other("country"),
+            "postcode": relative.postcode,
+            "city": relative.city,
+        }
         if address["country"] == "FR":
             del address["country"]  # the form shows France as an empty field
         for key, value in address.items():
