@@ -5,7 +5,8 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
-from PySide6.QtCore import QPoint
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QComboBox, QWidget
 
 from secretariat.application import Application
@@ -57,9 +58,14 @@ class Screen:
 
     def choose(self, combo: QComboBox, text: str) -> None:
         self.click(combo)
+        options = combo.view()
+        at = options.visualRect(combo.model().index(combo.findText(text), 0)).center()
         self.user.wait(600)  # a list ignores a click that follows its opening too closely
-        option = combo.model().index(combo.findText(text), 0)
-        self.click(combo.view().viewport(), combo.view().visualRect(option).center())
+        QTest.mouseMove(options.viewport(), at)
+        QTest.mouseClick(options.viewport(), Qt.MouseButton.LeftButton, pos=at)
+        self.click_count += 1
+        self.wait()
+        assert combo.currentText() == text
 
     def open_renewal(self) -> EnrolmentDialog:
         self.click(self.view.enrol)
