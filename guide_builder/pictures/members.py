@@ -67,8 +67,8 @@ def discount(scene: Scene) -> Subject:
     page = _open_list(scene)
     page.actions_.change_enrolment(page.view.shown_rows()[:3])
     scene.wait()
-    scene.fill("Réduction", "10")
-    scene.fill("Motif", "Famille nombreuse")
+    scene.fill("Réduction", "20")
+    scene.fill("Motif", "Bénévole")
     return scene.dialog
 
 

@@ -107,8 +107,9 @@ def new_season(scene: Scene) -> Subject:
 def renewals(scene: Scene) -> Subject:
     new_season(scene)
     scene.click("Enregistrer")
-    scene.select_row(4)
-    return scene.window
+    table = scene.find(SeasonView).list.table
+    table.select_id(next(row.id for row in table.shown_rows() if row.due is None and row.rate.startswith("Famille")))
+    return scene.click("Réinscrire")
 
 
 @picture("factures", on="cluster", size=_WIDE)

@@ -69,7 +69,6 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment, *, needs_date: bool 
         _refund(unit, snapshot.load_excess(), command.refunded_on or load_today(unit), command.refund_method)
 
     _pass_on_choices(unit, command, offer, waiting_ids)
-    offer_added_activities(unit, offer, command.changed_on or command.refunded_on or load_today(unit))
     mark_followed(unit)
 
     if waiting_ids == offer.choices.keys():
@@ -228,18 +227,22 @@ def _pass_on_choices(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer
 
     for edit, choices in choices_by_edit.items():
         save_renewal_choices(unit, replace(offer, choices=choices), edit, waiting_ids)
+
+    on = None if command.is_mistake else command.changed_on or command.refunded_on or load_today(unit)
     if any(not isinstance(edit.discount, Unchanged) for edit in choices_by_edit):
-        _pass_on_lasting_discounts(unit, command, former_discounts)
+        _pass_on_lasting_discounts(unit, command, former_discounts, on)
+    offer_added_activities(unit, offer, on or offer.period.starts_on)
 
 
-def _pass_on_lasting_discounts(unit: WriteUnit, command: SaveEnrolment, former: dict[int, Discount]) -> None:
+def _pass_on_lasting_discounts(
+    unit: WriteUnit, command: SaveEnrolment, former: dict[int, Discount], on: date | None
+) -> None:
     """Let the unprotected dues of later seasons follow a discount for every season, unless they have their own."""
     lasting = {id_: discount for id_, discount in load_discounts(unit.session).items() if discount.year is None}
-    on = command.changed_on or command.refunded_on or load_today(unit)
     for year in list_open_years(unit.session, load_today(unit)):
         if year <= command.year:
             continue
-        repricing = _start_repricing(unit, year, command.party_ids, None if command.is_mistake else on)
+        repricing = _start_repricing(unit, year, command.party_ids, on)
         for party_id in repricing.members.keys() & command.party_ids:
             member = repricing.members[party_id]
             if member.discount == former.get(party_id):

@@ -57,13 +57,12 @@ class Screen:
         self.click(table.viewport(), table.visualRect(name).center())
 
     def choose(self, combo: QComboBox, text: str) -> None:
-        self.click(combo)
+        QTest.mouseClick(combo, Qt.MouseButton.LeftButton)
         options = combo.view()
+        assert QTest.qWaitForWindowExposed(options.window())
         at = options.visualRect(combo.model().index(combo.findText(text), 0)).center()
-        self.user.wait(600)  # a list ignores a click that follows its opening too closely
-        QTest.mouseMove(options.viewport(), at)
         QTest.mouseClick(options.viewport(), Qt.MouseButton.LeftButton, pos=at)
-        self.click_count += 1
+        self.click_count += 2
         self.wait()
         assert combo.currentText() == text
 

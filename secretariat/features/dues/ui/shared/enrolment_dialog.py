@@ -28,7 +28,7 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.validated_form_grid import COLUMNS, FormWidget
 
 _REFUND_METHODS = (PaymentMethod.TRANSFER, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.CASH)
 
@@ -92,7 +92,7 @@ class EnrolmentDialog(FormDialog):
             make=self._build_command,
             send=page.context.opened.dues.save_enrolment,
             then=then,
-            size=QSize(760, 620),
+            size=QSize(800, 660),
             draft_name=f"enrolment:{draft.year}:{hash(members)}",
         )
         if draft.is_renewal:
@@ -104,9 +104,12 @@ class EnrolmentDialog(FormDialog):
         form.changed.connect(self._show_what_applies)
 
     def _add_fields(self, form: FormWidget, rate_title: str) -> None:
-        self.fields.add_season()
+        is_renewal = self._enrolment.is_renewal
+        self.fields.add_season(8 if is_renewal else COLUMNS)
+        if is_renewal:  # above the list, which may be long
+            form.add_date("changed_on", _("Date of enrolment"), tense=DateTense.PAST, span=4)
         self.members = EnrolmentRows(self._enrolment, rate_title)
-        form.add("members", _("Members") if self._enrolment.is_renewal else rate_title, self.members)
+        form.add("members", _("Members") if is_renewal else rate_title, self.members)
 
         self.fields.add_amount(4)
         reason_help = _("Printed on the invoice, if you issue one.")
@@ -117,7 +120,8 @@ class EnrolmentDialog(FormDialog):
 
         self.cause = RadioField({ChangeCause.MISTAKE: _("Entry mistake"), ChangeCause.NEW_FACT: _("Change on…")})
         form.add("cause", _("Kind of change"), self.cause, 6, value=ChangeCause.NEW_FACT)
-        form.add_date("changed_on", _("Date of the change"), tense=DateTense.PAST, span=6)
+        if not is_renewal:
+            form.add_date("changed_on", _("Date of the change"), tense=DateTense.PAST, span=6)
         later = _("Do not enrol yet: only prepare the renewal")
         form.add_checkbox("is_choice_only", _("Enrolment"), text=later)
 

@@ -20,7 +20,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.result_strip import ResultStrip
-from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.validated_form_grid import COLUMNS, FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 QuotedCommand = SaveEnrolment | AddMember
@@ -50,9 +50,9 @@ class EnrolmentFields(QObject):
         self.amount = MoneyEdit(currency=get_currency(draft.currency))
         self.total = ResultStrip()
 
-    def add_season(self) -> None:
+    def add_season(self, span: int = COLUMNS) -> None:
         """Add the choice of the season. The total names it anyway, so a lone season is hidden."""
-        field = self._form.add("season_year", _("Season"), self.season, missing=_("Choose the season."))
+        field = self._form.add("season_year", _("Season"), self.season, span, missing=_("Choose the season."))
         if len(self._draft.seasons) == 1:
             field.hide()
 

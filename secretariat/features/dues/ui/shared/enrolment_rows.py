@@ -24,7 +24,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.elided_label import ElidedLabel
 
 _MAX_UNFOLDED_ROWS = 6  # a family; a longer list takes one line per person
-_NAME_WIDTH = 210
+_NAME_WIDTH = 190
 _AMOUNT_WIDTH = 90
 
 
@@ -74,10 +74,12 @@ class EnrolmentRow(QWidget):
         fields = self.fields = ChoiceFields(self._draft, self._offer, self.party_ids)
         self._line.insertWidget(1, with_accessible_name(fields.rate, self._rate_title), 1)
         self._discount_line = wrap_layout(column(label(_("Discount"), "field"), fields.discount, spacing=4))
-        self._lines.addWidget(with_accessible_name(fields.activities, _("Activities")))
-        self._lines.addWidget(self._discount_line)
+        details = column(with_accessible_name(fields.activities, _("Activities")), self._discount_line)
         if warning := _warn_of_replaced_discounts(fields):
-            self._lines.addWidget(label(warning, "small", wrap=True))
+            details.addWidget(label(warning, "small", wrap=True))
+        if self._draft.is_renewal:  # under the rate, or the boxes of activities would pass for those of people
+            details.setContentsMargins(self.tick.maximumWidth() + self._line.spacing(), 0, 0, 4)
+        self._lines.addLayout(details)
 
         set_shown(fields.activities, bool(fields.activities.boxes))
         self.summary.hide()
@@ -161,7 +163,7 @@ class EnrolmentRows(QWidget):
             groups = [list(draft.names)]
 
         self.rows = [EnrolmentRow(draft, party_ids, rate_title) for party_ids in groups]
-        self.setLayout(column(*self.rows, spacing=12))
+        self.setLayout(column(*self.rows, spacing=8))
         for member_row in self.rows:
             member_row.changed.connect(self.value_changed)
             member_row.show_offer(draft.seasons[draft.year])
