@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
@@ -42,6 +43,18 @@ def test_a_scale_is_simulated_with_dry_run_then_added(run: Run, demo: Path) -> N
     # An unknown category, brackets that do not start at zero and an unreadable amount are refused.
     for wrong in ("Inconnue=5", f"{category}:3=5", f"{category}=x"):
         assert run("--db", demo, *arguments[:4], wrong).code == 1
+
+
+def test_the_headcount_of_a_call_is_corrected_by_enrolling_again(run: Run, demo: Path) -> None:
+    (member, *_others) = (row for row in run_json(run, demo, "members", "list") if row["headcount"] == 2)
+    before = {row["number"]: Decimal(row["called"]) for row in run_json(run, demo, "dues", "list")}
+
+    result = run("--db", demo, "dues", "enrol", member["number"], "--headcount", "300")
+
+    assert member["name"] in result.out
+    after = {row["number"]: Decimal(row["called"]) for row in run_json(run, demo, "dues", "list")}
+    assert [number for number in after if after[number] > before[number]] == [member["number"]]
+    assert run("--db", demo, "dues", "enrol", member["number"], "--headcount", "-1").code == 1
 
 
 def test_activities_are_added_then_repriced_for_one_season(run: Run, demo: Path) -> None:

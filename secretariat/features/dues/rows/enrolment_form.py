@@ -8,6 +8,7 @@ from decimal import Decimal
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
 from secretariat.features.dues.rows.deposits import HeldSurplus
 from secretariat.features.dues.rows.enrolment_plans import CallHeadcount
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.season_rows import SeasonChoice
 
@@ -30,6 +31,13 @@ class SeasonOffer:
     def can_enrol(self) -> bool:
         """Return whether saving the members' choices also enrols them."""
         return bool(self.enrollable_ids) and not self.enrolled_ids and not self.awaits_call
+
+    def depends_on_headcount(self, edits: Mapping[int, EnrolmentEdit]) -> bool:
+        """Return whether the offer is for one member, whose rate has brackets after her edit; those are by party id."""
+        if self.headcount is None:
+            return False
+        ((party_id, choice),) = self.choices.items()
+        return party_id in edits and edits[party_id].apply_to(choice).category_id in self.bracket_rate_ids
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -92,10 +92,8 @@ def _check_command(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer, 
         if isinstance(edit.discount, Discount):
             check_discount(unit.session, edit.discount)
 
-    if command.headcount is not None:
-        rate_ids = {edit.apply_to(offer.choices[party_id]).category_id for party_id, edit in command.edits.items()}
-        if offer.headcount is None or not rate_ids <= offer.bracket_rate_ids:
-            raise UserError(N_("Enter a headcount for one member at a time, whose rate has brackets."))
+    if command.headcount is not None and not offer.depends_on_headcount(command.edits):
+        raise UserError(N_("Enter a headcount for one member at a time, whose rate has brackets."))
 
     if command.amount is not None:
         check_field_amount(unit, "amount", command.amount)

@@ -217,16 +217,15 @@ def match_first_statement(treasurer: Treasurer) -> None:
 
 
 def correct_two_dues_from_headcounts(treasurer: Treasurer) -> None:
-    """Enter two headcounts: Caillou owes 300 more, in thirty days, and Granit keeps its excess of 300 as credit."""
+    """Correct two headcounts: Caillou owes 300 more, in thirty days, and Granit keeps its excess as credit."""
     treasurer.advance_to(2026, 3, 20)
 
-    page = treasurer.dues("Cotisations")
-    treasurer.click("Effectifs")
-    treasurer.enter("cai", "14", "gra", "18")
-    panel = page.headcounts.panel
-    assert texts(panel.before, panel.after, panel.correct) == "4050 · 4050 · Corriger les 2 cotisations"
-    treasurer.click(panel.with_letter)
-    treasurer.click(panel.correct)
+    for name, count in (("Caillou", "14"), ("Granit", "18")):
+        treasurer.member_menu(name, "Modifier l’inscription")
+        treasurer.click(QApplication.activeModalWidget().headcount)
+        treasurer.press("Ctrl+A")
+        treasurer.user.type(count)
+        treasurer.click("Enregistrer")
     treasurer.assert_screens(
         home=[
             "Cotisations 2026 · 54 % · 2200 reçus sur 4050 · 1550 en retard",

@@ -18,6 +18,8 @@ from secretariat.features.dues.routes import (
     DuesScalesRoute,
     RequestHeadcountsRoute,
 )
+from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog, open_enrolment_dialog
+from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members_tab.ui.editor_data import format_dues_hint, load_member_editor_data
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_sample import COMPANIES, add_member, build_brackets, build_dues_call
@@ -44,6 +46,45 @@ def test_the_form_of_a_member_shows_the_price_of_the_year_that_was_called(
 
     data = run_outside_gui_thread(lambda: load_member_editor_data(app, members["Brume"]))
     assert flat(format_dues_hint(data, COMPANIES, 60)).endswith("1 300,00 €")
+
+
+def open_enrolment(screen: Screen, user: SimulatedUser, party_id: int) -> EnrolmentDialog:
+    open_enrolment_dialog(screen.page, [party_id], 2027)
+    user.wait(300)
+    return screen.page.findChild(EnrolmentDialog)
+
+
+def test_the_enrolment_form_shows_the_headcount_of_the_call_and_correcting_it_reprices_the_due(
+    screen: Screen, user: SimulatedUser, app: Application, members: dict[str, int]
+) -> None:
+    party_id = members["Caillou"]
+    hired = SetHeadcount(party_id=party_id, count=60, counted_on=date(2027, 3, 18))
+    run_outside_gui_thread(lambda: app.members.set_headcount(hired))
+
+    dialog = open_enrolment(screen, user, party_id)
+    assert dialog.form.fields["headcount"].title.text() == "Effectif au 04/01/2027"
+    assert dialog.headcount.text() == "9"
+
+    user.click(dialog.headcount)
+    user.press("Ctrl+A")
+    user.type("25")
+    user.wait(300)
+    assert (dialog.fields.quote.before, dialog.fields.quote.after) == (300, 600)
+    user.click(dialog.record)
+    user.wait(300)
+
+    (due,) = run_outside_gui_thread(lambda: app.dues.member_dues(party_id))
+    assert (due.called, due.headcount) == (600, 25)
+    record = run_outside_gui_thread(lambda: app.members.member(party_id))
+    assert [row.count for row in record.headcounts] == [60, 25, 9]
+
+
+def test_the_enrolment_form_has_no_headcount_for_a_rate_without_brackets(
+    screen: Screen, user: SimulatedUser, members: dict[str, int]
+) -> None:
+    dialog = open_enrolment(screen, user, members["Doyenne"])
+    assert not dialog.headcount.isVisible()
+    dialog.reject()
 
 
 def test_the_card_of_a_year_leads_to_the_letter_that_asks_for_headcounts(screen: Screen, user: SimulatedUser) -> None:

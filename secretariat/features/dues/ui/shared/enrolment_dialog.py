@@ -22,6 +22,7 @@ from secretariat.features.dues.ui.shared.enrolment_rows import EnrolmentRows
 from secretariat.features.dues.ui.shared.radio_field import RadioField
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.members import get_category_title
+from secretariat.features.members.ui.shared.field_widgets import build_headcount_edit
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
@@ -100,6 +101,7 @@ class EnrolmentDialog(FormDialog):
 
         self.body.insertWidget(self.body.indexOf(self.problems), self.fields.total)
         self.fields.offer_changed.connect(self.members.show_offer)
+        self.fields.offer_changed.connect(self._fill_headcount)
         self.fields.quoted.connect(self._show_what_applies)
         form.changed.connect(self._show_what_applies)
 
@@ -110,6 +112,11 @@ class EnrolmentDialog(FormDialog):
             form.add_date("changed_on", _("Date of enrolment"), tense=DateTense.PAST, span=4)
         self.members = EnrolmentRows(self._enrolment, rate_title)
         form.add("members", _("Members") if is_renewal else rate_title, self.members)
+
+        self.headcount = build_headcount_edit()
+        headcount_help = _("Correct it only if it was wrong on that date. Later hirings count for next year.")
+        form.add("headcount", _("Headcount"), self.headcount, help=headcount_help)
+        self._fill_headcount()
 
         self.fields.add_amount(4)
         reason_help = _("Printed on the invoice, if you issue one.")
@@ -184,9 +191,23 @@ class EnrolmentDialog(FormDialog):
         self.members.show_amounts(self.fields.quote if self._enrols else None)
         self.more.setVisible(self._can_enrol and not self._shows_more)
         self.form.fields["is_choice_only"].setVisible(self._can_enrol and self._shows_more)
+        self._show_headcount()
         self._show_amount(quote, is_for_one=count == 1)
         self._show_refund(quote)
         self._show_date()
+
+    def _fill_headcount(self) -> None:
+        headcount = self.fields.offer.headcount
+        if headcount is not None:
+            self.headcount.set_value(headcount.count)
+
+    def _show_headcount(self) -> None:
+        """Show the headcount of the call, if the member's rate has brackets."""
+        offer = self.fields.offer
+        field = self.form.fields["headcount"]
+        field.setVisible(offer.depends_on_headcount(self.members.value()))
+        if offer.headcount is not None:
+            field.title.setText(_("Headcount on {date}", date=format_short_date(offer.headcount.counted_on)))
 
     def _show_amount(self, quote: EnrolmentQuote, *, is_for_one: bool) -> None:
         is_typed = bool(self.fields.amount.text())
@@ -246,6 +267,11 @@ class EnrolmentDialog(FormDialog):
         """Return the value of a field, or None if it does not apply."""
         return None if self.form.fields[key].isHidden() else self.form.value(key)
 
+    def _read_corrected_headcount(self) -> int | None:
+        known = self.fields.offer.headcount
+        typed: int | None = self._read_shown("headcount")
+        return None if known is None or typed == known.count else typed
+
     def _build_quoted_command(self, year: int) -> SaveEnrolment:
         edits = self.members.value()
         choices = self._enrolment.seasons[year].choices
@@ -258,6 +284,7 @@ class EnrolmentDialog(FormDialog):
             is_mistake=self._is_mistake,
             changed_on=None if self._is_change else self._read_shown("changed_on"),  # a change's date moves no total
             amount=self._read_shown("amount"),
+            headcount=self._read_corrected_headcount(),
             over={party_id: choices[party_id] for party_id in edits if party_id in choices},
         )
 
