@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from secretariat.core.name_recognition import is_person_name
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.couples import WHOLE_NAME_KEYS
-from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, list_fields_tagged
+from secretariat.features.members.rules.field_definitions import CONTACT_FACTS
 from secretariat.features.members.rules.members import (
     State,
 )
@@ -25,8 +25,6 @@ from secretariat.importing.cells import (
 )
 from secretariat.importing.header_words import ORGANISATION_WORDS
 from secretariat.importing.headers import normalize_header
-
-CONTACT_DETAIL_KEYS = list_fields_tagged(CONTACT_DETAIL)
 
 PERSON_ONLY_KEYS = ("born_on", "nationality")
 
@@ -82,7 +80,7 @@ class ImportColumnSummary:
 
 def has_contact_detail_columns(keys: Iterable[str]) -> bool:
     """Return whether a list has columns for contacts' e-mails or phones, separate from the organisation's."""
-    return any(key.startswith("contact.") and key.endswith(CONTACT_DETAIL_KEYS) for key in keys)
+    return any(key.startswith("contact.") and key.endswith(CONTACT_FACTS) for key in keys)
 
 
 def summarize_columns(

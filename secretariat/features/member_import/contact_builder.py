@@ -8,13 +8,14 @@ from typing import Any
 
 from secretariat.core.i18n import _, for_document
 from secretariat.core.postcode_lookup import Territory
-from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS, ImportColumnSummary
+from secretariat.features.member_import.column_summary import ImportColumnSummary
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.line_names import fill_name_parts
 from secretariat.features.member_import.phone_cells import MOBILE_PREFIXES, normalize_phone
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.fields.enum_parsing import is_accounts_function
 from secretariat.features.members.rules.email_owners import is_personal_email
+from secretariat.features.members.rules.field_definitions import CONTACT_FACTS
 from secretariat.features.members.rules.members import (
     ContactRoleKind,
     PartyKind,
@@ -96,7 +97,7 @@ def _keep_nameless_contact(draft: MemberImportDraft, fields: Mapping[str, Any], 
     """Give the member the e-mail and phones of a contact without a name if it has none, and note the rest."""
     values = draft.values
     for key, value in fields.items():
-        if value and key in CONTACT_DETAIL_KEYS and not values.get(key):
+        if value and key in CONTACT_FACTS and not values.get(key):
             values[key] = value
         elif value and value != values.get(key):
             draft.keep_in_notes(f"{prefix}{key}", str(value))

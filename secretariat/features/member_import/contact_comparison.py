@@ -11,7 +11,6 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.core.name_comparison import is_named_in, is_same_name
 from secretariat.core.text_normalization import name_key, normalize, split_words
-from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.imported_value_hashes import CONTACT_VALUE_KEYS
 from secretariat.features.member_import.member_update import (
     MemberImportUpdate,
@@ -25,6 +24,7 @@ from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules.email_owners import is_personal_email
+from secretariat.features.members.rules.field_definitions import CONTACT_FACTS
 from secretariat.features.members.rules.members import (
     ROLE_LABELS,
     ContactRoleKind,
@@ -46,7 +46,7 @@ def move_details_to_contact(values: dict[str, Any], change: MemberImportUpdate) 
 
     values = dict(values)
     personal = {}
-    for key in CONTACT_DETAIL_KEYS:
+    for key in CONTACT_FACTS:
         value = values.get(key)
         before = stored.get(key)
         if not value or not before or is_same_value(key, value, before):
@@ -101,7 +101,7 @@ def _describe_new_contact(contact: NewContact) -> list[Difference]:
 
     for key in CONTACT_VALUE_KEYS:
         value = getattr(contact, key)
-        is_shown = key in ("function", *CONTACT_DETAIL_KEYS) or (key == "roles" and _USUAL_ROLES.issuperset(value))
+        is_shown = key in ("function", *CONTACT_FACTS) or (key == "roles" and _USUAL_ROLES.issuperset(value))
         if value and not is_shown:
             label = _format_contact_label(key, contact.name)
             differences.append(Difference(label=label, before="", after=format_field_value(key, value)))

@@ -8,7 +8,11 @@ from typing import NamedTuple
 
 from secretariat.core.name_recognition import is_civility, is_first_name
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
-from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, PERSONAL_ID, list_fields_tagged
+from secretariat.features.members.rules.field_definitions import (
+    CONTACT_FACTS,
+    PERSONAL_ID,
+    list_fields_tagged,
+)
 from secretariat.features.members.rules.name_parsing import UNKNOWN_ORDER, FullName, NameOrder, split_full_name
 
 _AND = re.compile(r"\s+(?:et|and)\s+|\s*[&+/]\s*", re.IGNORECASE)
@@ -19,7 +23,7 @@ _TWO_VALUES = re.compile(r"\s+(?:/|et|&)\s+|\s*[\n;]\s*|(?<=[^\W\d])/(?=[^\W\d])
 WHOLE_NAME_KEYS = ("listed_name", "full_name")
 _PERSONAL_KEYS = (*list_fields_tagged(PERSONAL_ID), "mobile", "profession")
 """Fields whose single value cannot belong to both people."""
-_SPLIT_KEYS = frozenset((*_PERSONAL_KEYS, *list_fields_tagged(CONTACT_DETAIL), "category", KEPT_AS_EXTRA))
+_SPLIT_KEYS = frozenset((*_PERSONAL_KEYS, *CONTACT_FACTS, "category", KEPT_AS_EXTRA))
 
 
 class CoupleLine(NamedTuple):

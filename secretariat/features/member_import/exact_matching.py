@@ -12,7 +12,6 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key
-from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.earlier_choices import SKIPPED_LINE, hash_draft
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.manual_edits import ManualEditsByParty
@@ -30,7 +29,7 @@ from secretariat.features.members.queries.family_directory import load_family_co
 from secretariat.features.members.queries.former_identities import FormerIdentities
 from secretariat.features.members.queries.member_numbers import load_former_numbers
 from secretariat.features.members.queries.members import select_current_memberships
-from secretariat.features.members.rules.field_definitions import REGISTRY_ID, list_fields_tagged
+from secretariat.features.members.rules.field_definitions import CONTACT_FACTS, REGISTRY_ID, list_fields_tagged
 from secretariat.features.members.rules.members import PartyKind
 
 _ROWS_PER_FETCH = 1_000
@@ -240,7 +239,7 @@ def _pick_unique_match(
     def conflicts_with_line(row: MemberIdentity) -> bool:
         fields: Sequence[str]
         if is_alone and values.get("contacts"):  # a contact's e-mail or phone does not identify the organisation
-            fields = [field for field in ALL_DISTINGUISHING_KEYS if field not in CONTACT_DETAIL_KEYS]
+            fields = [field for field in ALL_DISTINGUISHING_KEYS if field not in CONTACT_FACTS]
         elif is_alone:
             fields = ALL_DISTINGUISHING_KEYS
         elif is_personal:

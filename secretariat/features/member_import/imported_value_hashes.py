@@ -15,12 +15,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import normalize
-from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.contact_builder import list_contacts
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import ImportMapping
-from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, CONTACT_FACTS
 
 IMPORTED_HASHES_KEY = "said"
 """Key under which a saved layout stores the hashes, as one string per party id."""
@@ -49,7 +48,7 @@ def hash_draft_values(draft: MemberImportDraft) -> str:
 
 def _iter_tracked_values(values: Mapping[str, Any]) -> Iterator[tuple[object, ...]]:
     """Yield the parts to hash of each tracked value: what it belongs to, then the value."""
-    keys = ("state", *CONTACT_DETAIL_KEYS) if values.get("contacts") else ("state",)
+    keys = ("state", *CONTACT_FACTS) if values.get("contacts") else ("state",)
     for key in keys:
         if values.get(key):
             yield key, values[key]

@@ -9,7 +9,6 @@ from typing import Any
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import group_key, name_key, normalize, split_words
 from secretariat.db.change_journal import to_journal_value
-from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
 from secretariat.features.member_import.manual_edits import ManualEdits, ManualEditsByParty
 from secretariat.features.member_import.rows import Difference
@@ -21,6 +20,7 @@ from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.queries.former_identities import FormerIdentities
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules.field_definitions import (
+    CONTACT_FACTS,
     MEMBERSHIP_FACTS,
 )
 
@@ -77,7 +77,7 @@ class MemberImportUpdate:
             return
 
         self.values[key] = after
-        self.replaces_contact_details |= bool(before) and key in (*CONTACT_DETAIL_KEYS, "street")
+        self.replaces_contact_details |= bool(before) and key in (*CONTACT_FACTS, "street")
         if added:
             self.differences.append(Difference(label=label, before="", after=added))
         else:

@@ -12,7 +12,6 @@ from secretariat.core.i18n import _
 from secretariat.core.name_comparison import is_same_name
 from secretariat.core.name_recognition import LEGAL_FORMS
 from secretariat.core.text_normalization import name_key_from_normalized, normalize, split_words
-from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
 from secretariat.features.member_import.image_answers import IMAGE_KEY
 from secretariat.features.member_import.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
 from secretariat.features.member_import.matches import (
@@ -29,12 +28,17 @@ from secretariat.features.member_import.value_comparison import (
 )
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
-from secretariat.features.members.rules.field_definitions import LOCATION, REGISTRY_ID, list_fields_tagged
+from secretariat.features.members.rules.field_definitions import (
+    CONTACT_FACTS,
+    LOCATION,
+    REGISTRY_ID,
+    list_fields_tagged,
+)
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.name_parsing import FullName
 
 _STATE_DATE_KEYS = ("state_since", "left_on")  # the first that is filled dates the state
-_PER_CONTACT_KEYS = frozenset((*CONTACT_DETAIL_KEYS, "contacts", IMAGE_KEY, NEWSLETTER_KEY, *LARGE_VALUE_KEYS))
+_PER_CONTACT_KEYS = frozenset((*CONTACT_FACTS, "contacts", IMAGE_KEY, NEWSLETTER_KEY, *LARGE_VALUE_KEYS))
 
 
 def flag_repeated_lines(drafts: Sequence[MemberImportDraft], matches: MemberImportMatches) -> None:
@@ -215,7 +219,7 @@ def _merge_contact_line(first: MemberImportDraft, draft: MemberImportDraft) -> N
     first_values = first.values
     contacts = _find_new_contacts(draft, first)
     contact_details = {
-        key: values[key] for key in CONTACT_DETAIL_KEYS if values.get(key) and values[key] != first_values.get(key)
+        key: values[key] for key in CONTACT_FACTS if values.get(key) and values[key] != first_values.get(key)
     }
     for key, value in contact_details.items():
         if not getattr(contacts[0], key):

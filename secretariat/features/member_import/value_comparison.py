@@ -8,8 +8,12 @@ from itertools import zip_longest
 from typing import Any
 
 from secretariat.core.postcode_lookup import matches_any_town
-from secretariat.features.member_import.column_summary import CONTACT_DETAIL_KEYS
-from secretariat.features.members.rules.field_definitions import PERSONAL_ID, REGISTRY_ID, list_fields_tagged
+from secretariat.features.members.rules.field_definitions import (
+    CONTACT_FACTS,
+    PERSONAL_ID,
+    REGISTRY_ID,
+    list_fields_tagged,
+)
 from secretariat.features.members.rules.members import PartyKind
 
 # Fields that distinguish two namesakes at the same location, and at any location. An organisation's e-mail is not
@@ -18,7 +22,7 @@ _IDENTIFIER_KEYS = list_fields_tagged(REGISTRY_ID, PERSONAL_ID)
 
 DISTINGUISHING_KEYS = {PartyKind.ORGANISATION: _IDENTIFIER_KEYS, PartyKind.PERSON: (*_IDENTIFIER_KEYS, "email")}
 
-ALL_DISTINGUISHING_KEYS = (*_IDENTIFIER_KEYS, *CONTACT_DETAIL_KEYS, "postcode", "city")
+ALL_DISTINGUISHING_KEYS = (*_IDENTIFIER_KEYS, *CONTACT_FACTS, "postcode", "city")
 
 _SIREN_LENGTH = 9
 

@@ -21,10 +21,9 @@ from secretariat.features.members.rows import AddressRow, MemberDetail
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
 from secretariat.features.members.rules.field_definitions import (
     ADDRESS_FACTS,
-    CONTACT_DETAIL,
+    CONTACT_FACTS,
     PARTY_FACTS,
     PartyFacts,
-    list_fields_tagged,
 )
 from secretariat.features.members.rules.members import AddressKind, PartyKind
 from secretariat.features.members.rules.required_papers import rank_paper
@@ -160,12 +159,12 @@ def _build_field_value(key: str, detail: MemberDetail, duplicate: MemberDetail) 
     text = detail.name if key == NAME else format_field_value(key, value)
     if text and value == getattr(PartyFacts(), key):
         return ComparedValue(text=text, note=_("default value"), is_weak=True)
-    if not text or key not in list_fields_tagged(CONTACT_DETAIL):
+    if not text or key not in CONTACT_FACTS:
         return ComparedValue(text=text)
 
     # An organisation's e-mail address or phone is weak if it is in fact a contact's.
     for contact in (*detail.contacts, *duplicate.contacts):
-        if value.lower() in (getattr(contact, attribute).lower() for attribute in list_fields_tagged(CONTACT_DETAIL)):
+        if value.lower() in (getattr(contact, attribute).lower() for attribute in CONTACT_FACTS):
             return ComparedValue(text=text, note=_("belongs to {name}", name=contact.name), is_weak=True)
     return ComparedValue(text=text)
 

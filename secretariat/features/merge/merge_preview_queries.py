@@ -27,7 +27,11 @@ from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.queries.members_to_convene import load_convened_ids
 from secretariat.features.members.models import Contact
 from secretariat.features.members.rows import ContactRow, MemberDetail
-from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, REGISTRY_ID, list_fields_tagged
+from secretariat.features.members.rules.field_definitions import (
+    CONTACT_FACTS,
+    REGISTRY_ID,
+    list_fields_tagged,
+)
 from secretariat.features.members.rules.members import ENDED, ContactRoleKind, PartyKind
 from secretariat.features.merge.enrolment_queries import compare_enrolments, describe_kept_activities
 from secretariat.features.merge.field_comparison_queries import compare_fields
@@ -57,7 +61,7 @@ def build_merge_preview(
     shared = find_shared_contacts(session, kept, absorbed, on)
     ids = (kept.id, absorbed.id)
     identifying_keys = (*list_fields_tagged(REGISTRY_ID), "born_on")
-    sign_keys = (*identifying_keys, *list_fields_tagged(CONTACT_DETAIL))
+    sign_keys = (*identifying_keys, *CONTACT_FACTS)
     doubt = _format_doubt(differing, identifying_keys, kept.kind)
     shared_person_ids = [contact.person_id for pair in shared for contact in pair]
     obstacle = find_merge_obstacle(session, (*ids, *shared_person_ids))

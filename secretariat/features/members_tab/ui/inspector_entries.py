@@ -70,7 +70,7 @@ def build_relative_entries(detail: MemberDetail) -> dict[int, ListEntry]:
     for title, persons in links:
         for person in persons:
             phone = locale_formatting.format_phone(person.phone) if person.phone and person is detail.guardian else ""
-            text = join_details(title, phone)
+            text = join_details(title, phone, "" if person in detail.household else _("not in this family"))
             entries.setdefault(person.party_id, ListEntry(title=person.name, detail=text, avatar=True, tip=_("Open")))
     return entries
 

@@ -26,7 +26,7 @@ from secretariat.features.meetings.rules.states import MeetingState, MinutesStat
 from secretariat.features.members.models import Contact, Party, PartyAddress
 from secretariat.features.members.rules.email_owners import email_contains_name, is_personal_email
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
-from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, list_fields_tagged
+from secretariat.features.members.rules.field_definitions import CONTACT_FACTS
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.features.privacy.rows import DataSubjectRow
@@ -286,7 +286,7 @@ class PersonalDataScan:
 
             colleagues_details = self._load_colleagues_details(firm_id, contacts.keys())
             person_id = person_id_by_firm[firm_id]
-            for column in list_fields_tagged(CONTACT_DETAIL):
+            for column in CONTACT_FACTS:
                 value = firm[column]
                 if self._may_be_personal(firm, column, names[person_id]) and value and value not in colleagues_details:
                     self.firm_details.append((firm["name"], value))
