@@ -146,10 +146,10 @@ class ImportReviewStep(QWidget):
             self.columns,
             self.season,
             self.values,
+            self.proposals,
             self.rates,
             self.deposits,
             self.question,
-            self.proposals,
             self.owing,
         )
         self._questions = wrap_layout(column(*self._panels, spacing=8))
@@ -355,7 +355,6 @@ class ImportReviewStep(QWidget):
         return ImportAnswers(
             rates=self.rates.answers(),
             proposals=self.proposals.answers(),
-            accepts_all=self.proposals.accepts_all,
             paid_on=self.question.paid_on.value(),
             values=self.values.answers(),
             activities=self.rates.answers(of_activities=True),
