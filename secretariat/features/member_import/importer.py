@@ -625,7 +625,7 @@ class MemberImporter:
         """Yield the line of each member and the lines that repeat it, in the order of the list."""
         firsts = {index: index for index in self._refs}
         firsts |= {index: first for index, first in self._repeats.items() if first in firsts}
-        relatives = self._links.group_relatives() if self._links else None
+        relatives = self._links.families.group_relatives() if self._links else None
 
         for index, first in sorted(firsts.items()):
             draft = self._drafts[index]
@@ -637,7 +637,7 @@ class MemberImporter:
                 cells=self._lines.get_cells(index),
                 ref=ref,
                 values=values,
-                rate_sharers=self._links.list_rate_sharers(ref) if self._links else frozenset((ref,)),
+                rate_sharers=self._links.families.list_rate_sharers(ref) if self._links else frozenset((ref,)),
                 couple=frozenset(self._lines.get_couple(index) or ()),
                 own_columns=draft.couple.own_columns if draft.couple else frozenset(),
                 name=draft.name,
@@ -645,7 +645,7 @@ class MemberImporter:
                 activities=self._options.activities.get(ref),
                 discount=self._options.discounts.get(ref),
                 has_discount=ref in self._options.discounted_refs,
-                new_household=self._links.get_new_household(ref) if self._links else frozenset(),
+                new_household=self._links.families.get_new_household(ref) if self._links else frozenset(),
                 imported_hashes=self._last_hashes.get(ref, ""),
                 may_have_paid=not is_unpaid_section(draft.section),
                 relatives=relatives.get(ref) if relatives else frozenset(),

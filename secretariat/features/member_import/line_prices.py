@@ -288,7 +288,7 @@ class LinePriceReader:
         proposals = PriceProposals(
             self._table.headers, self._mapping.roles, dues.rate_amounts, dues.activity_amounts, column_prices
         )
-        relatives = links.group_relatives() if links else None
+        relatives = links.families.group_relatives() if links else None
         for index, ref in self._refs.items():
             cells = self._lines.get_cells(index)
             rate = self._drafts[index].values.get("category") or self.default_rate

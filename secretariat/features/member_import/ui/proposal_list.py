@@ -42,6 +42,7 @@ class ImportProposalList(Panel):
 
     def _add_box(self, key: str) -> QCheckBox:
         box = QCheckBox()
+        box.setMinimumWidth(1)  # a long text must not widen the window
         box.clicked.connect(lambda is_ticked: self._tick(key, is_ticked))
         self._flow.addWidget(box)
         return box

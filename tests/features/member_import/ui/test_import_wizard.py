@@ -710,6 +710,8 @@ def test_a_club_answers_about_rates_households_and_the_date_on_one_page(
     assert "Baby judo" in wizard.problem.text.text()
 
     qtbot.keyClicks(review.rates.rows[0].amount, "80")
+    roux_family, _petit_family = review.proposals.boxes.values()
+    roux_family.click()
     review.question.paid_on.setText("01/12/2026")
     context.runner.wait_idle()
     wizard.next.click()
@@ -720,6 +722,7 @@ def test_a_club_answers_about_rates_households_and_the_date_on_one_page(
     assert (payments["Noé FAURE"].amount, payments["Noé FAURE"].paid_on.month) == (80, 12)
     assert [rate.name for rate in club.dues.rates()][-1] == "Baby judo"
     assert len(club.members.member(payments["Marc PETIT"].party_id).household) == 2
+    assert not club.members.member(payments["Léo ROUX"].party_id).household
     club.close()
 
 
