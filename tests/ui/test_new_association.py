@@ -140,7 +140,7 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
     assert sum(due.received for due in dues) == Decimal("2706.30")
     assert (len(debts), sum(debts)) == (13, Decimal("1079.40"))
     assert discounts == {Discount(percent=size, year=2026): count for size, count in ((10, 6), (50, 2), (100, 2))}
-    assert len(clicks) == 7
+    assert len(clicks) == 6
 
 
 def test_first_month_follows_the_kind_of_members_until_the_user_chooses_one(window: MainWindow) -> None:

@@ -410,7 +410,8 @@ class MemberImporter:
 
         first, second = (f"{name.first_name or name.civility} {name.last_name}".strip() for name in draft.couple.names)
         key = f"split:{draft.line}"
-        is_accepted = self._answers.accepts(key, by_default=draft.match_key not in self._member_names)
+        are_named = all(name.first_name for name in draft.couple.names)  # « M. et Mme DUVAL » may be one membership
+        is_accepted = self._answers.accepts(key, by_default=are_named and draft.match_key not in self._member_names)
         text = _("Two people of one family: {first} and {second}", first=first, second=second)
         self._split_proposals.append(ImportProposal(key=key, line=draft.line, text=text, is_accepted=is_accepted))
 

@@ -27,6 +27,7 @@ from tests.helpers.tables import assert_undoable
 pytestmark = pytest.mark.release  # imports of whole files
 
 NO_ANSWERS = ImportAnswers()
+ACCEPT_ALL = ImportAnswers(accepts_all=True)
 BABY_JUDO = ImportAnswers(rates={"baby judo": RateAnswer(name="Baby judo", amount=Decimal(80))})
 
 
@@ -102,15 +103,13 @@ def test_whole_import_is_one_undo_step(app: Application, tmp_path: Path) -> None
     assert_undoable(app, lambda: import_workbook(app, tmp_path, JUDO, BABY_JUDO))
 
 
-@pytest.mark.parametrize(
-    "answers", [ImportAnswers(accepts_all=True), NO_ANSWERS], ids=["accepting all", "answering nothing"]
-)
+@pytest.mark.parametrize("answers", [ACCEPT_ALL, NO_ANSWERS], ids=["accepting all", "answering nothing"])
 @pytest.mark.parametrize("is_edited", [False, True], ids=["same list", "edited list"])
 def test_importing_again_records_nothing_twice(
     app: Application, tmp_path: Path, answers: ImportAnswers, *, is_edited: bool
 ) -> None:
     create_club(app, WALKING_RATES)
-    import_workbook(app, tmp_path, WALKING)
+    import_workbook(app, tmp_path, WALKING, ACCEPT_ALL)
     before = names(app), app.dues.payments(), load_households(app)
 
     report = import_workbook(app, tmp_path, WALKING.replace("Laennec", "Laënnec") if is_edited else WALKING, answers)
@@ -149,7 +148,7 @@ def test_unticked_families_are_not_made_and_a_couples_line_can_be_split_later(
     assert not import_workbook(app, tmp_path, text).to_change
     assert (load_households(app), load_guardians(app)) == ([], {})
 
-    import_workbook(app, tmp_path, text, ImportAnswers(accepts_all=True))
+    import_workbook(app, tmp_path, text, ACCEPT_ALL)
     assert len(load_households(app)) == couple_count
     assert len(names(app)) == count + couple_count
     assert not any(" et " in name or "&" in name for name in names(app))
@@ -203,7 +202,7 @@ def test_judo_list_reads_this_season_and_the_guardians(app: Application, tmp_pat
 
 def test_walking_list_counts_a_household_once_and_keeps_a_hamlet_apart(app: Application, tmp_path: Path) -> None:
     create_club(app, WALKING_RATES)
-    report = import_workbook(app, tmp_path, WALKING, ImportAnswers(paid_on=date(2026, 10, 1)))
+    report = import_workbook(app, tmp_path, WALKING, ImportAnswers(accepts_all=True, paid_on=date(2026, 10, 1)))
 
     assert len(names(app)) == 11
     assert load_paid(app) == {
@@ -281,7 +280,7 @@ def test_two_names_in_one_cell_become_one_household(
     app: Application, tmp_path: Path, cell: str, expected: list[str]
 ) -> None:
     create_club(app)
-    import_workbook(app, tmp_path, f"Adhérent|Ville\n{cell}|Niort\nEva ROY|Niort")
+    import_workbook(app, tmp_path, f"Adhérent|Ville\n{cell}|Niort\nEva ROY|Niort", ACCEPT_ALL)
     assert load_households(app) == [expected]
 
 

@@ -55,7 +55,7 @@ def add_import_command(members: Subparsers) -> None:
     import_parser.add_argument("--owing", action="append", default=[], metavar=_("NAME"), help=owing_help)
     family_help = _("do not make the family that is announced for this line")
     import_parser.add_argument("--no-family", action="append", default=[], type=int, metavar="N", help=family_help)
-    households_help = _("also accept the family ties that are only proposed for known members")
+    households_help = _("also accept the family ties that are only proposed")
     import_parser.add_argument("--households", action="store_true", help=households_help)
 
     rate_help = _("say what an unknown rate is: Family=90/household creates it, Teen=Reduced uses an existing one")
