@@ -16,6 +16,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.queries.enrolment_form import load_season_offer
+from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote, SeasonOffer
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
@@ -127,8 +128,8 @@ def _find_change_date(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffe
 
 
 def _start_repricing(unit: WriteUnit, year: int, party_ids: Collection[int], on: date | None) -> Repricing:
-    """Load enrolments to change on a date. Without one they were wrong, and no past day keeps what they held."""
-    return Repricing(unit, year, party_ids, on=on or date.min, is_mistake=on is None)
+    """Load enrolments to change on a date. Without one they were wrong, from the season's first day."""
+    return Repricing(unit, year, party_ids, on=on or load_season(unit.session, year).starts_on, is_mistake=on is None)
 
 
 def _change_enrolments(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer, on: date | None) -> None:

@@ -83,7 +83,7 @@ def build_member_form_values(data: MemberEditorData) -> dict[str, Any]:
 def build_new_member_values(data: MemberEditorData, name: str = "") -> dict[str, Any]:
     """Return the initial form values of a new member. ``name`` is split into first and last name at its last space."""
     first, _space, last = name.rpartition(" ")
-    return {
+    values: dict[str, Any] = {
         "name": name,
         "first_name": first,
         "last_name": last,
@@ -91,6 +91,9 @@ def build_new_member_values(data: MemberEditorData, name: str = "") -> dict[str,
         "joined_on": data.setting.today,
         "joins_guardian_family": True,
     }
+    if data.is_prospect and data.setting.categories:  # it owes nothing, so its category need not delay a call
+        values["category_id"] = data.setting.categories[0].id
+    return values
 
 
 def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) -> AddMember:

@@ -5,7 +5,8 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QEvent, QPoint, Qt
+from PySide6.QtGui import QMouseEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QComboBox, QWidget
 
@@ -61,6 +62,11 @@ class Screen:
         options = combo.view()
         assert QTest.qWaitForWindowExposed(options.window())
         at = options.visualRect(combo.model().index(combo.findText(text), 0)).center()
+        # A list ignores a click just after it opened, unless the pointer has moved.
+        on_screen = options.viewport().mapToGlobal(at)
+        no_button = Qt.MouseButton.NoButton
+        move = QMouseEvent(QEvent.Type.MouseMove, at, on_screen, no_button, no_button, Qt.KeyboardModifier.NoModifier)
+        QApplication.sendEvent(options.viewport(), move)
         QTest.mouseClick(options.viewport(), Qt.MouseButton.LeftButton, pos=at)
         self.click_count += 2
         self.wait()

@@ -23,6 +23,7 @@ from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.features.members_tab.ui.state_dialogs import open_readmission_dialog, open_state_change_dialog
 from secretariat.ui.dialogs.form import FormDialog
 from tests.helpers.ui.members_sample import app, field_state, page, settle, type_in  # noqa: F401
+from tests.helpers.ui.new_member import choose_first_rate
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.workstations import other_workstation
 
@@ -74,6 +75,7 @@ def test_the_postcode_shows_its_departement_under_the_city(new_form_page: Member
 
 
 def test_the_headcount_shows_its_bracket_or_an_error(new_form_page: MembersPage, qtbot: Any) -> None:
+    choose_first_rate(new_form_page.editing.editor)
     type_in(new_form_page, "headcount", "38", qtbot)
     state, text = field_state(new_form_page, "headcount")
     assert state == "ok"
@@ -106,7 +108,7 @@ def test_the_list_of_errors_links_to_the_invalid_fields(new_form_page: MembersPa
     editor = new_form_page.editing.editor
     assert editor is not None
     editor.submit()
-    assert set(editor.form.invalid_keys()) == {"name", "siret", "rep_email"}
+    assert set(editor.form.invalid_keys()) == {"name", "siret", "category_id", "rep_email"}
     assert not editor.problems.isHidden()
 
     editor.problems.chosen.emit("rep_email")
@@ -165,7 +167,8 @@ def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: App
         if key in inputs:
             control.clear()
             qtbot.keyClicks(control, inputs[key])
-        if key == "rep_email":
+        if key == "category_id":
+            qtbot.keyClick(control, Qt.Key.Key_Down)
             qtbot.keyClick(control, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
             break
         qtbot.keyClick(control, Qt.Key.Key_Return)
@@ -191,6 +194,7 @@ def test_switching_to_a_person_changes_the_fields_and_keeps_the_shared_input(
 
     type_in(new_form_page, "first_name", "Claire", qtbot)
     type_in(new_form_page, "last_name", "Aubert", qtbot)
+    choose_first_rate(editor)
     editor.submit()
     settle(new_form_page, qtbot)
     assert new_form_page.view.current_row().name == "Claire Aubert"
@@ -391,6 +395,7 @@ def test_a_headcount_entered_in_its_dialog_shows_on_the_record_and_in_the_list(
 def test_undo_removes_the_new_member_from_the_list(new_form_page: MembersPage, qtbot: Any) -> None:
     before = len(new_form_page.model.rows)
     type_in(new_form_page, "name", "Ephemere", qtbot)
+    choose_first_rate(new_form_page.editing.editor)
     new_form_page.editing.editor.submit()  # type: ignore[union-attr]
     settle(new_form_page, qtbot)
     assert len(new_form_page.model.rows) == before + 1
@@ -416,6 +421,7 @@ def test_a_group_that_is_no_member_is_typed_once_then_offered(page: MembersPage,
         type_in(page, "parent_id", typed, qtbot)
         type_in(page, "name", name, qtbot)
         assert "Groupe Niaouli" in field_state(page, "parent_id")[1]
+        choose_first_rate(editor)
         editor.submit()
         settle(page, qtbot)
 

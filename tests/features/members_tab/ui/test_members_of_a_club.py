@@ -45,6 +45,7 @@ from tests.helpers.club import create_club, give_discount
 from tests.helpers.families import add_person
 from tests.helpers.setup_cache import build_file_once
 from tests.helpers.ui.menus import list_entries
+from tests.helpers.ui.new_member import choose_first_rate
 from tests.helpers.ui.windows import home, open_on_blank_page, settle, window  # noqa: F401
 from tests.helpers.workstations import other_workstation
 
@@ -103,6 +104,8 @@ def open_form(page: MembersPage, first_name: str = "") -> Any:
     else:
         page.new_record()
     wait(page)
+    if not first_name:
+        choose_first_rate(page.editing.editor)
     return page.editing.editor
 
 
@@ -561,17 +564,18 @@ def test_a_club_without_activities_or_discounts_sees_neither(club: MembersPage) 
 def test_activities_and_a_mistyped_discount_survive_in_a_draft_and_are_saved(club: MembersPage, qtbot: QtBot) -> None:
     piano, _theory = add_activities(club)
     editor = open_enrolment(club, "Zoé")
-    editor.form.fields["activity_ids"].control.boxes[piano].click()
-    editor.form.focus("discount")
-    qtbot.keyClicks(editor.form.fields["discount"].control.number, "150")
+    fields = editor.members.rows[0].fields
+    fields.activities.boxes[piano].click()
+    qtbot.keyClicks(fields.discount.number, "150%")
     editor.submit()
-    assert editor.form.invalid_keys() == ("discount",)
+    assert editor.form.invalid_keys() == ("members",)
 
-    # The draft comes back, and one backspace turns 150 % into 15 %.
+    # The draft comes back, and two backspaces turn 150 % into 15 %.
     editor.reject()
     editor = open_enrolment(club, "Zoé")
-    discount = editor.form.fields["discount"].control
+    discount = editor.members.rows[0].fields.discount
     assert discount.isVisible()
+    discount.number.backspace()
     discount.number.backspace()
     editor.submit()
     wait(club)
@@ -582,7 +586,7 @@ def test_activities_and_a_mistyped_discount_survive_in_a_draft_and_are_saved(clu
 
 def test_a_discount_given_elsewhere_during_an_edit_is_shown_as_a_conflict(club: MembersPage) -> None:
     editor = open_enrolment(club, "Zoé")
-    editor.fields.discount.number.insert("15")
+    editor.members.rows[0].fields.discount.number.insert("15")
     with other_workstation(club.app) as other:
         give_discount(other, find_row(club, "Zoé").id, Discount(percent=50))
     editor.submit()
@@ -593,10 +597,10 @@ def test_a_discount_given_elsewhere_during_an_edit_is_shown_as_a_conflict(club: 
     editor.reject()
     editor = open_enrolment(club, "Zoé")
     editor.submit()
-    assert "50" in editor.form.fields["discount"].message
+    assert "50" in editor.form.fields["members"].message
     editor.submit()
     wait(club)
-    assert find_row(club, "Zoé").discount == Discount(percent=15)
+    assert find_row(club, "Zoé").discount == Discount(amount=Decimal(15))
 
 
 def test_an_activity_given_to_ticked_members_is_a_group_to_search_filter_and_print(club: MembersPage) -> None:

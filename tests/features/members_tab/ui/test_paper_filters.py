@@ -12,6 +12,7 @@ from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.ui.background_jobs import JobRunner
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.ui.new_member import choose_first_rate
 from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
 
 
@@ -85,6 +86,7 @@ def test_a_new_member_is_entered_with_the_season_of_her_paper_and_her_refusal_of
     form = page.editing.editor.form
     form.set_values({"first_name": "Zoé", "last_name": "Duval", "image": False})
     form.fields["extra.Santé"].control.setCurrentIndex(1)
+    choose_first_rate(page.editing.editor)
     wait()
     page.editing.editor.submit()
     wait()

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from secretariat.core.field_copying import UNCHANGED, Unchanged
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.money import get_currency
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, SeasonOffer
 from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
@@ -62,6 +62,9 @@ class ChoiceFields:
             removed_ids=taken_ids - ticked_ids - self.activities.get_mixed_ids(),
             discount=self._read_discount(),
         )
+
+    def describe(self) -> str:
+        return join_details(self.rate.currentText(), self.activities.describe_value(), self.discount.describe_value())
 
     def _read_discount(self) -> Discount | Unchanged | None:
         """Return the discount, None to remove theirs, or ``UNCHANGED``."""

@@ -117,8 +117,8 @@ class EnrolmentRow(QWidget):
             self.amount.setText(format_money(quote.amounts.get(party_id, ZERO), self._draft.currency))
 
     def get_raw_input(self) -> list[Any]:
-        """Return for a draft whether the row is ticked, then what the controls show, if any was changed."""
-        if self.fields is None or self.read_edit() == NO_EDIT:
+        """Return for a draft whether the row is ticked, then what its controls show, if it is unfolded."""
+        if self.fields is None:
             return [self.tick.isChecked()]
         activities = list(self.fields.activities.get_raw_input())
         return [self.tick.isChecked(), self.fields.rate.value(), activities, list(self.fields.discount.get_raw_input())]
@@ -196,7 +196,7 @@ class EnrolmentRows(QWidget):
             member_row.show_amount(quote)
 
     def describe_value(self) -> str:
-        return ", ".join(member_row.summary.whole_text() for member_row in self.rows)
+        return ", ".join(member_row.fields.describe() for member_row in self.rows if member_row.fields)
 
     def get_raw_input(self) -> tuple[list[Any], ...]:
         """Return for a draft each row's first party id, followed by its input."""
