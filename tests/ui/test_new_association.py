@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import io
 from collections import Counter
 from collections.abc import Callable
-from datetime import UTC, datetime
+from dataclasses import replace
+from datetime import UTC, date, datetime
 from decimal import Decimal
 from pathlib import Path
 
@@ -16,16 +18,20 @@ from secretariat.core.clock import SystemClock
 from secretariat.core.errors import UserError
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MembershipYearKind, Territory
-from secretariat.features.dues.commands import CallDues
+from secretariat.features.dues.commands import CallDues, StartSeason
 from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.queries.rates import load_rates
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.member_import.ui.shared import import_wizard
 from secretariat.features.members.commands import NewMemberData, SaveCollege
+from secretariat.features.members.models import Party
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.members import Channel
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.new_association_dialog import NewAssociationDialog
+from tests.helpers.families import add_person
+from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
@@ -141,6 +147,66 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
     assert (len(debts), sum(debts)) == (13, Decimal("1079.40"))
     assert discounts == {Discount(percent=size, year=2026): count for size, count in ((10, 6), (50, 2), (100, 2))}
     assert len(clicks) == 6
+
+
+def test_a_workbooks_family_discount_becomes_the_rule_of_the_next_seasons_letters(
+    window: MainWindow, run_creation: RunCreation, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def go_to(year: int, month: int) -> None:
+        monkeypatch.setattr(SystemClock, "now", lambda _clock: datetime(year, month, 5, 10, tzinfo=UTC))
+
+    def answer(dialog: NewAssociationDialog) -> None:
+        dialog.name.edit.setText("Ping club de Valmont")
+        dialog.actor.edit.setText("Françoise")
+        user.click(dialog.import_button)
+
+    go_to(2026, 10)
+    workbook = Path(__file__).parent / "data" / "ping-2026-2027.xlsx"
+    monkeypatch.setattr(window.context, "ask_open", lambda *_given: workbook)
+    run_creation(answer)
+
+    (wizard,) = window.findChildren(import_wizard.MemberImportWizard)
+    settle(window)
+    assert "20,00 € de moins à partir de la deuxième" in flat(wizard.review_step.season.family.text.text())
+    user.click(wizard.next)
+    settle(window)
+
+    app = window.context.opened
+    with app.store.read() as unit:
+        dues = {unit.get(Party, due.party_id).name: due for due in load_called_dues(unit.session, [2026]).values()}
+    assert sum(due.amount for due in dues.values()) == 6503
+    assert sum(due.received for due in dues.values()) == 5196
+    for name, amount in (("Yanis BENALI", 178), ("Karim BENALI", 184)):
+        assert (dues[name].amount, dues[name].received) == (amount, amount)
+    assert not app.ledger.report(2026).credits
+
+    # Two more children join in November, and only the younger comes back.
+    go_to(2026, 11)
+    (rate_id,) = (rate.category_id for rate in app.dues.rates() if rate.name == "Loisir jeune")
+    lucie = add_person(app, "Lucie Morel", category_id=rate_id, born_on=date(2014, 5, 1))
+    arthur = add_person(app, "Arthur Morel", category_id=rate_id, born_on=date(2017, 5, 1))
+    app.members.group_into_household([lucie, arthur])
+    assert [app.dues.member_dues(party_id)[0].called for party_id in (lucie, arthur)] == [150, 130]
+
+    go_to(2027, 6)
+    season = app.dues.season_draft()
+    assert not season.discounts
+    rates = tuple(replace(rate, amount=rate.amount + 5) for rate in season.rates)
+    app.dues.start_season(StartSeason(year=2027, rates=rates))
+
+    letters = app.dues_letters.prepare_renewals(2027)
+    paper = io.BytesIO()
+    letters.write_pages(paper, [replace(row, channel=Channel.PAPER) for row in letters.addressees], ())
+    pages = [flat(page) for page in texts(paper.getvalue())]
+    (aubry,) = (page for page in pages if "AUBRY" in page)
+    assert "172,00 €" in aubry
+    assert "135,00 €" in aubry
+    assert "Réduction pour la deuxième inscription −20,00 € Total à payer 287,00 €" in aubry
+    assert "Total à payer 300,00 €" in next(page for page in pages if "GARNIER" in page)
+
+    expected = {party_id: due.owed for party_id, due in letters.renewals.items()}
+    assert sum(expected.values()) == 6703 + 155 + 135
+    assert app.dues.enrol([arthur], 2027).by_party[arthur].owed == 155
 
 
 def test_first_month_follows_the_kind_of_members_until_the_user_chooses_one(window: MainWindow) -> None:

@@ -168,6 +168,10 @@ class ListedPayments(Protocol):
         """Return the number of payments that ``record`` saved."""
 
     @property
+    def proposed_family_discount(self) -> str:
+        """Return in words the family discount that ``record`` found in the list and the season lacked; else ""."""
+
+    @property
     def columns(self) -> frozenset[int]:
         """Return the columns that describe the payments of years that can take them."""
 

@@ -1056,6 +1056,8 @@ class MemberImporter:
         totals = self._dues.load_totals(session, self._party_ids) if self._dues else None
         report = replace(report, debts=self.debts, totals=totals, total_warning=self._source.sheet_warning)
         report = replace(report, left_out=self._list_left_out())
+        if self._dues:
+            report = replace(report, season=replace(report.season, family_discount=self._dues.proposed_family_discount))
 
         other_rows = (self._lines.get_cells(index) for index, draft in enumerate(self._drafts) if draft.reasons)
         roles = dict(self._mapping.roles)

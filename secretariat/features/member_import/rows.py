@@ -111,6 +111,7 @@ class ListedSeasonSummary:
     Attributes:
         choices: The labels of the seasons that the list may be for, by starting year; empty if there is no doubt.
         recent_seasons: Likewise, a club's last and running seasons; empty for online orders, which are dated.
+        family_discount: In words, the family discount that explains the list, if the season has none.
         protected_changes: One sentence for each called, invoiced or paid due that differs from the list.
     """
 
@@ -118,6 +119,7 @@ class ListedSeasonSummary:
     choices: Dictionary[int, str] = field(default_factory=dict)
     recent_seasons: Dictionary[int, str] = field(default_factory=dict)
     amount_column: int | None = None
+    family_discount: str = ""
     protected_changes: tuple[str, ...] = ()
     deposit_questions: tuple[DepositQuestion, ...] = ()
 
@@ -170,6 +172,8 @@ class ImportAnswers:
     activities: Dictionary[str, RateAnswer] = field(default_factory=dict)
     year: int | None = None
     """Starting year of the season that the user named, for which all are enrolled; None means the running one."""
+    takes_family_discount: bool = True
+    """Whether the family discount that explains the list's amounts is the association's."""
     changes_protected_dues: bool = False
     """Whether dues that were called, invoiced or paid follow the list too."""
     full_prices: Dictionary[str, bool] = field(default_factory=dict)

@@ -3,15 +3,20 @@
 import io
 from dataclasses import replace
 from datetime import timedelta
+from decimal import Decimal
 
 import pytest
 
 from secretariat.application import Application
+from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.documents.reminder_letters import ReminderLetters
 from secretariat.features.dues.documents.renewal_letters import RenewalLetters
 from secretariat.features.dues.rows.payments import PaymentChoices
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import Channel
+from tests.helpers.club import give_discount
 from tests.helpers.due_shares import LicenceClub
 from tests.helpers.families import SENDER, send_emails
 from tests.helpers.pdf.pdf_samples import flat, texts
@@ -106,3 +111,26 @@ def test_letters_about_a_shared_due_say_that_they_concern_both_children(app: App
         paper = io.BytesIO()
         letters.write_pages(paper, letters.addressees, ())
         assert "Ce message concerne Lou et Mia Marin." in flat(texts(paper.getvalue())[0])
+
+
+@pytest.mark.parametrize(("is_per_household", "total"), [(True, 590), (False, 610)], ids=["household", "personal"])
+@pytest.mark.parametrize(
+    "own", [None, Discount(amount=Decimal(5))], ids=["no other discount", "a smaller discount of her own"]
+)
+def test_a_renewal_letter_gives_the_full_prices_then_the_family_discount(
+    app: Application, is_per_household: bool, total: int, own: Discount | None
+) -> None:
+    lou, _mia = LicenceClub(app, is_per_household=is_per_household).add_sisters()
+    give_discount(app, lou, own)
+    rule = FamilyDiscount(Discount(amount=Decimal(30)))
+    app.dues.start_season(StartSeason(year=2027, rates=app.dues.rates(), family_discount=rule))
+
+    letters = app.dues_letters.prepare_renewals(2027)
+    assert_one_total_by_email_and_on_paper(app, letters, total)
+
+    paper = io.BytesIO()
+    letters.write_pages(paper, [replace(row, channel=Channel.PAPER) for row in letters.addressees], ())
+    text = flat(" ".join(texts(paper.getvalue())))
+    assert "Réduction pour la deuxième inscription −30,00 €" in text
+    assert "Si une seule personne de la famille se réinscrit, elle paie le plein tarif." in text
+    assert "votre réduction" not in text

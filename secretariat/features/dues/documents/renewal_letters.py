@@ -17,6 +17,7 @@ from secretariat.features.dues.documents.letter_blocks import (
 )
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rows.shares import NamedShare
+from secretariat.features.dues.rules.shares import ShareKind, sum_shares
 from secretariat.features.dues.text.enrolment_phrases import format_activities_phrase, format_applied_discount
 from secretariat.features.dues.text.letter_template_types import (
     PAYMENT_INSTRUCTIONS,
@@ -32,7 +33,10 @@ from secretariat.pdf.letter_content import LetterPart
 
 @dataclass(frozen=True, kw_only=True)
 class RenewalLetters(LetterCorrespondence):
-    """Render the invitations to renew; ``renewals`` and their members' ``credits`` are by the reader's party id."""
+    """Render the invitations to renew; ``renewals`` and their members' ``credits`` are by the reader's party id.
+
+    So are the ``shares``, which come before the family discount.
+    """
 
     renewals: Mapping[int, PlannedDue]
     shares: Mapping[int, tuple[NamedShare, ...]]
@@ -65,6 +69,8 @@ class RenewalLetters(LetterCorrespondence):
         credit = self._sum_credit(dues)
 
         shares = [share for due in dues for share in self.shares[due.party_id]]
+        if family_discount := self._sum_family_discount(dues):
+            shares.append(_build_family_discount_line(dues, family_discount))
         if placeholder == SHARES_TABLE and len(shares) > 1:
             return build_shares_table(shares, association.currency, [(_("Amount paid in advance"), credit)])
 
@@ -96,6 +102,7 @@ class RenewalLetters(LetterCorrespondence):
         if len(members) > 1 or members[0].is_minor or self.readers[addressee.party_id].is_organisation:
             membership = _("the membership of {member}", member=format_list([member.name for member in members]))
 
+        family_discount = self._sum_family_discount(dues)
         discounts = {format_applied_discount(due.enrollees, due.reduction, currency) for due in dues}
         return {
             "year": first.label,
@@ -107,11 +114,21 @@ class RenewalLetters(LetterCorrespondence):
             "credit": format_money(credit, currency) if credit else "",
             "activities": format_activities_phrase(members, self.activity_names),
             "discount": discounts.pop() if len(discounts) == 1 else "",
+            "family_discount": format_money(family_discount, currency) if family_discount else "",
         }
 
     def _list_dues(self, addressee: Addressee) -> list[PlannedDue]:
         return [self.renewals[party_id] for party_id in addressee.joint_ids or (addressee.party_id,)]
 
+    def _sum_family_discount(self, dues: Sequence[PlannedDue]) -> Decimal:
+        return sum((sum_shares(self.shares[due.party_id]) - due.owed for due in dues), ZERO)
+
     def _sum_credit(self, dues: Sequence[PlannedDue]) -> Decimal:
         """Return the credit that enrolling would use. A member's credit pays only her own due."""
         return sum((min(self.credits[due.party_id], due.owed) for due in dues), ZERO)
+
+
+def _build_family_discount_line(dues: Sequence[PlannedDue], amount: Decimal) -> NamedShare:
+    ranks = [member.family_rank for due in dues for member in due.enrollees if member.family_reduction]
+    label = _("Discount for the second enrolment") if ranks == [2] else _("Discount from the second enrolment on")
+    return NamedShare(party_id=dues[0].party_id, kind=ShareKind.ADJUSTMENT, amount=-amount, person="", label=label)

@@ -1,6 +1,7 @@
 """Name the lines of dues for letters."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import select
@@ -12,10 +13,12 @@ from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.due_shares import load_due_shares
+from secretariat.features.dues.queries.season_prices import SeasonPrices
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rows.shares import NamedShare
-from secretariat.features.dues.rules.shares import DueShare, ShareKind
+from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, list_priced_amounts
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.dues_options import load_activity_names
 from secretariat.features.members.queries.season_members import narrow_to_parties
@@ -35,13 +38,34 @@ def load_named_shares(session: Session, dues: Collection[DueRow]) -> dict[int, t
     return {due.id: namer.name(by_due[due.id], due.category, is_shared=bool(due.covered)) for due in dues}
 
 
-def name_planned_shares(session: Session, dues: Collection[PlannedDue]) -> dict[int, tuple[NamedShare, ...]]:
-    """Name the lines of planned dues, by the party id of their first enrollee."""
+def name_planned_shares(
+    session: Session, prices: SeasonPrices, dues: Collection[PlannedDue]
+) -> dict[int, tuple[NamedShare, ...]]:
+    """Name the lines of planned dues before the family discount, by the party id of their first enrollee."""
     namer = _ShareNamer(session, {share.party_id for due in dues for share in due.shares})
-    return {
-        due.party_id: namer.name(due.shares, due.category, is_shared=len(due.enrollees) > 1 or due.due_id is not None)
-        for due in dues
-    }
+    named = {}
+    for due in dues:
+        is_shared = len(due.enrollees) > 1 or due.due_id is not None
+        named[due.party_id] = namer.name(_list_full_shares(prices, due), due.category, is_shared=is_shared)
+    return named
+
+
+def _list_full_shares(prices: SeasonPrices, due: PlannedDue) -> Sequence[DueShare]:
+    """Return the lines of a due, with the full prices of those who get the family discount."""
+    if not due.family_reduction:
+        return due.shares
+
+    # The family discount replaces a smaller one of her own.
+    unreduced = [
+        replace(member, family_reduction=ZERO, discount=None) if member.family_reduction else member
+        for member in due.enrollees
+    ]
+    full = dict(list_priced_amounts(prices.plan_due(unreduced).shares))
+    taken_off = {key: full[key] - amount for key, amount in list_priced_amounts(prices.plan_due(due.enrollees).shares)}
+    return [
+        replace(share, amount=share.amount + taken_off.pop(ShareKey(share.party_id, share.activity_id), ZERO))
+        for share in due.shares
+    ]
 
 
 def load_joined_balances(session: Session, on: date, renewals: Collection[PlannedDue]) -> dict[int, NamedShare]:

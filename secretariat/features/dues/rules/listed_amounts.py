@@ -18,7 +18,7 @@ PriceFunction = Callable[[Sequence[Enrollee]], Decimal]
 
 def remove_discounts(members: Sequence[Enrollee]) -> list[Enrollee]:
     """Return the members without any discount or surcharge."""
-    return [replace(member, discount=None, surcharge=ZERO) for member in members]
+    return [replace(member, discount=None, family_reduction=ZERO, surcharge=ZERO) for member in members]
 
 
 def fit_to_amount(

@@ -117,7 +117,12 @@ class ListedSeason:
         to_enrol = [member for due in (*plan.dues, *plan.free) for member in due.enrollees]
         members = {member.party_id: member for member in (*to_enrol, *plan.unpriced)} | self.enrolled
         self.dues: dict[int, ListedDue] = {}
+        self._new_household_ids = {
+            ref: _build_provisional_id(line.position) for line in lines.values() for ref in line.new_household
+        }
         self._group(members | self._build_joiners(members))
+        if self.prices.family_discount is not None:
+            self._plan_family_reductions()
 
         for due in self.list_dues(lines):
             if due.states:
@@ -176,6 +181,8 @@ class ListedSeason:
                     name=line.name,
                     is_minor=is_younger_than(AGE_OF_MAJORITY, line.values.get("born_on"), self.terms.today),
                     joined_on=joined_on,
+                    born_on=line.values.get("born_on"),
+                    enrolled_on=self.terms.get_enrolment_date(joined_on),
                 )
         return joiners
 
@@ -197,9 +204,6 @@ class ListedSeason:
 
     def _group(self, stored: Mapping[int, Enrollee]) -> None:
         """Fill ``dues``. Those who share a due go on sharing it unless their rate or their household changes."""
-        household_ids = {
-            ref: _build_provisional_id(line.position) for line in self.lines.values() for ref in line.new_household
-        }
         by_key: dict[Hashable, ListedDue] = {}
         for ref, before in stored.items():
             member = before
@@ -207,8 +211,8 @@ class ListedSeason:
                 if ref not in self.enrolled and line.values.get("state", State.ACTIVE) is not State.ACTIVE:
                     continue
                 member = self._apply_line(member, line)
-            if ref in household_ids and member.category_id in self.prices.household_rate_ids:
-                member = replace(member, household_id=household_ids[ref])
+            if ref in self._new_household_ids and member.category_id in self.prices.household_rate_ids:
+                member = replace(member, household_id=self._new_household_ids[ref])
 
             state = self._states.get(ref)
             key = self.prices.get_sharing_key(member)
@@ -225,6 +229,29 @@ class ListedSeason:
             if state is not None and state not in due.states:
                 due.states.append(state)
             self.dues[ref] = due
+
+    def _plan_family_reductions(self) -> None:
+        """Give the family discount to those whom the list enrols, unless it gives their family discounts of its own."""
+        members = [
+            replace(member, household_id=self._new_household_ids.get(member.party_id, member.household_id))
+            for due in self.list_dues(self.dues)
+            for member in due.members
+            if member.party_id in self.lines or member.party_id in self.enrolled
+        ]
+        charged = {party_id: state.due for party_id, state in self._states.items()}
+        reductions = self.prices.compute_family_reductions(members, charged)
+
+        discounted_refs = {ref for ref, line in self.lines.items() if line.has_discount}
+        stated_ids = {member.household_id for member in members if member.party_id in discounted_refs} - {None}
+        for member in members:
+            if member.party_id not in self.enrolled and member.party_id in reductions:
+                is_stated = member.household_id in stated_ids
+                amount = ZERO if is_stated else reductions[member.party_id].amount
+                due = self.dues[member.party_id]
+                index = due.refs.index(member.party_id)
+                due.members[index] = replace(
+                    due.members[index], family_reduction=amount, is_family_reduction_fixed=is_stated
+                )
 
     def _price(self, due: ListedDue) -> None:
         holder_id = None

@@ -67,6 +67,10 @@ class ListedEnrolments:
         elif due.total is None and lines[0].ref in self._amounts and self._season.terms.scale_id is None:
             self.warnings[lines[0].position].append(_("This person’s rate has no amount."))
 
+        is_stated = due.listed_price is not None or not self._amounts.keys().isdisjoint(due.refs)
+        if is_stated and self._season.prices.family_discount is not None:
+            due.members = [replace(member, is_family_reduction_fixed=True) for member in due.members]
+
         if due.needs_approval and not self._is_approved(due):
             names = format_list([member.name for member in due.members])
             after = self._format(due.total)
@@ -166,6 +170,18 @@ class ListedEnrolments:
     def accepted_refs(self) -> set[int]:
         return {ref for due in self._accepted for ref in due.refs} - self.kept_refs
 
+    @property
+    def fixed_refs(self) -> set[int]:
+        """Return the members whose family reduction the list decides."""
+        return {member.party_id for due in self._accepted for member in due.members if member.is_family_reduction_fixed}
+
+    @property
+    def gives_discounts(self) -> bool:
+        """Return whether the list gives a new discount, by an amount or by a column of its own."""
+        if any(line.discount for line in self._season.lines.values()):
+            return True
+        return any(member.discount for due in self._accepted if due.listed_price is not None for member in due.members)
+
     def describe(self) -> dict[int, Difference]:
         """Return by position of a line the due that it creates or changes."""
         differences = {}
@@ -194,15 +210,18 @@ class ListedEnrolments:
         if holder.discount is not None:
             size = format_discount_size(holder.discount, self._season.prices.currency)
             return _("{asked} ({discount} off)", asked=text, discount=size)
+        if holder.family_reduction:
+            return _("{asked} ({discount} off)", asked=text, discount=self._format(holder.family_reduction))
         return text
 
     def save_changes(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
         """Give the enrolments that exist by now what the preview showed. The records must be written already."""
         by_date: dict[date | None, list[ListedDue]] = defaultdict(list)
+        refs = self.ahead_refs | (self.fixed_refs - self._season.enrolled.keys())
         for due in self._accepted:
             # The enrolments of a past season do not follow the records.
             is_past_edit = self._season.terms.is_past_club_season and due.is_edited and bool(due.states)
-            if due.listed_price is not None or due.needs_approval or is_past_edit or self.ahead_refs & set(due.refs):
+            if due.listed_price is not None or due.needs_approval or is_past_edit or refs.intersection(due.refs):
                 by_date[self._get_change_date(due)].append(due)
         for on, dues in by_date.items():
             self._save_dues(unit, new_ids, dues, on)
@@ -230,6 +249,8 @@ class ListedEnrolments:
                     member = replace(member, category_id=rate_id)
                 if planned.household_id != member.household_id:
                     repricing.regroup(member.party_id)
+                if planned.is_family_reduction_fixed:
+                    member = replace(member, family_reduction=planned.family_reduction, is_family_reduction_fixed=True)
                 activities = {activity_ids[id_]: price for id_, price in planned.activities.items()}
                 members.append(
                     replace(member, activities=activities, discount=planned.discount, surcharge=planned.surcharge)

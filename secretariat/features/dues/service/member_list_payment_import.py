@@ -24,6 +24,7 @@ from secretariat.features.dues.queries.renewal_choices import load_later_record_
 from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
+from secretariat.features.dues.rules.listed_family_discounts import infer_family_discount
 from secretariat.features.dues.service.change_approval import keep_protected
 from secretariat.features.dues.service.enrolling import enrol
 from secretariat.features.dues.service.member_list_amounts import ListedAmounts
@@ -49,6 +50,7 @@ from secretariat.features.dues.service.member_list_dues import ListedSeason
 from secretariat.features.dues.service.member_list_duplicates import explain_duplicates
 from secretariat.features.dues.service.member_list_enrolments import ListedEnrolments
 from secretariat.features.dues.service.member_list_families import check_family_balances, share_family_payments
+from secretariat.features.dues.service.member_list_family_discount import ImportedDiscounts, fix_family_reductions
 from secretariat.features.dues.service.member_list_findings import ListFindings
 from secretariat.features.dues.service.member_list_prices import list_answered_rates, write_new_prices
 from secretariat.features.dues.service.member_list_recording import ListedPaymentWriter
@@ -64,6 +66,7 @@ from secretariat.features.dues.service.member_list_totals import load_listed_tot
 from secretariat.features.dues.service.rate_saving import retire_default_category
 from secretariat.features.dues.service.rates import add_past_season, load_season_to_price
 from secretariat.features.dues.service.record_following import follow_record_changes, mark_followed
+from secretariat.features.dues.text.enrolment_phrases import format_family_rule
 from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.amount_cells import sum_cell
@@ -103,6 +106,7 @@ class DuesPaymentImporter:
         self.findings = ListFindings()
         self.notes: list[str] = []  # about the list as a whole
         self.recorded = 0
+        self.proposed_family_discount = ""
 
         # A list that is for no season in particular tells of today.
         self._later_choices: dict[int, SeasonChoice] = {}
@@ -839,6 +843,8 @@ class DuesPaymentImporter:
         year = self.context.year
         enrolments = self._enrolments
         if enrolments is not None:
+            if refs := enrolments.fixed_refs:
+                fix_family_reductions(unit, year, {resolve_ref(ref, new_ids) for ref in refs})
             # The approved changes come first, so that following the records does not announce them as refused.
             enrolments.save_changes(unit, new_ids)
             if refs := enrolments.growing_household_refs:
@@ -865,8 +871,32 @@ class DuesPaymentImporter:
         enrolments.save_changes(unit, new_ids)
         enrolments.save_discounts(unit, new_ids)
         follow_record_changes(unit, year=year, approve=keep_protected, keeps_later_choices=keeps_later)
+        if self.context.source.may_set_amounts and (enrolments.gives_discounts or enrolments.fixed_refs):
+            self._recognise_family_discount(unit, new_ids)
         self._restore_later_choices(unit)
         return reasons
+
+    def _recognise_family_discount(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
+        """Propose a family discount if the season has none, and convert the discounts that it explains."""
+        listed_ids = {resolve_ref(ref, new_ids) for ref, line in self._lines.items() if line.has_discount}
+        discounts = ImportedDiscounts(unit, self.context.year, listed_ids)
+
+        rule = self._get_season(self.context.year).prices.family_discount
+        if rule is None:
+            rule = infer_family_discount(discounts.families, prefers_percent=self._writes_percentages)
+            if rule is None:
+                return
+            self.proposed_family_discount = format_family_rule(rule, self.context.currency)
+            if not self.context.answers.takes_family_discount:
+                return
+            discounts.adopt(rule)
+        discounts.convert(rule)
+
+    @property
+    def _writes_percentages(self) -> bool:
+        columns = self.context.itemised.find(ColumnRole.DISCOUNT, ColumnRole.DEDUCTION)
+        rows = (self.context.headers, *(cells for _line, cells in self.context.source.table.rows))
+        return any("%" in cell for cells in rows for index, cell in enumerate(cells) if index in columns)
 
     def _restore_later_choices(self, unit: WriteUnit) -> None:
         """Give back their records' choices to those who have renewed since the list's season."""

@@ -2,8 +2,10 @@
 
 from collections.abc import Mapping, Sequence
 
-from secretariat.core.i18n import ngettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
+from secretariat.core.money import Currency
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.members.text import format_discount_size
 
@@ -22,10 +24,19 @@ def format_activity_names(names: Sequence[str]) -> str:
 
 
 def format_applied_discount(enrollees: Sequence[Enrollee], reduction: str, currency: str) -> str:
-    """Format the discount of a due's holder, unless the scale's ``reduction`` was better.
+    """Format the discount of a due's holder, unless the scale's ``reduction`` or the family discount was better.
 
     Its reason is left out, since it is a note for the association.
     """
-    if reduction or not enrollees or enrollees[0].discount is None:
+    if reduction or not enrollees or enrollees[0].discount is None or enrollees[0].family_reduction:
         return ""
     return format_discount_size(enrollees[0].discount, currency)
+
+
+def format_family_rule(rule: FamilyDiscount, currency: Currency) -> str:
+    """Format a family discount as « 20,00 € de moins à partir de la deuxième inscription »."""
+    second = format_discount_size(rule.second, currency)
+    if rule.third is None:
+        return _("{second} off from the second enrolment", second=second)
+    third = format_discount_size(rule.third, currency)
+    return _("{second} off the second enrolment and {third} off each further one", second=second, third=third)

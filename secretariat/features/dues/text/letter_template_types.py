@@ -147,6 +147,12 @@ RENEWAL = TemplateType(
                 if_not=N_("the member has no earlier debt"),
                 is_personal=True,
             ),
+            "family_discount": MergeField(
+                label=N_("Family discount"),
+                if_so=N_("the family discount applies"),
+                if_not=N_("the family discount does not apply"),
+                is_personal=True,
+            ),
             "expected": MergeField(label=N_("Amount expected"), is_personal=True),
             "enrolment_link": MergeField(
                 label=N_("Enrolment or payment link"),

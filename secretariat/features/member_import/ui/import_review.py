@@ -361,6 +361,7 @@ class ImportReviewStep(QWidget):
             year=self.season.year,
             owing=self.owing.answer(),
             full_prices=self.deposits.answers(),
+            takes_family_discount=self.season.family.answer.value(),
             changes_protected_dues=self.season.protected.answer.value(),
         )
 

@@ -15,19 +15,20 @@ _NO_SEASON = 0  # the choice for a list that enrols nobody, among starting years
 
 
 class ImportSeasonQuestions(Panel):
-    """Ask which season a list is for, and whether paid dues follow it."""
+    """Ask which season a list is for, whether its family discount is the rule, and whether paid dues follow it."""
 
     changed = Signal()
 
     def __init__(self) -> None:
         super().__init__("soft", margins=(14, 6, 14, 6), spacing=4)
         self.season = ImportChoiceRow(_("Season"))
+        self.family = ImportChoiceRow(_("Family discount"), [(True, _("Yes, add it to the rates")), (False, _("No"))])
         self.protected = ImportChoiceRow(
             _("This season or from the next?"),
             [(False, _("Keep this season’s amounts")), (True, _("Change them this season"))],
         )
         self._choices: dict[int, str] = {}
-        self._rows = (self.season, self.protected)
+        self._rows = (self.season, self.family, self.protected)
         self.add(*self._rows)
         for choice_row in self._rows:
             choice_row.answer.currentIndexChanged.connect(self.changed)
@@ -55,6 +56,9 @@ class ImportSeasonQuestions(Panel):
             )
         self.season.ask(_("Which season is this list for?") if seasons else "")
 
+        family = _("Families in this list get {discount}. Is this your family discount?")
+        self.family.ask(family.format(discount=summary.family_discount) if summary.family_discount else "")
+
         changes = summary.protected_changes
         protected = ngettext(
             "{count} due that was requested or paid would change ({first}). This season or from the next?",
@@ -65,7 +69,7 @@ class ImportSeasonQuestions(Panel):
         self.protected.ask(protected if changes else "")
         self.protected.setToolTip("\n".join(changes))
 
-        self.setVisible(bool(seasons or changes))
+        self.setVisible(bool(seasons or summary.family_discount or changes))
 
     def forget(self) -> None:
         with QSignalBlocker(self):

@@ -69,6 +69,9 @@ def add_import_command(members: Subparsers) -> None:
         "--full-price", action="append", default=[], metavar=_("NAME"), dest="full_prices", help=price_help
     )
 
+    family_help = _("do not add to the rates the family discount that explains the list")
+    import_parser.add_argument("--no-family-discount", action="store_false", dest="family_discount", help=family_help)
+
     year_help = _("enrol everybody on the list for the season that starts in this year")
     import_parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=year_help)
     value_help = _("say what a value of a column means: 5:Later=unpaid")
@@ -287,6 +290,7 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
         proposals={f"{kind}:{line}": False for line in arguments.no_family for kind in ("family", "guardian", "split")},
         accepts_all=arguments.households,
         full_prices=dict.fromkeys(arguments.full_prices, True),
+        takes_family_discount=arguments.family_discount,
         paid_on=paid_on,
         values=values,
     )
@@ -308,6 +312,12 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
     season = report.season
     if season.label:
         yield _("This list is for the {season} season. Use --year to choose another.", season=season.label)
+    if season.family_discount and arguments.family_discount:
+        yield _(
+            "Families in this list get {discount}. This becomes the family discount, unless you import with "
+            "--no-family-discount.",
+            discount=season.family_discount,
+        )
     for deposit in season.deposit_questions:
         if not deposit.is_full_price:
             yield _("{orders}. This counts as a deposit, unless you import with --full-price.", orders=deposit.text)
