@@ -90,7 +90,7 @@ def test_a_list_with_unknown_activities_is_refused_without_their_prices(club: Cl
 
 
 def test_amounts_explained_by_activities_discounts_and_households_need_no_adjustment(club: Club) -> None:
-    report = club.import_list(SCHOOL_LIST, activities=ACTIVITIES)
+    report = club.import_list(SCHOOL_LIST, activities=ACTIVITIES, takes_family_discount=False)
     assert club.dues() == [(240, 0), (171, 0), (0, 0), (130, 0)]
     assert club.discounts() == [Discount(percent=10), Discount(percent=100)]
     assert report.new_fields == ()

@@ -136,6 +136,12 @@ def test_a_column_of_discounts_gives_the_rule_in_its_own_unit(club: Club) -> Non
     assert not list_own_discounts(club)
 
 
+@pytest.mark.parametrize(("reason", "own"), [("étudiant", ["Tom"]), ("fratrie", [])])
+def test_a_discount_with_a_reason_of_its_own_stays_personal(club: Club, reason: str, own: list[str]) -> None:
+    import_families(club, f"Roux Léa Enfant -, Roux Tom Enfant 20€({reason})", titles="Réduction")
+    assert list_own_discounts(club) == own
+
+
 @pytest.mark.both_databases
 def test_adopting_the_rule_is_part_of_the_imports_undo_step(club: Club) -> None:
     assert_undoable(club.app, lambda: import_families(club, ROUX, PETIT))

@@ -1,10 +1,12 @@
 """Turn the discounts that an imported list gave to families into the season's family discount. No amount changes."""
 
+import re
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from secretariat.core.money import round_half_up
+from secretariat.core.text_normalization import normalize
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
@@ -22,6 +24,8 @@ from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.members.mutations.dues_options import set_discount
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.queries.households import load_relative_ids
+
+_FAMILY_REASON = re.compile(r"famil|enfant|fratrie|frere|soeur|couple|child|sibling")
 
 
 def fix_family_reductions(unit: WriteUnit, year: int, party_ids: Collection[int]) -> None:
@@ -75,6 +79,8 @@ class ImportedDiscounts:
 
     def _may_be_family_discount(self, member: Enrollee, price: FamilyPrice) -> bool:
         if member.discount is None or member.discount != self._imported.get(member.party_id):
+            return False
+        if member.discount.reason and not _FAMILY_REASON.search(normalize(member.discount.reason)):
             return False
 
         # The discount of a due's holder also lowers its household rate, which the family discount never does.
