@@ -75,4 +75,5 @@ def _build_uncalled_due(expected: ExpectedDue, last_on: date = date.max) -> Unca
         starts_on=due.starts_on,
         covered_ids=tuple(covered_ids),
         last_on=last_on,
+        family_offer=due.family_offer,
     )

@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
+from secretariat.features.dues.rules.family_offers import FamilyOffer
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey
 
 
@@ -125,6 +126,7 @@ class UncalledDue(NamedTuple):
     starts_on: date = date.min
     covered_ids: tuple[int, ...] = ()  # the rest of the household
     last_on: date = date.max  # a later line pays it only by naming its season
+    family_offer: FamilyOffer | None = None
 
 
 class MatchablePayment(NamedTuple):

@@ -14,7 +14,7 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolments import is_not_enrolled, load_later_joiner_ids, load_members
-from secretariat.features.dues.queries.family_reductions import Companions, add_family_reductions
+from secretariat.features.dues.queries.family_reductions import Companions, FamilyPlanner
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
@@ -63,9 +63,8 @@ def plan_enrolments(
         for key, group in groups.items()
         if wanted_ids is None or not wanted_ids.isdisjoint(member.party_id for member in group)
     }
-    if prices.family_discount is not None:
-        ranked = groups if companions is Companions.FAMILY else chosen
-        groups = add_family_reductions(session, prices, ranked, companions)
+    families = FamilyPlanner(session, prices, members)
+    reduced = families.add_reductions(groups if companions is Companions.FAMILY else chosen, companions)
     household_dues = _load_household_dues(session, prices, [group[0] for group in chosen.values()])
 
     planned: list[PlannedDue] = []
@@ -73,7 +72,7 @@ def plan_enrolments(
     unpriced: list[Enrollee] = []
     by_price: dict[tuple[int, Decimal], PlannedDue] = {}
     for key in chosen:
-        group = groups[key]
+        group = reduced[key]
         try:
             if key in household_dues:
                 planned.append(_plan_joining(prices, household_dues[key], group))
@@ -83,6 +82,9 @@ def plan_enrolments(
             unpriced += group
             left_out += [copy_fields(UncallableMember, member, problem=problem) for member in group]
             by_price |= _plan_brackets(prices, group)
+
+    if companions is Companions.NOBODY and prices.family_discount is not None:
+        planned = [replace(due, family_offer=families.build_offer(due.enrollees)) for due in planned]
 
     return EnrolmentPlan(
         terms=terms,

@@ -1,4 +1,7 @@
-"""Load the dues that do not exist yet, and that a payment would create by enrolling its member."""
+"""Load the dues that do not exist yet, and that a payment would create by enrolling its member.
+
+Each is priced as if no relative enrolled with her; ``compute_savings`` gives what changes when some do.
+"""
 
 from collections.abc import Collection, Iterable, Iterator
 from datetime import date
@@ -9,9 +12,10 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.queries import has_rolling_seasons
 from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_later_joiner_ids
+from secretariat.features.dues.queries.family_reductions import Companions
 from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, PlannedDue
+from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, ExpectedDue, PlannedDue, SeasonTerms
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, PaymentSeason, find_labelled_year
 from secretariat.features.dues.rules.settlement import Charge, ExpectedDueId
 from secretariat.features.ledger.models import Split
@@ -72,23 +76,29 @@ def load_expected_dues(
     if season.is_running and season.is_rolling:
         horizon = paid_on + EARLY_PAYMENT
         for year in range(paid_on.year, horizon.year + 1):
-            coming = plan_enrolments(session, load_season_terms(session, today, year), party_ids)
+            coming = _plan_alone(session, load_season_terms(session, today, year, paid_on), party_ids)
             plans += [due for due in coming.by_party.values() if paid_on < due.starts_on <= horizon]
     elif season.is_running and with_next and (season.is_late or find_open_next_season(session, today)):
-        next_year = season.running_year + 1
-        plans += load_renewals(session, load_season_terms(session, today, next_year), party_ids).values()
+        terms = load_season_terms(session, today, season.running_year + 1, paid_on)
+        plans += load_renewals(session, terms, party_ids, companions=Companions.NOBODY).values()
     return price_expected_dues(session, today, plans)
 
 
+def _plan_alone(
+    session: Session, terms: SeasonTerms, party_ids: Collection[int] | None = None, *, with_household: bool = True
+) -> EnrolmentPlan:
+    return plan_enrolments(session, terms, party_ids, with_household=with_household, companions=Companions.NOBODY)
+
+
 def _plan_paid_season(session: Session, season: PaymentSeason, party_ids: Collection[int] | None) -> list[PlannedDue]:
-    terms = load_season_terms(session, season.today, season.year or season.running_year)
+    terms = load_season_terms(session, season.today, season.year or season.running_year, season.paid_on)
     is_past = terms.year < season.current_year
     # Unless the season is named, a payment made near its end may be an early renewal.
     is_meant = season.year is not None or season.paid_on <= terms.ends_on - EARLY_PAYMENT
     if is_past and is_meant and terms.scale_id is not None and not season.is_rolling:
         # A member who is typed late may have been enrolled for a later season first.
-        return list(plan_enrolments(session, terms, party_ids).by_party.values())
-    return list(load_renewals(session, terms, party_ids, on=season.paid_on).values())
+        return list(_plan_alone(session, terms, party_ids).by_party.values())
+    return list(load_renewals(session, terms, party_ids, on=season.paid_on, companions=Companions.NOBODY).values())
 
 
 def iter_past_expected_dues(session: Session, today: date, year: int) -> Iterator[tuple[ExpectedDue, date]]:
@@ -101,7 +111,7 @@ def iter_past_expected_dues(session: Session, today: date, year: int) -> Iterato
         return
 
     later_ids = load_later_joiner_ids(session, year)
-    for due in price_expected_dues(session, today, plan_enrolments(session, terms).by_party.values()):
+    for due in price_expected_dues(session, today, _plan_alone(session, terms).by_party.values()):
         if due.plan.party_id in later_ids:
             yield due, due.plan.ends_on - EARLY_PAYMENT
         else:
@@ -127,6 +137,7 @@ def price_expected_dues(session: Session, today: date, plans: Iterable[PlannedDu
             due_on=plan.due_on,
             starts_on=plan.starts_on,
             ends_on=plan.ends_on,
+            family_offer=plan.family_offer,
         )
         expected.append(ExpectedDue(plan=plan, charge=charge))
     return expected
@@ -144,12 +155,15 @@ def load_expected_charges(
     return charges
 
 
-def price_for_members(session: Session, today: date, due: ExpectedDue, party_ids: Collection[int]) -> ExpectedDue:
+def price_for_members(
+    session: Session, season: PaymentSeason, due: ExpectedDue, party_ids: Collection[int]
+) -> ExpectedDue:
     """Price a household's expected due as it would be if only some of its members were enrolled."""
     if set(party_ids) == set(due.plan.party_ids):
         return due
-    plan = plan_enrolments(session, load_season_terms(session, today, due.plan.year), party_ids, with_household=False)
-    return next(iter(price_expected_dues(session, today, plan.by_party.values())), due)
+    terms = load_season_terms(session, season.today, due.plan.year, season.paid_on)
+    plan = _plan_alone(session, terms, party_ids, with_household=False)
+    return next(iter(price_expected_dues(session, season.today, plan.by_party.values())), due)
 
 
 def _load_uncovered_balance(session: Session, due_id: int | None) -> Decimal:

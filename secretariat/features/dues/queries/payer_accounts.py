@@ -54,12 +54,16 @@ _T = TypeVar("_T")
 def load_payer_and_debtor_keys(
     session: Session, payment_ids: Collection[int], receivable_ids: Collection[int]
 ) -> set[PayerKey]:
-    """Load the keys of those who made the given payments or owe the given receivables."""
+    """Load the keys of those who made the given payments or owe the given receivables, and of their relatives."""
     payers = session.scalars(select(Payment.party_id).where(Payment.id.in_(payment_ids)))
     debtors = select(Receivable.party_id, Receivable.counterparty).where(Receivable.id.in_(receivable_ids))
     covered = select(Enrolment.party_id, literal("")).where(Enrolment.due_id.in_(receivable_ids))
     debtor_keys = [get_payer_key(party_id, name) for party_id, name in session.execute(debtors.union(covered))]
-    return {key for key in (*payers, *debtor_keys) if key}
+    keys = {key for key in (*payers, *debtor_keys) if key}
+
+    # An enrolment changes the family discount of the relatives who are still to renew.
+    households = _key_by_payer(_load_households(session))
+    return keys.union(*(households.get(key, ()) for key in keys))
 
 
 def load_payer_accounts(

@@ -74,7 +74,7 @@ def load_payment_draft(
 
     lines = {line.charge.id: line for line in add_amounts_to_pay(session, list(lines.values()))}
     for renewal in renewals:
-        lines |= _price_ticked_renewal(session, season.today, renewal, lines, choices)
+        lines |= _price_ticked_renewal(session, season, renewal, lines, choices)
     if has_one_payer:
         lines |= _expect_instalments(session, season.today, first_id, lines.values())
 
@@ -172,7 +172,7 @@ def _propose_debts(
 
 
 def _price_ticked_renewal(
-    session: Session, today: date, renewal: ExpectedDue, lines: Mapping[int, OpenDue], choices: PaymentChoices
+    session: Session, season: PaymentSeason, renewal: ExpectedDue, lines: Mapping[int, OpenDue], choices: PaymentChoices
 ) -> dict[int, OpenDue]:
     """Return by id the lines that change when a household's due is renewed for its ticked members only.
 
@@ -183,17 +183,18 @@ def _price_ticked_renewal(
     if not ticked_ids:
         return {}
     if choices.with_family:
-        renewal = price_for_members(session, today, renewal, [party_ids[id_] for id_ in ticked_ids])
+        renewal = price_for_members(session, season, renewal, [party_ids[id_] for id_ in ticked_ids])
 
     first_id, *other_ids = ticked_ids
     charge = replace(renewal.charge, id=first_id)
     names = {member.party_id: member.name for member in renewal.plan.enrollees}
-    priced = {first_id: replace(lines[first_id], charge=charge, expected=charge.balance, enrollees=names)}
+    first = replace(lines[first_id], charge=charge, expected=charge.balance, enrollees=names)
+    priced = {first_id: replace(first, family_reduction=renewal.plan.family_reduction)}
 
     if (joined_id := renewal.plan.due_id) is not None and joined_id in lines:
         other_ids.append(joined_id)
     for line_id in other_ids:
-        empty = replace(lines[line_id].charge, amount=ZERO, paid=ZERO)
+        empty = replace(lines[line_id].charge, amount=ZERO, paid=ZERO, family_offer=None)
         priced[line_id] = replace(lines[line_id], charge=empty, expected=ZERO, enrollees={}, is_included=True)
     return priced
 

@@ -7,6 +7,7 @@ from decimal import Decimal
 
 from secretariat.features.dues.rows.campaigns import CampaignPreview, UncallableMember
 from secretariat.features.dues.rows.dues import DuesTotal
+from secretariat.features.dues.rules.family_offers import FamilyOffer
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import Charge, DuesOrigin, Prorata
 from secretariat.features.dues.rules.shares import DueShare
@@ -82,6 +83,7 @@ class PlannedDue:
     reduction_percent: int | None = None
     taken_off: Decimal = ZERO
     family_reduction: Decimal = ZERO
+    family_offer: FamilyOffer | None = None  # only where each due is planned alone
     due_id: int | None = None
 
     @property

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
@@ -56,6 +56,12 @@ class PayerAccount:
     def expected_amount(self) -> Decimal:
         """Return the amount that the member is expected to pay."""
         return sum(self.expected.values(), ZERO)
+
+    def deduct_savings(self, savings: Mapping[int, Decimal]) -> PayerAccount:
+        """Return the account with sums, given by due id, taken off its dues."""
+        dues = tuple(due.lower(savings.get(due.id, ZERO)) for due in self.dues)
+        expected = {id_: max(amount - savings.get(id_, ZERO), ZERO) for id_, amount in self.expected.items()}
+        return replace(self, dues=dues, expected=expected)
 
 
 class ReceivingAccount(NamedTuple):

@@ -10,6 +10,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rules.family_offers import compute_savings
 from secretariat.features.dues.rules.settlement import Charge, ExpectedDueId
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import MemberAddressee
@@ -127,11 +128,21 @@ class OpenDue:
     debtor: str = ""  # whose debt it is; empty for that of the only payer
     is_shared: bool = False  # a renewal on a household rate, whose price depends on who else is ticked
     is_included: bool = False  # its amount is on the line of a relative's renewal
+    family_reduction: Decimal = ZERO  # what the family discount takes off it through this payment's enrolments
 
     @property
     def uncovered(self) -> Decimal:
         """Return the balance that no held cheque covers or, if there is none, what was settled before the import."""
         return max(self.charge.balance - self.held, ZERO) or self.charge.mark
+
+    def deduct_saving(self, saving: Decimal) -> OpenDue:
+        """Return the debt less what the family discount takes off when relatives are renewed with it."""
+        if not saving:
+            return self
+        expected = max(self.expected - saving, ZERO)
+        return replace(
+            self, charge=self.charge.lower(saving), expected=expected, family_reduction=self.family_reduction + saving
+        )
 
 
 class PaymentScope(enum.Enum):
@@ -187,7 +198,7 @@ class PaymentDraft:
         """List the debts to pay, given the user's ticks by debt id.
 
         Each season to renew was loaded with its member's whole credit deducted. Only the first ticked can use that
-        credit, so it is added back to the following ones.
+        credit, so it is added back to the following ones. Relatives who are renewed together get the family discount.
         """
         dues = []
         used_credits: dict[int, Decimal] = {}  # by party id
@@ -203,4 +214,6 @@ class PaymentDraft:
                 used_credits[charge.id.party_id] = used + charge.paid - added_back
             charge = replace(charge, paid=charge.paid - added_back)
             dues.append(replace(due, charge=charge, expected=due.expected + added_back))
-        return dues
+
+        savings = compute_savings({due.charge.id: due.charge.family_offer for due in dues})
+        return [due.deduct_saving(savings.get(due.charge.id, ZERO)) for due in dues]

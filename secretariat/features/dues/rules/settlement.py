@@ -12,6 +12,7 @@ from typing import Self
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, round_half_up
+from secretariat.features.dues.rules.family_offers import FamilyOffer
 from secretariat.features.ledger.rules.kinds import ZERO
 
 MIN_PAYMENT_TERM = timedelta(days=30)
@@ -104,6 +105,12 @@ class Charge:
     was_settled: bool = False  # before the import; loaded for statuses only
     is_due: bool = True
     mark: Decimal = ZERO  # settled before the import: it is not owed, but a payment may replace it
+    family_offer: FamilyOffer | None = None  # of an expected due
+
+    def lower(self, saving: Decimal) -> Charge:
+        """Return the charge with a sum off its amount. What is paid on it never exceeds that amount."""
+        amount = max(self.amount - saving, ZERO)
+        return replace(self, amount=amount, paid=min(self.paid, amount)) if saving else self
 
     @property
     def is_expected(self) -> bool:

@@ -61,10 +61,18 @@ class PayerEnrolment:
 
     def create_dues(self, parts: Mapping[int, Decimal]) -> dict[int, Decimal]:
         """Enrol for the expected dues among amounts by id, and return the amounts by real id."""
+        # Relatives are enrolled together, so that each due has its family discount from the start.
+        expected_ids = [id_ for id_, part in parts.items() if part > 0 and isinstance(id_, ExpectedDueId)]
+        for year in sorted({id_.year for id_ in expected_ids}):
+            party_ids = [id_.party_id for id_ in expected_ids if id_.year == year and self._find_due_id(id_) is None]
+            if party_ids:
+                self.enrol(party_ids, year)
+
         real_parts: dict[int, Decimal] = {}
         for charge_id, part in parts.items():
             if part > 0:
-                due_id = self._create_due(charge_id) if isinstance(charge_id, ExpectedDueId) else charge_id
+                # If she can no longer be enrolled, the id stays unknown, so that the allocation is refused.
+                due_id = (isinstance(charge_id, ExpectedDueId) and self._find_due_id(charge_id)) or charge_id
                 real_parts[due_id] = real_parts.get(due_id, ZERO) + part
         return real_parts
 
@@ -114,10 +122,6 @@ class PayerEnrolment:
             message = N_("Payment of {amount} recorded for {name}, with enrolment for {year}")
             self._unit.label(message, amount=amount, name=name, year=year)
 
-    def _create_due(self, expected_id: ExpectedDueId) -> int:
+    def _find_due_id(self, expected_id: ExpectedDueId) -> int | None:
         query = select(Enrolment.due_id).filter_by(party_id=expected_id.party_id, year=expected_id.year)
-        if self._unit.session.scalar(query) is None:
-            self.enrol([expected_id.party_id], expected_id.year)
-
-        # If she can no longer be enrolled, the id stays unknown, so that the allocation is refused.
-        return self._unit.session.scalar(query) or expected_id
+        return self._unit.session.scalar(query)

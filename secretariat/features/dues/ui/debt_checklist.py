@@ -63,11 +63,15 @@ def _format_debt(due: OpenDue) -> str:
 
 
 def _build_hint(draft: PaymentDraft, ticked: TickedDebts) -> str:
-    """Say that a member owes nothing, has credit, or is enrolled without paying; empty if none of these."""
+    """Say that a member owes nothing, has credit or a family discount, or renews for free; empty if none of these."""
     sentences = []
     debts = (*draft.dues, *draft.others)
     if ticked.is_free_renewal:
         sentences.append(_("There is nothing to pay. The enrolment will be recorded without a payment."))
+    if family_reduction := sum((due.family_reduction for due in ticked.dues), ZERO):
+        sentences.append(
+            _("The family discount of {amount} is deducted.", amount=format_money(family_reduction, draft.currency))
+        )
     if len(set(draft.payer_ids.values())) > 1:
         return " ".join(sentences)
 
@@ -153,7 +157,9 @@ class DebtChecklist(Panel):
             return None
         dues = self._draft.list_ticked(self.get_choices())
         # A season that leaves the credit to another is paid last, even if the amount is exactly its own.
-        own = [line.due.charge for line in self._lines if not line.due.debtor and line.due in dues]
+        paid = {due.charge.id: due.charge.paid for due in dues}
+        own = [line.due.charge for line in self._lines if not line.due.debtor]
+        own = [charge for charge in own if paid.get(charge.id) == charge.paid]
         first_ids = tuple(charge.id for charge in own if not charge.is_only_marked)
         return TickedDebts(dues=tuple(dues), first_ids=first_ids, owed=self._draft.owed)
 

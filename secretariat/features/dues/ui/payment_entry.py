@@ -14,6 +14,7 @@ from secretariat.features.dues.commands import Cheque, RecordPayment
 from secretariat.features.dues.rows.deposits import PaymentBatchLine
 from secretariat.features.dues.rows.payment_entry import PayerAccount
 from secretariat.features.dues.rows.payments import OpenDue
+from secretariat.features.dues.rules.family_offers import compute_savings
 from secretariat.features.dues.rules.settlement import Charge, PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.ui.payer_cache import PayerCache, PayerChoice
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
@@ -105,8 +106,16 @@ class PaymentEntry:
 
     def get_account(self, cache: PayerCache) -> PayerAccount:
         """Return the payer's account, limited to the ticked debts if there is a list to tick."""
-        account = cache.get_account(self.payer)
-        return account if self.ticked is None else self.ticked.restrict(account)
+        if self.ticked is None:
+            return self.get_member_account(cache, self.payer)
+        return self.ticked.restrict(cache.get_account(self.payer))
+
+    def get_member_account(self, cache: PayerCache, member: PayerChoice | None) -> PayerAccount:
+        """Return a member's account, with the family discount that renewing her with the others paid for gives."""
+        members = [member, self.payer, *(other for other, _part in self.others)]
+        dues = [due for other in members for due in cache.get_account(other).dues]
+        savings = compute_savings({due.id: due.family_offer for due in dues})
+        return cache.get_account(member).deduct_savings(savings)
 
     def suggest_amount(self, cache: PayerCache) -> Decimal:
         """Return what the payer is expected to pay, with the other members' parts."""
@@ -181,14 +190,16 @@ class PaymentEntry:
             if account.expected_amount and seen_ids.isdisjoint(account.expected):
                 seen_ids.update(account.expected)
                 owing.append((cache.build_choice(party_id, account.name), account.expected_amount))
-        return owing
+
+        together = replace(self, others=(*self.others, *owing))
+        return [(member, together.get_member_account(cache, member).expected_amount) for member, _expected in owing]
 
     def build_command(self, cache: PayerCache, *, is_another: bool) -> RecordPayment:
         """Build the command that records the payment; the date must be set. Raises ``ValidationError``."""
         assert self.paid_on is not None
         parts = dict(self.split_own_amount(cache).parts)
         for member, part in self.others:
-            for due_id, share in split_account_amount(cache.get_account(member), part).parts.items():
+            for due_id, share in split_account_amount(self.get_member_account(cache, member), part).parts.items():
                 parts[due_id] = parts.get(due_id, ZERO) + share
 
         is_cheque = self.method is PaymentMethod.CHEQUE

@@ -547,8 +547,10 @@ class PaymentForm(CardPanel):
             offers_excess = bool(excess) and other.name.choice is None
             other.credit.setVisible(offers_excess)
             other.gift.setVisible(offers_excess)
-            parts = split_account_amount(cache.get_account(other.name.choice), other.part.value() or ZERO).parts
-            other.name_field.set_state(*get_member_hint(cache, other.name.choice, parts))
+
+            account = entry.get_member_account(cache, other.name.choice)
+            parts = split_account_amount(account, other.part.value() or ZERO).parts
+            other.name_field.set_state(*get_member_hint(entry, cache, other.name.choice, parts))
             other.part_field.set_state("")
 
     def _update_offers(self, entry: PaymentEntry) -> None:
@@ -776,11 +778,20 @@ class PaymentForm(CardPanel):
         """Give the excess to the other member; without excess, add its dues to a suggested amount."""
         other.part.set_value(None)
         entry = self.read_entry()
-        account = self.cache.get_account(other.name.choice)
+        without_her = replace(entry, others=tuple(line for line in entry.others if line[0] != other.name.choice))
+        is_suggested = entry.own_amount == without_her.get_account(self.cache).expected_amount
 
+        # Renewing her too may give the family discount to those who are paid for already.
+        for line in self.others:
+            if line.part.value() == without_her.get_member_account(self.cache, line.name.choice).expected_amount:
+                line.part.set_value(entry.get_member_account(self.cache, line.name.choice).expected_amount or None)
+        entry = self.read_entry()
+
+        account = entry.get_member_account(self.cache, other.name.choice)
         spare = entry.own_amount - entry.get_account(self.cache).expected_amount
-        if spare == 0:
-            self.amount.set_value(((entry.amount or ZERO) + account.expected_amount) or None)
+        if is_suggested:
+            self.amount.set_value(((entry.amount or ZERO) - spare + account.expected_amount) or None)
+            spare = ZERO
         part = min(spare, account.remaining) if spare > 0 else account.expected_amount
         other.part.set_value(part or None)
 

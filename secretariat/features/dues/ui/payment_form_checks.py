@@ -51,7 +51,7 @@ def check_other_members(
         seen_ids.add(party_id)
 
         yield other.part_field, get_field_error(other.part, N_("Enter the amount."))
-        debts = apply_allocations(cache.get_account(other.name.choice).dues, split.parts)
+        debts = apply_allocations(entry.get_member_account(cache, other.name.choice).dues, split.parts)
         owed = sum((debt.balance for debt in debts), ZERO)
         if (other.part.value() or ZERO) > owed:
             yield other.part_field, _("This member owes only {amount}.", amount=format_money(owed, cache.currency))

@@ -77,7 +77,7 @@ def get_payer_hint(entry: PaymentEntry, cache: PayerCache) -> FieldHint:
     is_listed = entry.ticked is not None and not any(due.held for due in entry.ticked.dues)
     if is_income_only or is_listed:
         return _NO_HINT
-    return get_member_hint(cache, entry.payer, parts)
+    return get_member_hint(entry, cache, entry.payer, parts)
 
 
 def get_income_hint(entry: PaymentEntry, cache: PayerCache) -> FieldHint:
@@ -100,7 +100,9 @@ def get_bank_hint(entry: PaymentEntry, cache: PayerCache) -> FieldHint:
     return _NO_HINT
 
 
-def get_member_hint(cache: PayerCache, member: PayerChoice | None, parts: Mapping[int, Decimal]) -> FieldHint:
+def get_member_hint(
+    entry: PaymentEntry, cache: PayerCache, member: PayerChoice | None, parts: Mapping[int, Decimal]
+) -> FieldHint:
     """Return the hint naming the debts to be paid, such as « Cotisation 2027 : sera réglée ».
 
     ``parts`` are the payment's amounts by debt id. Without any, the hint names the debts expected to be paid.
@@ -108,7 +110,7 @@ def get_member_hint(cache: PayerCache, member: PayerChoice | None, parts: Mappin
     if member is None:
         return _NO_HINT
 
-    account = cache.get_account(member)
+    account = entry.get_member_account(cache, member)
     if not account.dues:
         if member.party_id is None:
             return FieldHint(state="warning", text=_("Member to identify later"))

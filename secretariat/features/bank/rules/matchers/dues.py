@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 
@@ -48,6 +48,7 @@ from secretariat.features.bank.rules.proposals import (
     build_payment_share,
     build_receivable_share,
 )
+from secretariat.features.dues.rules.family_offers import FamilyOffer, compute_savings
 from secretariat.features.dues.rules.payment_season import EARLIEST_RENEWAL, EARLY_PAYMENT, was_too_far_ahead
 from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -472,10 +473,12 @@ class DuesMatcher:
         if sum(share.amount for share in pool) < amount:
             return
 
-        for shares in iter_groups(pool):
+        offers = {share: self._find_family_offer(share) for share in pool}
+        for group in iter_groups(pool):
+            shares = _deduct_family_savings(group, offers)
             if sum(share.amount for share in shares) != amount:
                 continue
-            chosen = [payers[share] for share in shares]
+            chosen = [payers[share] for share in group]
             if not _are_distinct_members(chosen):
                 continue
 
@@ -487,6 +490,11 @@ class DuesMatcher:
                 build_reference_clue(parsed, first, next(iter(first.quoted), None)),
             )
             yield BankMatchProposal(shares, max(mean_score, min(first.score, PROBABLE_SCORE) - 1), clues)
+
+    def _find_family_offer(self, share: BankLineShare) -> FamilyOffer | None:
+        if not share.is_called or share.party_id is None:
+            return None
+        return next((due.family_offer for due in self._uncalled[share.party_id] if due.year == share.year), None)
 
     def _find_smaller_dues(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
@@ -509,6 +517,20 @@ class DuesMatcher:
     def _build_due_share(self, due: MatchableDue, amount: Decimal) -> BankLineShare:
         share = build_receivable_share(due, amount, self._members[due.party_id].name)
         return share._replace(left=None) if due.mark and share.left else share  # the rest of a mark is not owed
+
+
+def _deduct_family_savings(
+    shares: tuple[BankLineShare, ...], offers: Mapping[BankLineShare, FamilyOffer | None]
+) -> tuple[BankLineShare, ...]:
+    """Lower shares by the family discount that their members get by being renewed together."""
+    if not any(offers[share] for share in shares):
+        return shares
+
+    # A share that enrols has no due yet, so its position stands for one.
+    by_id = {share.receivable_id or -1 - index: share for index, share in enumerate(shares)}
+    savings = compute_savings({id_: offers[share] for id_, share in by_id.items()})
+    lowered = (share._replace(amount=share.amount - savings.get(id_, ZERO)) for id_, share in by_id.items())
+    return tuple(share for share in lowered if share.amount > 0)
 
 
 def _find_first_renewals(dues: Sequence[MatchableDue]) -> dict[int, date]:
