@@ -12,6 +12,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind, Territory
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.rate_validation import find_rate_errors
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
@@ -41,12 +42,15 @@ class InitialSetup:
     rates: tuple[Rate, ...] = ()
     brackets: tuple[ScaleLineRow, ...] = ()
     vat_rate: Decimal = Decimal(0)
+    family_discount: FamilyDiscount | None = None
 
     def __post_init__(self) -> None:
         if errors := list(find_rate_errors(self.rates).values()):
             raise errors[0]
         if not self.association.member_kind.has_persons and any(rate.is_per_household for rate in self.rates):
             raise UserError(N_("A rate per household is only possible when some members are individuals."))
+        if not self.association.member_kind.has_persons and self.family_discount is not None:
+            raise UserError(N_("A family discount is only possible when some members are individuals."))
 
     @classmethod
     def from_answers(
@@ -77,10 +81,15 @@ class InitialSetup:
 
         Must run on the database thread.
         """
+        app.association.create_association(self.association)
+        self._save_prices(app)
+        if self.family_discount is not None:
+            app.dues.save_family_discount(self.family_discount)
+
+    def _save_prices(self, app: Application) -> None:
         from secretariat.features.dues.commands import SaveScale
         from secretariat.features.members.commands import SaveCategory
 
-        app.association.create_association(self.association)
         if self.rates:
             app.dues.save_rates([replace(rate, amount=self._add_vat(rate.amount)) for rate in self.rates])
             return

@@ -148,3 +148,23 @@ def test_opening_a_season_names_the_imported_discounts_and_keeps_those_that_are_
 
     enrolled = run(*database, "dues", "enrol", "--year", "2027", "0001", "0002")
     assert sorted(re.findall(r"(\d+),00", enrolled.out)) == ["60", "70"]
+
+
+def test_new_takes_a_family_discount_that_the_rates_show_and_change(run: Run, tmp_path: Path) -> None:
+    file = tmp_path / "club.secretariat"
+    run("new", file, "--name", "Club", "--members", "persons", "--rate", "Jeune=50", "--family-discount", "10%,25%")
+    rates = ("--db", file, "dues", "rates")
+
+    assert "10 % dès le deuxième inscrit, 25 % dès le troisième" in " ".join(run(*rates).out.split())
+    assert "20,00 € dès le deuxième" in " ".join(run(*rates, "--family-discount", "20").out.split())
+    assert "Réduction famille" not in run(*rates, "--family-discount", "0").out
+
+
+@pytest.mark.parametrize(
+    ("members", "discount"), [("persons", "150%"), ("persons", "5,10,15"), ("persons", "20,"), ("organisations", "20")]
+)
+def test_new_refuses_an_impossible_family_discount(run: Run, tmp_path: Path, members: str, discount: str) -> None:
+    file = tmp_path / "club.secretariat"
+
+    assert run("new", file, "--name", "Club", "--members", members, "--family-discount", discount).code == 1
+    assert not file.exists()

@@ -21,6 +21,7 @@ from secretariat.features.association.rules import MembershipYearKind, Territory
 from secretariat.features.dues.commands import CallDues, StartSeason
 from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.queries.rates import load_rates
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.member_import.ui.shared import import_wizard
 from secretariat.features.members.commands import NewMemberData, SaveCollege
@@ -430,3 +431,13 @@ def test_brackets_are_optional_but_need_all_their_amounts(
     run_creation(answer)
 
     assert (window.context.app is not None) is is_created
+
+
+def test_a_club_starts_with_its_family_discount(window: MainWindow, run_creation: RunCreation) -> None:
+    def answer(dialog: NewAssociationDialog) -> None:
+        dialog.family_link.click()
+        dialog.family_discount.second.number.setText("20")
+        _start_club(dialog)
+
+    run_creation(answer)
+    assert window.context.opened.dues.current_season().family_discount == FamilyDiscount(Discount(amount=Decimal(20)))

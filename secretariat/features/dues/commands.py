@@ -46,6 +46,7 @@ class SaveScale:
     prorata: Prorata = Prorata.NONE
     late_percent: int | None = None
     late_from: date | None = None
+    family_discount: FamilyDiscount | Unchanged | None = UNCHANGED  # a new scale then takes that of the one before
     lines: tuple[ScaleLineRow, ...] = ()
     reductions: tuple[Reduction, ...] = ()
 

@@ -5,13 +5,14 @@ from sqlalchemy import select
 from secretariat.core.i18n import N_, _
 from secretariat.db.personal_data import Attribute
 from secretariat.features.association.export_archive import FULL_EXPORT, ExportArchive
-from secretariat.features.association.queries import load_member_kind
+from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.dues import FEATURE
 from secretariat.features.dues.models import ActivityPrice, Enrolment, Scale, ScaleLine
 from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.season_list import load_season_list
 from secretariat.features.dues.rows.dues import format_due_status
 from secretariat.features.dues.rows.season_list import SeasonList
+from secretariat.features.dues.text.enrolment_phrases import format_family_rule
 from secretariat.features.dues.text.payment_phrases import format_means
 from secretariat.features.members.models import Category
 
@@ -34,6 +35,7 @@ def _add_season(archive: ExportArchive, season: SeasonList) -> None:
             N_("Member"): lambda row: row.name,
             N_("Rate"): lambda row: row.rate,
             N_("Activities"): lambda row: ", ".join(season.activity_names[id_] for id_ in row.activity_ids),
+            N_("Family discount"): lambda row: row.family_reduction or None,
             N_("Amount asked"): lambda row: row.asked,
             N_("Paid"): lambda row: row.paid,
             N_("Settled before the import"): lambda row: row.due.settled if row.due and row.due.settled else None,
@@ -60,6 +62,16 @@ def _export_prices(archive: ExportArchive) -> None:
         columns[N_("Maximum headcount")] = ScaleLine.to_headcount
     joins = (ScaleLine.scale_id == Scale.id, ScaleLine.category_id == Category.id)
     archive.add_records((_("Dues"), _("Rates")), columns, *joins)
+
+    if member_kind.has_persons:
+        scales = archive.session.scalars(select(Scale).order_by(Scale.effective_on))
+        rules = [(scale.effective_on, rule) for scale in scales if (rule := scale.family_discount)]
+        currency = load_currency(archive.session)
+        archive.add_rows(
+            (_("Dues"), _("Family discount")),
+            rules,
+            {N_("Start"): lambda row: row[0], N_("Discount"): lambda row: format_family_rule(row[1], currency)},
+        )
 
     archive.add_records(
         (_("Dues"), _("Activities")),

@@ -98,6 +98,8 @@ def _describe_enrolments(session: Session, due: DueRow) -> list[str]:
     if names:
         details.append(_("including {activities}", activities=locale_formatting.format_list(names)))
     # The reason for a discount is private, and an invoice often goes to an employer.
-    if any(enrolment.discount for enrolment in enrolments) or (names and due.reduction):
+    if any(enrolment.family_reduction for enrolment in enrolments):
+        details.append(_("after family discount"))
+    elif any(enrolment.discount for enrolment in enrolments) or (names and due.reduction):
         details.append(_("after discount"))
     return details

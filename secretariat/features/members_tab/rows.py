@@ -222,6 +222,7 @@ class MemberOverview:
     rate: str
     activities: tuple[str, ...]
     discount: Discount | None
+    family_reduction: Decimal  # that of her enrolment, before late joining
     is_enrolled: bool
     next_enrolment: NextEnrolment | None
     family_contact: FamilyContact

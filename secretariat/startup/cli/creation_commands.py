@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from argparse import Namespace
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -75,10 +76,13 @@ def _write_sample_documents(context: CommandContext, file: Path, *, is_reused: b
 def create_association(context: CommandContext, arguments: Namespace) -> None:
     """Create the database of a new association. No file is left if that fails.
 
-    Raises ``UserError`` if a rate cannot be parsed.
+    Raises ``UserError`` if a rate or the family discount cannot be parsed.
     """
     from secretariat.application.initial_setup import InitialSetup, get_default_start_month
+    from secretariat.core.money import get_currency
     from secretariat.features.association.rules import Territory
+    from secretariat.features.dues.rules.family_discount import parse_family_discount
+    from secretariat.features.dues.text.enrolment_phrases import format_family_rule
 
     kind = MemberKind(arguments.members)
     setup = InitialSetup.from_answers(
@@ -89,6 +93,8 @@ def create_association(context: CommandContext, arguments: Namespace) -> None:
         tuple(_parse_rate(text, arguments.currency) for text in arguments.rate),
         arguments.accounts_start,
     )
+    rule = parse_family_discount(arguments.family_discount or "0", get_currency(arguments.currency))
+    setup = replace(setup, family_discount=rule)
 
     file = check_output_path(arguments.file) if "://" not in arguments.file else arguments.file
     app = context.create(str(file))
@@ -101,6 +107,8 @@ def create_association(context: CommandContext, arguments: Namespace) -> None:
         raise
 
     echo(_("Association “{name}” created: {file}", name=arguments.name, file=file))
+    if rule is not None:
+        echo(format_family_rule(rule, arguments.currency))
 
 
 def _parse_rate(text: str, currency_code: str) -> Rate:

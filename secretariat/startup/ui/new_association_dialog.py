@@ -19,6 +19,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.ui.shared.brackets_editor import BracketsEditor
+from secretariat.features.dues.ui.shared.family_discount_field import FamilyDiscountField
 from secretariat.features.dues.ui.shared.rates_editor import RatesEditor
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.startup.ui.cloud_backups import format_online_notice
@@ -131,6 +132,11 @@ class NewAssociationDialog(ModalDialog):
         self._network_choices = wrap_layout(row(self.has_brackets, (self.vat, 1), margins=(0, 0, 0, 6)))
         self._vat_hint = label(_("The tax will be added: rates and dues are then shown with it."), "muted", wrap=True)
         self._rates_hint = label(_("Optional if your list gives the rates and the amounts."), "muted", wrap=True)
+        self.family_discount = FamilyDiscountField()
+        self.family_link = button(_("Family discount") + "…", "link", compact=True, on=self._show_family_discount)
+        self._family_box = wrap_layout(column(label(_("Family discount"), "strong"), self.family_discount, spacing=4))
+        self._family_box.hide()
+        self._family_line = wrap_layout(column(row(self.family_link, None), self._family_box, margins=(0, 6, 0, 0)))
         self.actor = RequiredTextField(context.settings.actor, _("Type your name."))
         self.more = button(_("More options"), "link", compact=True, on=self._show_options)
         self.options = self._build_options()
@@ -177,6 +183,7 @@ class NewAssociationDialog(ModalDialog):
         grid.setColumnStretch(1, 1)
         self.month.setMinimumWidth(180)
         prices = column(self._network_choices, self.rates, self.brackets, self._rates_hint, self._vat_hint, spacing=2)
+        prices.addWidget(self._family_line)
 
         lines = (
             (_("Name of the association"), self.name, self.name.edit),
@@ -213,7 +220,7 @@ class NewAssociationDialog(ModalDialog):
         stops += [self.has_brackets, self.vat, *self.brackets.list_tab_stops()]
         for line in self.rates.lines:
             stops += [line.name, line.amount, line.payer]
-        stops += [self.rates.add_button, self.actor.edit]
+        stops += [self.rates.add_button, self.family_link, *self.family_discount.list_tab_stops(), self.actor.edit]
         if self.cloud_backup is not None:
             stops.append(self.cloud_backup)
         stops += [self.import_button, self.start_button, self.form_footer.close_button, self.more, self.caledonia_box]
@@ -286,7 +293,7 @@ class NewAssociationDialog(ModalDialog):
     def _validate(self) -> bool:
         # From the bottom up, so that the first error keeps the focus.
         prices = self.brackets if self.has_brackets.value() else self.rates
-        answers = [field.validate() for field in (self.actor, prices, self.name)]
+        answers = [field.validate() for field in (self.actor, self.family_discount, prices, self.name)]
         return all(answers)
 
     def _finish(self, member_list: Path | None) -> None:
@@ -295,7 +302,9 @@ class NewAssociationDialog(ModalDialog):
         setup = InitialSetup.from_answers(
             self.name.value(), self.member_kind.value(), self.month.value(), self._get_territory(), rates
         )
-        setup = replace(setup, brackets=brackets, vat_rate=self._get_vat_rate())
+        setup = replace(
+            setup, brackets=brackets, vat_rate=self._get_vat_rate(), family_discount=self.family_discount.value()
+        )
         self.request = NewAssociationRequest(
             self.file(),
             setup,
@@ -307,7 +316,8 @@ class NewAssociationDialog(ModalDialog):
         self.accept()
 
     def _get_input(self) -> tuple[object, ...]:
-        return self.name.value(), self.rates.rates(), self.brackets.brackets(), self.actor.value()
+        prices = (self.rates.rates(), self.brackets.brackets(), self.family_discount.value())
+        return self.name.value(), prices, self.actor.value()
 
     def _get_vat_rate(self) -> Decimal:
         taxation = self.vat.value()
@@ -321,6 +331,7 @@ class NewAssociationDialog(ModalDialog):
         currency = get_currency(CURRENCIES[territory])
         self.rates.set_currency(currency)
         self.brackets.set_currency(currency)
+        self.family_discount.set_currency(currency)
 
         taxes = [taxation for taxation in Taxation if taxation.rate and taxation.territory is territory]
         options = [(taxation, _("Prices before tax, plus {tax}", tax=_(taxation.label))) for taxation in taxes]
@@ -334,6 +345,10 @@ class NewAssociationDialog(ModalDialog):
         if not self._is_month_chosen:
             self.month.set_value(get_default_start_month(kind))
 
+        self._family_line.setVisible(kind.has_persons)
+        if not kind.has_persons:
+            self.family_discount.set_value(None)
+
         self._network_choices.setVisible(kind.has_organisations)
         if not kind.has_organisations:
             self.has_brackets.set_value(False)
@@ -345,6 +360,12 @@ class NewAssociationDialog(ModalDialog):
         self.brackets.setVisible(self.has_brackets.value())
         self.rates.setVisible(not self.has_brackets.value())
         self._vat_hint.setVisible(bool(self._get_vat_rate()))
+
+    def _show_family_discount(self) -> None:
+        self._family_box.show()
+        self.family_discount.setFocus()
+        scroll_into_view(self.family_discount)
+        self.family_link.hide()
 
     def _on_month_chosen(self) -> None:
         self._is_month_chosen = True

@@ -9,17 +9,19 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.core.questions import answering
-from secretariat.features.dues.commands import CancelDue, CancelPayment, SaveEnrolment, StartSeason
+from secretariat.features.dues.commands import CancelDue, CancelPayment, EditPayment, SaveEnrolment, StartSeason
+from secretariat.features.dues.rows.payments import PaymentChoices
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.pricing import LateJoining
-from secretariat.features.dues.rules.settlement import Prorata
+from secretariat.features.dues.rules.settlement import ExpectedDueId, Prorata
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.club import give_discount
 from tests.helpers.departures import record_departure
 from tests.helpers.family_club import TWENTY_OFF, FamilyClub
+from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 
 TEN_PERCENT = FamilyDiscount(Discount(percent=10))
 
@@ -227,3 +229,90 @@ def test_one_who_returns_alone_pays_the_full_price(club: FamilyClub) -> None:
     club.app.dues.enrol([arthur], 2027)
 
     assert club.list_asked(arthur, year=2027) == [150]
+
+
+def list_quoted(club: FamilyClub, payer_id: int, *ticked_ids: int) -> list[Decimal]:
+    """List what the payment form asks when some members' renewals for 2027-2028 are ticked."""
+    ticks = {ExpectedDueId.for_enrolment(party_id, 2027): True for party_id in ticked_ids}
+    draft = club.app.dues.members_draft([payer_id], 2027, PaymentChoices(with_family=True, ticks=ticks))
+    return [due.expected for due in draft.list_ticked(ticks)]
+
+
+def test_a_payment_quotes_the_discount_only_for_relatives_who_are_ticked_together(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    club.open_next_season()
+    assert list_quoted(club, arthur) == [150]
+    assert list_quoted(club, arthur, lucie) == [130, 200]
+
+    club.app.dues.mark_paid([lucie], PaymentMethod.CASH, club.app.today, 2027)
+    assert list_quoted(club, arthur) == [130]
+
+
+def test_relatives_who_are_marked_paid_together_pay_the_discounted_total(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    club.open_next_season()
+    club.app.dues.mark_paid([arthur, lucie], PaymentMethod.CASH, club.app.today, 2027, seen_total=Decimal(330))
+
+    totals = club.app.dues.season_totals(2027)
+    assert (totals.received, totals.owed) == (330, 0)
+
+
+def test_a_payment_that_is_typed_late_ranks_its_enrolment_by_its_date(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    club.open_next_season()
+    club.go_to(date(2027, 7, 5))
+    club.app.dues.enrol([lucie], 2027)
+    club.app.dues.mark_paid([arthur], PaymentMethod.CASH, date(2027, 6, 25), 2027)
+
+    assert club.list_asked(arthur, lucie, year=2027) == [150, 180]
+
+
+def test_a_corrected_payment_date_corrects_the_ranks(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    club.open_next_season()
+    club.app.dues.enrol([lucie], 2027)
+    club.app.dues.mark_paid([arthur], PaymentMethod.CASH, club.app.today, 2027)
+
+    (payment,) = club.app.dues.payments()
+    with answering(lambda question: "Arthur" in question.text and question.highlights_alternative):
+        club.app.dues.edit_payment(EditPayment(id=payment.id, version=payment.version, paid_on=date(2027, 6, 14)))
+    assert club.list_asked(arthur, lucie, year=2027) == [150, 180]
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"), [("ARTHUR MOREL;;150,00", [None, 150]), ("LUCIE ET ARTHUR MOREL;;330,00", [200, 130])]
+)
+def test_a_transfer_renews_one_child_at_full_price_or_two_with_the_discount(
+    club: FamilyClub, line: str, expected: list[int | None]
+) -> None:
+    siblings = club.add_siblings()
+    club.app.dues.mark_paid(siblings, PaymentMethod.CASH, club.app.today)
+    club.go_to(date(2027, 9, 20))
+    accept_first_proposals(club.app, *import_bank_lines(club.app, f"15/09/2027;VIR {line}"))
+
+    assert club.list_asked(*siblings, year=2027) == expected
+    assert club.app.dues.season_totals(2027).owed == 0
+
+
+def test_deleting_a_record_made_by_mistake_takes_back_the_discount(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    club.app.members.delete_members([lucie])
+
+    assert club.list_asked(arthur) == [150]
+
+
+def test_undoing_an_enrolment_takes_back_the_discount_that_it_gave(club: FamilyClub) -> None:
+    arthur = club.add("Arthur Morel")
+    club.add("Lucie Morel", "Compétition", arthur)
+    club.app.undo()
+
+    assert club.list_asked(arthur) == [150]
+
+
+def test_the_seasons_list_names_the_discount_of_enrolments_and_renewals(club: FamilyClub) -> None:
+    club.add_siblings()
+    club.open_next_season()
+
+    for year in (2026, 2027):
+        reductions = {row.name: row.family_reduction for row in club.app.dues.season_list(year).rows}
+        assert reductions == {"Lucie Morel": 0, "Arthur Morel": 20}

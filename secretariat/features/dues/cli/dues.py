@@ -26,7 +26,9 @@ from secretariat.features.dues.cli.never_reduced import add_never_reduced_option
 from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, StartSeason
 from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
+from secretariat.features.dues.rules.family_discount import parse_family_discount
 from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.text.enrolment_phrases import format_family_rule
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.text import format_discount
@@ -56,6 +58,14 @@ def add_commands(commands: Subparsers) -> None:
     rates_parser = add_command(dues, "rates", set_rates, _("show the rates, or add and change some"), has_json=True)
     rates_parser.add_argument("rates", nargs="*", metavar=_("NAME=AMOUNT[/household]"))
     add_never_reduced_options(rates_parser)
+    rates_parser.add_argument(
+        "--family-discount",
+        metavar=_("DISCOUNT"),
+        help=_(
+            "sum or percentage off from a family’s second member, then from its third: {examples}",
+            examples="20 | 12.50 | 10%%,25%%",
+        ),
+    )
     rates_parser.add_argument(
         "--end-discount",
         action="append",
@@ -215,8 +225,11 @@ def set_rates(context: CommandContext, arguments: Namespace) -> None:
     for key, is_marked in marks.items():
         rates[key] = replace(rates[key], is_never_reduced=is_marked)
 
-    if arguments.rates or marks or arguments.end_discount:
-        _start_season(app, StartSeason(year=period.year, rates=tuple(rates.values())), arguments.end_discount)
+    command = StartSeason(year=period.year, rates=tuple(rates.values()))
+    if arguments.family_discount:
+        command = replace(command, family_discount=parse_family_discount(arguments.family_discount, currency))
+    if arguments.rates or marks or arguments.end_discount or arguments.family_discount:
+        _start_season(app, command, arguments.end_discount)
 
     saved_rates = app.dues.rates(period.starts_on)
     if arguments.json:
@@ -230,6 +243,8 @@ def set_rates(context: CommandContext, arguments: Namespace) -> None:
             price = _("{amount} for the household", amount=price)
         rows.append((format_price_name(rate.name, rate.is_never_reduced), price))
     echo_table((_("Rates {year}", year=period.label), _("Amount")), rows)
+    if rule := app.dues.season_draft(period.year).family_discount:
+        echo(format_family_rule(rule, currency))
 
 
 def _start_season(app: Application, command: StartSeason, ended_members: Sequence[str]) -> None:

@@ -48,6 +48,11 @@ class DuesCertificateLetters(LetterCorrespondence):
 
         own_shares, household_shares = self._split_shares(addressee.party_id)
         amount = self._format_money(sum_shares(certificate.shares))
+        if certificate.is_shared:
+            amount = _("{amount} for the household", amount=amount)
+        if certificate.has_family_reduction:
+            amount += " " + _("after family discount")
+
         common_lines = [
             _("{amount} for “{line}”", amount=self._format_money(line.amount), line=line.label)
             for line in household_shares
@@ -57,7 +62,7 @@ class DuesCertificateLetters(LetterCorrespondence):
             "period": format_due_period(due),
             "is_past_member": has_left or due.ends_on < today,
             "member_until": format_date(left_on) if left_on else "",
-            "called": _("{amount} for the household", amount=amount) if certificate.is_shared else amount,
+            "called": amount,
             "household_lines": format_list(common_lines),
             "activities": format_activity_names([share.label for share in own_shares if share.activity_id]),
             "is_paid_at_once": _is_paid_at_once(certificate),

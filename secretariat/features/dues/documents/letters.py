@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money
 from secretariat.core.tones import OptionalTone
 from secretariat.features.dues.documents.letter_blocks import (
@@ -137,6 +137,9 @@ class DuesCallLetters(DebtLetters):
         debtor = self._get_debtor(addressee)
         due = self._get_due(addressee)
         enrollees = self.enrollees.get(due.id, ())
+        reduction = due.reduction
+        if not reduction and any(member.family_reduction for member in enrollees):
+            reduction = pgettext("name of a reduction", "family")
 
         return {
             **super().build_extra_values(addressee),
@@ -146,7 +149,7 @@ class DuesCallLetters(DebtLetters):
             "called": self._format_money(due.called),
             "period": format_due_period(due),
             "headcount": _format_headcount(due.headcount) if due.bracket else "",
-            "reduction": due.reduction,
+            "reduction": reduction,
             "activities": format_activities_phrase(enrollees, self.activity_names),
             "discount": format_applied_discount(enrollees, due.reduction, self.stationery.association.currency),
             "earlier_dues": format_earlier_dues([other for other in debtor.dues if other is not due]),

@@ -13,6 +13,7 @@ from secretariat.core.i18n import _
 from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, Campaign, Due
 from secretariat.features.dues.queries.balance_sql import is_due_active, select_payments_of_dues
 from secretariat.features.dues.queries.due_balances import load_due_rows
+from secretariat.features.dues.queries.family_reductions import load_family_reductions
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.payments import load_attested_payment_rows, load_replaced_payments
 from secretariat.features.dues.queries.share_names import load_named_shares
@@ -42,6 +43,7 @@ def load_certificates(
 
     shares = load_named_shares(session, certified)
     members = load_season_members(session, year, party_ids or None)
+    family_reductions = load_family_reductions(session, year)
     certificates = {}
     for due in certified:
         for party_id in due.party_ids:
@@ -54,6 +56,7 @@ def load_certificates(
                 payments=tuple(payments.get(due.id, ())),
                 left_on=member.left_on if leaves_early else None,
                 is_archived=member.is_archived and on <= due.ends_on,
+                has_family_reduction=not family_reductions.keys().isdisjoint(due.party_ids),
             )
     return certificates
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.features.dues.models import Due, Enrolment
@@ -17,7 +17,7 @@ from secretariat.features.dues.rules.family_discount import FamilyReduction
 from secretariat.features.dues.rules.family_offers import CountedEnrolment, FamilyOffer
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.queries.season_members import MAX_FILTERED_PARTIES
+from secretariat.features.members.queries.season_members import MAX_FILTERED_PARTIES, narrow_to_parties
 
 
 class Companions(enum.Enum):
@@ -120,7 +120,9 @@ class FamilyPlanner:
         )
 
 
-def load_family_reductions(session: Session, year: int, *conditions: ColumnElement[bool]) -> dict[int, Decimal]:
+def load_family_reductions(session: Session, year: int, party_ids: Collection[int] | None = None) -> dict[int, Decimal]:
     """Load by party id the family reductions of a season's enrolments, before late joining; none is zero."""
-    query = select(Enrolment.party_id, Enrolment.family_reduction).where(Enrolment.year == year, *conditions)
+    query = select(Enrolment.party_id, Enrolment.family_reduction).where(
+        Enrolment.year == year, narrow_to_parties(Enrolment.party_id, party_ids)
+    )
     return dict(session.execute(query.where(Enrolment.family_reduction > ZERO)).all())

@@ -62,7 +62,7 @@ def load_payer_and_debtor_keys(
     keys = {key for key in (*payers, *debtor_keys) if key}
 
     # An enrolment changes the family discount of the relatives who are still to renew.
-    households = _key_by_payer(_load_households(session))
+    households = _key_by_payer(load_relative_ids(session))
     return keys.union(*(households.get(key, ()) for key in keys))
 
 

@@ -83,6 +83,7 @@ def load_scale_rows(session: Session) -> tuple[ScaleRow, ...]:
             reductions=rules.get(scale.id, ()),
             late_percent=scale.late_percent,
             late_from=scale.late_from,
+            family_discount=scale.family_discount,
         )
         for scale in session.scalars(select(Scale).order_by(Scale.effective_on.desc(), Scale.id.desc()))
     )

@@ -7,6 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import Prorata
@@ -51,6 +52,7 @@ class ScaleRow:
     reductions: tuple[Reduction, ...] = ()
     late_percent: int | None = None
     late_from: date | None = None
+    family_discount: FamilyDiscount | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

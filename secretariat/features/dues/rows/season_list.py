@@ -26,6 +26,7 @@ class SeasonMemberRow:
     rate: str  # with the activities: « Enfant + Piano »
     activity_ids: tuple[int, ...]
     discount: Discount | None
+    family_reduction: Decimal = ZERO  # before late joining; it replaces her own discount
     due: DueRow | None
     shared_with: tuple[str, ...]
     is_to_renew: bool

@@ -37,6 +37,7 @@ class DuesCertificate:
     payments: tuple[CertifiedPayment, ...]
     left_on: date | None
     is_archived: bool
+    has_family_reduction: bool = False
 
     @property
     def is_shared(self) -> bool:

@@ -6,7 +6,9 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.money import Currency, round_half_up
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.money import Currency, parse_amount, round_half_up
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.discounts import Discount
 
@@ -29,6 +31,29 @@ class FamilyDiscount:
         if rank > 2 and self.third is not None:
             return self.third
         return self.second
+
+
+def parse_discount(text: str, currency: Currency) -> Discount:
+    """Parse a sum such as ``20``, or a whole percentage such as ``10%``. Raises ``UserError``."""
+    number, percent_sign, rest = text.strip().partition("%")
+    if percent_sign:
+        discount = Discount(percent=int(number) if number.strip().isdecimal() and not rest else None)
+    else:
+        discount = Discount(amount=parse_amount(number, currency))
+    discount.check(currency)
+    return discount
+
+
+def parse_family_discount(text: str, currency: Currency) -> FamilyDiscount | None:
+    """Parse ``20``, or ``10%,25%`` with a value from the third member on; ``0`` means none. Raises ``UserError``."""
+    if text.strip() == "0":
+        return None
+    values = text.split(",")
+    if len(values) > 2:
+        raise UserError(
+            N_("“{text}” is not a family discount. Write for example 20 or {example}."), text=text, example="10%,25%"
+        )
+    return FamilyDiscount(*(parse_discount(value, currency) for value in values))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -20,7 +20,7 @@ from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.renaming import resolve_rate_name
-from secretariat.features.dues.service.scales import add_scale_line, add_scale_reduction
+from secretariat.features.dues.service.scales import add_scale_line, add_scale_reduction, set_family_discount
 from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.members import ENDED
@@ -211,12 +211,7 @@ def write_family_discount(unit: WriteUnit, period: MembershipPeriod, rule: Famil
 
     Dues follow only inside ``following_prices``. A later season that has no prices of its own inherits the rule.
     """
-    if rule is not None:
-        try:
-            rule.check(load_currency(unit.session))
-        except UserError as error:
-            raise ValidationError({"family_discount": error}) from error
-    find_or_copy_year_scale(unit, period).family_discount = rule
+    set_family_discount(unit, find_or_copy_year_scale(unit, period), rule)
 
 
 def find_or_copy_year_scale(unit: WriteUnit, period: MembershipPeriod) -> Scale:

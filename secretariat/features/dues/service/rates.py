@@ -30,6 +30,7 @@ from secretariat.features.dues.queries.season_periods import (
 from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
 from secretariat.features.dues.rows.campaigns import SeasonDraft
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonTotals
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata
@@ -62,6 +63,13 @@ class RateActions(BaseService):
         late_joining = None if prorata is None else LateJoining(prorata)
         year = self.current_season().period.year
         self.start_season(StartSeason(year=year, rates=tuple(rates), late_joining=late_joining))
+
+    def save_family_discount(self, rule: FamilyDiscount) -> None:
+        """Set the running season's family discount, even before it has rates. Raises ``ValidationError``."""
+        with self._store.write() as unit, following_prices(unit):
+            period = load_season_to_price(unit, None)
+            unit.label(N_("Rates of {year} saved"), year=period.label)
+            write_family_discount(unit, period, rule)
 
     def add_rate(self, rate: Rate, scale_id: int | None) -> int:
         """Create a rate's category and return its id. Raises ``ValidationError``.

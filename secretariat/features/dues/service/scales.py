@@ -5,6 +5,7 @@ from __future__ import annotations
 from sqlalchemy import ColumnElement, select
 
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying import Unchanged
 from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, check_amount
 from secretariat.core.text_normalization import collapse_spaces
@@ -17,6 +18,7 @@ from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleRe
 from secretariat.features.dues.queries.expected_total import load_expected_total
 from secretariat.features.dues.queries.rates import find_scale_in_force
 from secretariat.features.dues.rows.scales import ExpectedTotal
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import DuesOrigin
@@ -124,6 +126,16 @@ def add_scale_reduction(unit: WriteUnit, scale_id: int, rule: ScaleReduction | R
     )
 
 
+def set_family_discount(unit: WriteUnit, scale: Scale, rule: FamilyDiscount | None) -> None:
+    """Set or remove the family discount of a scale. Raises ``ValidationError`` for ``family_discount``."""
+    if rule is not None:
+        try:
+            rule.check(load_currency(unit.session))
+        except UserError as error:
+            raise ValidationError({"family_discount": error}) from error
+    scale.family_discount = rule
+
+
 def _save_scale_record(unit: WriteUnit, command: SaveScale) -> Scale:
     if command.id is None:
         scale = Scale()
@@ -137,4 +149,6 @@ def _save_scale_record(unit: WriteUnit, command: SaveScale) -> Scale:
     scale.prorata = command.prorata
     scale.late_percent = command.late_percent
     scale.late_from = command.late_from
+    if not isinstance(command.family_discount, Unchanged):
+        set_family_discount(unit, scale, command.family_discount)
     return unit.add(scale)

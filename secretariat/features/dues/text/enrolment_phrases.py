@@ -1,9 +1,10 @@
 """Name, in letters, the activities and the discounts that a due counts."""
 
 from collections.abc import Mapping, Sequence
+from decimal import Decimal
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_list
+from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.money import Currency
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.pricing import Enrollee
@@ -33,10 +34,17 @@ def format_applied_discount(enrollees: Sequence[Enrollee], reduction: str, curre
     return format_discount_size(enrollees[0].discount, currency)
 
 
-def format_family_rule(rule: FamilyDiscount, currency: Currency) -> str:
+def format_family_rule(rule: FamilyDiscount, currency: Currency | str) -> str:
     """Format a family discount as « 20,00 € de moins à partir de la deuxième inscription »."""
     second = format_discount_size(rule.second, currency)
     if rule.third is None:
         return _("{second} off from the second enrolment", second=second)
     third = format_discount_size(rule.third, currency)
     return _("{second} off the second enrolment and {third} off each further one", second=second, third=third)
+
+
+def format_family_reduction(amount: Decimal, currency: Currency | str) -> str:
+    """Format a phrase such as « Réduction famille : 20,00 € »; empty for zero."""
+    if not amount:
+        return ""
+    return _("{name}: {value}", name=_("Family discount"), value=format_money(amount, currency))

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.core.i18n import _, for_document
+from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
 from secretariat.features.dues.rows.scales import ExpectedTotal, ScaleDetail, ScaleRow
@@ -25,6 +26,7 @@ from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
 from secretariat.features.dues.ui.scale_amounts_editor import Amounts, ScaleAmountsEditor
 from secretariat.features.dues.ui.scale_category_card import MISSING_AMOUNT, ScaleCategoryCard
 from secretariat.features.dues.ui.scale_frame import ScaleFrame
+from secretariat.features.dues.ui.shared.family_discount_field import FamilyDiscountField
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -68,6 +70,7 @@ class ScaleView(QWidget):
         self.name = QLineEdit()
         self.effective_on = DateEdit(DateTense.ENTRY, today=context.today)
         self.prorata = ComboField()
+        self.family_discount = FamilyDiscountField(self)
         self.strip = ResultStrip("info")
         self._tax_hint = label(_("Amounts include tax: an invoice adds none to them."), "small", wrap=True)
         self.amounts = ScaleAmountsEditor(self.prorata)
@@ -86,6 +89,10 @@ class ScaleView(QWidget):
             "effective_on", _("In force from"), self.effective_on, 3, missing=_("Enter the date from which it applies.")
         )
         self.form.add("prorata", _("Rate for those who join during the year"), self.prorata, 6)
+        if self._context.member_kind.has_persons:
+            self.form.add("family_discount", _("Family discount"), self.family_discount, 6)
+        else:
+            self.family_discount.hide()
         self._set_source(None)
 
         head = CardPanel(margins=(16, 10, 16, 12))
@@ -199,7 +206,8 @@ class ScaleView(QWidget):
             open_activities_dialog(self, self._context, self._detail.get_membership_year(day).year)
 
     def _set_source(self, scale: ScaleRow | None) -> None:
-        """Keep the discount from a date of the scale shown or copied: it can be chosen here, but not edited."""
+        """Take the rules of the scale shown or copied. Its discount from a date can be chosen here, but not edited."""
+        self._family_rule = scale.family_discount if scale else None
         self._late_percent = scale.late_percent if scale else None
         self._late_from = scale.late_from if scale else None
         self.prorata.set_options(list_prorata_options(scale))
@@ -261,12 +269,15 @@ class ScaleView(QWidget):
         assert self._detail is not None
         self._was_validated = False
         self.strip.set_result("info", "")
-        self.form.set_values({"name": name, "effective_on": effective_on, "prorata": prorata})
+        self.family_discount.set_currency(get_currency(self._detail.currency))
+        values = {"name": name, "effective_on": effective_on, "prorata": prorata, "family_discount": self._family_rule}
+        self.form.set_values({key: values[key] for key in self.form.fields})
 
         for edit in (self.name, self.effective_on):
             set_prop(edit, readOnly=is_used)  # before setReadOnly, after which nothing is left to restyle
             edit.setReadOnly(is_used)
         self.prorata.setEnabled(not is_used)
+        self.family_discount.setEnabled(not is_used)
         self._tax_hint.setVisible("invoices" in self._context.features)
 
         self.amounts.set_amounts(self._detail, amounts, is_used=is_used)

@@ -22,6 +22,7 @@ from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rows.season_list import SeasonMemberRow
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.rules.settlement import DuesStatus
+from secretariat.features.dues.text.enrolment_phrases import format_family_reduction
 from secretariat.features.dues.ui.column_context import DuesColumnContext, format_nonzero_amount
 from secretariat.features.members.text import format_discount
 from secretariat.ui.indicator_painting import PillSpec
@@ -220,7 +221,9 @@ def _format_remarks(member: SeasonMemberRow, *, context: DuesColumnContext, has_
     if has_calls and member.is_to_renew:
         remarks.append(_("{amount} expected", amount=format_short_money(member.expected, context.currency)))
 
-    if member.discount is not None:
+    if member.family_reduction:
+        remarks.append(format_family_reduction(member.family_reduction, context.currency))
+    elif member.discount is not None:
         remarks.append(_("Discount of {size}", size=format_discount(member.discount, context.currency)))
     if member.shared_with:
         remarks.append(_("With {names}", names=format_list(member.shared_with)))

@@ -1,4 +1,4 @@
-"""Edit what a club charges in one season: rates, activities and the rule for late joiners."""
+"""Edit what a club charges in one season: rates, activities, family discount and the rule for late joiners."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.text.scale_phrases import list_prorata_options
 from secretariat.features.dues.ui.error_keys import parse_row_key
+from secretariat.features.dues.ui.shared.family_discount_field import FamilyDiscountField
 from secretariat.features.dues.ui.shared.rates_editor import ActivitiesEditor, RatesEditor
 from secretariat.ui.context import UiContext
 from secretariat.ui.ensure_visible import scroll_into_view
@@ -40,7 +41,7 @@ _NOTHING_SHOWN = StartSeason(year=0, rates=())  # until ``set_season`` is called
 
 
 class SeasonPricesForm(QWidget):
-    """Edit a season's prices. Activities and late joining each stay behind a link until they are used.
+    """Edit a season's prices. All but the rates stay behind links until they are used.
 
     The owner places ``strip``, which shows the refusals that concern no row. The signals are those of ``RatesEditor``.
     """
@@ -60,6 +61,7 @@ class SeasonPricesForm(QWidget):
         self.activities_link = button(
             _("Activities charged on top of the rate…"), "link", on=self._reveal_activities, compact=True
         )
+        self._build_family_discount()
         self._build_late_joining(context)
 
         self.setLayout(
@@ -67,6 +69,8 @@ class SeasonPricesForm(QWidget):
                 self.rates,
                 self._activities_box,
                 row(self.activities_link, None),
+                self._family_box,
+                row(self.family_link, None),
                 self._late_box,
                 row(self.late_link, None),
                 spacing=8,
@@ -74,7 +78,7 @@ class SeasonPricesForm(QWidget):
         )
         self.setFocusProxy(self.rates)
 
-        for widget in (self._activities_box, self._late_box, self._from_date):
+        for widget in (self._activities_box, self._family_box, self._late_box, self._from_date):
             widget.hide()
 
         for editor in (self.rates, self.activities):
@@ -82,6 +86,13 @@ class SeasonPricesForm(QWidget):
             editor.finished.connect(self.finished)
         self.changed.connect(self._clear_error)
         self._clear_error()
+
+    def _build_family_discount(self) -> None:
+        title = _("Family discount")
+        self.family_link = button(title + "…", "link", on=self._reveal_family_discount, compact=True)
+        self.family_discount = FamilyDiscountField()
+        self._family_box = wrap_layout(column(label(title, "strong"), self.family_discount, spacing=4))
+        self.family_discount.value_changed.connect(self.changed)
 
     def _build_late_joining(self, context: UiContext) -> None:
         title = _("Rate for those who join during the year")
@@ -105,7 +116,7 @@ class SeasonPricesForm(QWidget):
     def set_season(self, season: SeasonDraft) -> None:
         """Show a season's prices in place of the input."""
         rule = replace(season.late_joining, first_on=season.late_joining.find_first_date(season.period.starts_on))
-        for editor in (self.rates, self.activities):
+        for editor in (self.rates, self.activities, self.family_discount):
             editor.set_currency(get_currency(season.currency))
 
         # Rebuilding the rows would lose the focus.
@@ -114,11 +125,14 @@ class SeasonPricesForm(QWidget):
         if self.activities.activities() != season.activities:
             self.activities.set_activities(season.activities)
 
+        self.family_discount.set_value(season.family_discount)
         self.prorata.set_value(rule.prorata)
         self.late_percent.set_value(rule.percent)
         self.late_from.set_value(rule.first_on)
         if season.activities:
             self._reveal_activities()
+        if season.family_discount is not None:
+            self._reveal_family_discount()
         if rule.prorata is not Prorata.NONE:
             self._reveal_late_joining()
 
@@ -130,11 +144,13 @@ class SeasonPricesForm(QWidget):
     def list_tab_stops(self) -> list[QWidget]:
         """List the controls in reading order."""
         late_joining = (self.prorata, self.late_percent, self.late_from, self.late_link)
-        return [*self.rates.list_tab_stops(), *self.activities.list_tab_stops(), self.activities_link, *late_joining]
+        activities = (*self.activities.list_tab_stops(), self.activities_link)
+        family = (*self.family_discount.list_tab_stops(), self.family_link)
+        return [*self.rates.list_tab_stops(), *activities, *family, *late_joining]
 
     def validate(self) -> bool:
         """Show the errors of the rows, and return whether there are none."""
-        return self.rates.validate() and self.activities.validate()
+        return self.rates.validate() and self.activities.validate() and self.family_discount.validate()
 
     def build_command(self) -> StartSeason:
         """Build the command that saves the input."""
@@ -142,7 +158,11 @@ class SeasonPricesForm(QWidget):
         if rule.prorata is Prorata.FROM_DATE:
             rule = replace(rule, percent=self.late_percent.value(), first_on=self.late_from.value())
         return replace(
-            self._saved, rates=self.rates.rates(), activities=self.activities.activities(), late_joining=rule
+            self._saved,
+            rates=self.rates.rates(),
+            activities=self.activities.activities(),
+            late_joining=rule,
+            family_discount=self.family_discount.value(),
         )
 
     def show_error(self, error: UserError) -> None:
@@ -158,6 +178,9 @@ class SeasonPricesForm(QWidget):
 
     def _reveal_activities(self) -> None:
         _reveal(self._activities_box, self.activities_link, self.activities)
+
+    def _reveal_family_discount(self) -> None:
+        _reveal(self._family_box, self.family_link, self.family_discount)
 
     def _reveal_late_joining(self) -> None:
         _reveal(self._late_box, self.late_link, self.prorata)

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.models import Association
 from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.queries import load_dues_statuses, load_member_dues
+from secretariat.features.dues.queries.family_reductions import load_family_reductions
 from secretariat.features.dues.queries.season_periods import load_period, load_season
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -52,6 +53,7 @@ def load_member_overview(session: Session, party_id: int, on: date, year: int | 
     members = load_members_on(session, day, [party_id], with_coming=True)
     member = members.get(party_id)
     dues_status = load_dues_statuses(session, day, [party_id], known_members=members)[party_id]
+    family_reductions = load_family_reductions(session, load_period(session, day).year, [party_id])
 
     membership = detail.membership
     headcount = next((row for row in detail.headcounts if row.counted_on <= on), None)
@@ -62,6 +64,7 @@ def load_member_overview(session: Session, party_id: int, on: date, year: int | 
         rate=load_rate_names(session)[member.category_id] if member else "",
         activities=tuple(member.name_activities(load_activity_names(session)).values()) if member else (),
         discount=member.discount if member else None,
+        family_reduction=family_reductions.get(party_id, ZERO),
         is_enrolled=member is not None and member.is_enrolled,
         next_enrolment=_load_next_enrolment(session, party_id, day, dues),
         family_contact=load_family_contact(session, party_id, on) if is_person else NO_FAMILY_CONTACT,

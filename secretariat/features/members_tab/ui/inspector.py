@@ -13,6 +13,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.text.enrolment_phrases import format_family_reduction
 from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules.age import is_minor
@@ -397,8 +398,9 @@ class MemberInspector(Inspector):
         self._no_due.setVisible(not member.dues)
 
         discount = format_discount(member.discount, setting.currency, setting.season)
-        self.discount.setText(_("{name}: {value}", name=_("Discount"), value=discount))
-        self.discount.setVisible(bool(discount))
+        own = _("{name}: {value}", name=_("Discount"), value=discount) if discount else ""
+        self.discount.setText(format_family_reduction(member.family_reduction, setting.currency) or own)
+        self.discount.setVisible(bool(self.discount.text()))
 
     def _on_due_clicked(self, index: int) -> None:
         due = self._shown_dues[index]

@@ -12,6 +12,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import StartSeason
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.settlement import Prorata
@@ -228,3 +229,31 @@ def test_a_past_season_is_added_then_corrected_without_changing_the_current_one(
     save(qtbot, view)
     assert app.dues.season_draft(2025).rates[0].amount == 35
     assert app.dues.current_season() == running
+
+
+def test_a_family_discount_is_typed_in_the_price_list(qtbot: QtBot, app: Application, view: RatesView) -> None:
+    field = view.prices.family_discount
+    view.prices.family_link.click()
+    qtbot.keyClicks(field.third.number, "25%")
+    view.save_button.click()
+    assert field.error == "Saisissez aussi la réduction du deuxième inscrit."
+
+    qtbot.keyClicks(field.second.number, "12,50")
+    save(qtbot, view)
+    rule = FamilyDiscount(Discount(amount=Decimal("12.50")), Discount(percent=25))
+    assert app.dues.current_season().family_discount == rule
+
+
+def test_a_grid_of_rates_keeps_and_changes_its_family_discount(
+    qtbot: QtBot, context: UiContext, app: Application
+) -> None:
+    app.dues.save_family_discount(FamilyDiscount(Discount(percent=10)))
+    view = ScaleView(context)
+    qtbot.addWidget(view)
+    view.show()
+    qtbot.waitUntil(lambda: view.family_discount.second.number.text() == "10")
+
+    qtbot.keyClicks(view.family_discount.third.number, "25")
+    view.save_button.click()
+    rule = FamilyDiscount(Discount(percent=10), Discount(percent=25))
+    qtbot.waitUntil(lambda: app.dues.current_season().family_discount == rule)

@@ -31,6 +31,7 @@ from secretariat.features.dues.routes import (
     SendRemindersRoute,
     SendRenewalLettersRoute,
 )
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.search import load_overdue_details
@@ -583,6 +584,51 @@ def test_batch_entry_offers_the_household_and_counts_a_shared_due_once(club: Clu
     club.click(form.record)
     assert club.totals() == (130, 0)
     assert len(club.app.dues.payments()) == 1
+
+
+def give_family_discount(club: Club) -> None:
+    """Put Alice and Bruno in one family, which gets 5 € off from 2027-2028."""
+    club.app.members.group_into_household([club.ids["Alice"], club.ids["Bruno"]])
+    rule = FamilyDiscount(Discount(amount=Decimal(5)))
+    club.app.dues.start_season(StartSeason(year=2027, rates=club.app.dues.rates(), family_discount=rule))
+    club.open_next_season()
+
+
+@pytest.mark.parametrize("is_enrolled", [False, True], ids=["to renew", "enrolled that day"])
+def test_ticking_a_relatives_renewal_deducts_the_family_discount_once(club: Club, is_enrolled: bool) -> None:
+    give_family_discount(club)
+    if is_enrolled:
+        club.app.dues.enrol([club.ids["Bruno"]], 2027)
+        club.settle()
+    payment = open_has_paid(club, "Bruno")
+    assert payment.form.amount.value() == 25
+
+    toggle_debts(payment.form, "Inscription 2027-2028 · Alice Martin")
+    assert payment.form.amount.value() == 60
+    assert flat(payment.form.debts.hint_label.text()) == "La réduction famille de 5,00 € est déduite."
+
+    club.click(payment.record)
+    totals = club.app.dues.season_totals(2027)
+    assert (totals.received, totals.owed) == (60, 0)
+
+
+@pytest.mark.parametrize("payer", ["alice", "bruno"])
+def test_batch_entry_deducts_the_family_discount_when_a_relative_is_added(club: Club, payer: str) -> None:
+    give_family_discount(club)
+    club.app.dues.mark_paid([club.ids["Alice"], club.ids["Bruno"]], PaymentMethod.CASH, club.app.today, 2026)
+    club.move_to(date(2027, 9, 10))
+    club.page.go_to(NewPaymentRoute())
+    club.page.activateWindow()
+    club.settle()
+    form = club.page.batch.row
+
+    club.qtbot.keyClicks(form.name, payer)
+    form.name.accept_suggestion()
+    club.click(form.add_household_link)
+    assert form.amount.value() == 60
+
+    club.click(form.record)
+    assert club.totals() == (60, 0)
 
 
 def tick(club: Club, *names: str) -> None:
