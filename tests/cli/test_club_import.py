@@ -155,8 +155,8 @@ def test_new_takes_a_family_discount_that_the_rates_show_and_change(run: Run, tm
     run("new", file, "--name", "Club", "--members", "persons", "--rate", "Jeune=50", "--family-discount", "10%,25%")
     rates = ("--db", file, "dues", "rates")
 
-    assert "10 % dès le deuxième inscrit, 25 % dès le troisième" in " ".join(run(*rates).out.split())
-    assert "20,00 € dès le deuxième" in " ".join(run(*rates, "--family-discount", "20").out.split())
+    assert "10 % de moins pour la deuxième inscription et 25 %" in " ".join(run(*rates).out.split())
+    assert "20,00 € de moins à partir de la deuxième" in " ".join(run(*rates, "--family-discount", "20").out.split())
     assert "Réduction famille" not in run(*rates, "--family-discount", "0").out
 
 

@@ -108,7 +108,7 @@ def create_association(context: CommandContext, arguments: Namespace) -> None:
 
     echo(_("Association “{name}” created: {file}", name=arguments.name, file=file))
     if rule is not None:
-        echo(format_family_rule(rule, arguments.currency))
+        echo(_("{name}: {value}", name=_("Family discount"), value=format_family_rule(rule, arguments.currency)))
 
 
 def _parse_rate(text: str, currency_code: str) -> Rate:

@@ -22,6 +22,7 @@ from tests.helpers.club import give_discount
 from tests.helpers.departures import record_departure
 from tests.helpers.family_club import TWENTY_OFF, FamilyClub
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
+from tests.helpers.services.duplicates_sample import merge
 
 TEN_PERCENT = FamilyDiscount(Discount(percent=10))
 
@@ -316,3 +317,32 @@ def test_the_seasons_list_names_the_discount_of_enrolments_and_renewals(club: Fa
     for year in (2026, 2027):
         reductions = {row.name: row.family_reduction for row in club.app.dues.season_list(year).rows}
         assert reductions == {"Lucie Morel": 0, "Arthur Morel": 20}
+
+
+def test_the_form_quotes_the_discount_and_the_relatives_whose_dues_follow(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    club.open_next_season()
+    together = club.app.dues.quote_enrolment(SaveEnrolment(party_ids=(lucie, arthur), year=2027, is_renewal=True))
+    assert (together.after, together.family_reduction) == (330, 20)
+
+    club.app.dues.enrol([arthur], 2027)
+    second = club.app.dues.quote_enrolment(SaveEnrolment(party_ids=(lucie,), year=2027, is_renewal=True))
+    assert (second.after, second.relative_amounts) == (200, {"Arthur Morel": 130})
+
+
+def test_an_amount_set_by_hand_stays_when_the_user_keeps_it_under_a_new_rule(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    zoe = club.add("Zoé Morel", relative=lucie, born_on=date(2018, 1, 1))
+    club.app.dues.save_enrolment(SaveEnrolment(party_ids=(arthur,), year=2026, amount=Decimal(100), reason="Aide"))
+    club.set_rule(FamilyDiscount(Discount(amount=Decimal(30))))
+
+    assert club.list_asked(arthur, zoe) == [100, 120]
+
+
+def test_merging_a_duplicate_in_the_family_takes_back_its_discount(club: FamilyClub) -> None:
+    first = club.add("Arthur Morel")
+    second = club.add("Artur Morel", relative=first)
+    assert club.list_asked(first, second) == [150, 130]
+
+    merge(club.app, second, first)
+    assert club.list_asked(second) == [150]

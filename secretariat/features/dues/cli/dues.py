@@ -244,7 +244,7 @@ def set_rates(context: CommandContext, arguments: Namespace) -> None:
         rows.append((format_price_name(rate.name, rate.is_never_reduced), price))
     echo_table((_("Rates {year}", year=period.label), _("Amount")), rows)
     if rule := app.dues.season_draft(period.year).family_discount:
-        echo(format_family_rule(rule, currency))
+        echo(_("{name}: {value}", name=_("Family discount"), value=format_family_rule(rule, currency)))
 
 
 def _start_season(app: Application, command: StartSeason, ended_members: Sequence[str]) -> None:

@@ -66,8 +66,9 @@ class FamilyPlanner:
 
         reductions: dict[int, FamilyReduction] = {}
         for newcomers in self._list_joint_enrolments(groups.values(), companions):
-            relatives = {other.party_id: other for member in newcomers for other in self._list_relatives(member)}
-            reductions |= self._prices.compute_family_reductions([*relatives.values(), *newcomers], self._dues)
+            ranked = {other.party_id: other for member in newcomers for other in self._list_relatives(member)}
+            ranked |= {member.party_id: member for member in newcomers}
+            reductions |= self._prices.compute_family_reductions(ranked.values(), self._dues)
 
         def reduce(member: Enrollee) -> Enrollee:
             reduction = reductions.get(member.party_id, FamilyReduction())

@@ -67,6 +67,8 @@ class EnrolmentQuote:
     after: Decimal = ZERO
     amounts: Mapping[int, Decimal] = field(default_factory=dict)  # the new totals, by party id of who holds each due
     holder_ids: Mapping[int, int] = field(default_factory=dict)  # by party id, who holds her due
+    family_reduction: Decimal = ZERO  # what the family discount has taken off ``after``, before late joining
+    relative_amounts: Mapping[str, Decimal] = field(default_factory=dict)  # the other dues that change, by name
     received: Decimal = ZERO  # on these dues beforehand, with the cheques that are held
     excess: Decimal = ZERO  # received beyond the new amount
     held_surpluses: tuple[HeldSurplus, ...] = ()  # not received yet, so they cannot be refunded

@@ -55,11 +55,18 @@ class DuesSnapshot:
         former_ids = due_ids & self._states.keys()
         invoiced_ids = {due_id for due_id, state in states.items() if state.is_invoiced}
         kept = [states[due_id] for due_id in due_ids & states.keys()]
+
+        # A relative's due follows through the family discount.
+        others = [states[due_id] for due_id in sorted(states.keys() - due_ids)]
+        followers = [state for state in others if state.enrollees and state.total != self._totals[state.due.id]]
+
         return EnrolmentQuote(
             before=sum((self._totals[due_id] for due_id in former_ids), ZERO),
             after=sum((state.total for state in kept), ZERO),
             amounts={state.due.party_id: state.total for state in kept},
             holder_ids={member.party_id: state.due.party_id for state in kept for member in state.enrollees},
+            family_reduction=sum((member.family_reduction for state in kept for member in state.enrollees), ZERO),
+            relative_amounts={state.enrollees[0].name: state.total for state in followers},
             received=sum((part.amount for part in self._received if part.receivable_id in former_ids), ZERO),
             excess=sum(self.load_excess().values(), ZERO),
             held_surpluses=self._load_new_held_surpluses(),
@@ -88,4 +95,8 @@ def quote_unenrolled(unit: WriteUnit, party_ids: Collection[int], year: int) -> 
     """Return what members would be asked once they are enrolled."""
     terms = load_season_terms(unit.session, load_today(unit), year)
     plan = plan_enrolments(unit.session, terms, party_ids, with_household=False, with_cancelled=True)
-    return EnrolmentQuote(after=plan.build_preview().total, has_price=bool(plan.by_party))
+    return EnrolmentQuote(
+        after=plan.build_preview().total,
+        family_reduction=sum((due.family_reduction for due in plan.dues), ZERO),
+        has_price=bool(plan.by_party),
+    )

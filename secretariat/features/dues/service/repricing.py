@@ -128,6 +128,7 @@ class Repricing:
         self._regrouped_ids: set[int] = set()
         self._new_rate_ids: set[int] = set()
         self._reset_ids: set[int] = set()  # they are edited only if their family reduction changes
+        self._reverted_ids: set[int] = set()
         self._stopping_ids: set[int] = set()  # their only change is to stop activities
         self._approved_ids: set[int] = set()
         self._typed_totals: dict[int, Decimal] = {}
@@ -210,6 +211,7 @@ class Repricing:
     def revert(self, party_id: int) -> None:
         """Forget the changes to an enrollee."""
         self.members[party_id] = self._original[party_id]
+        self._reverted_ids.add(party_id)
         for party_ids in (self._edited_ids, self._regrouped_ids, self._new_rate_ids, self._reset_ids):
             party_ids.discard(party_id)
 
@@ -238,7 +240,7 @@ class Repricing:
 
         household_ids = {id_ for party_id in self._edited_ids for id_ in self._original[party_id].household_ids}
         relative_ids = {id_ for id_, member in self.members.items() if member.household_ids & household_ids}
-        relative_ids -= {party_id for change in refused for party_id in change.party_ids}
+        relative_ids -= self._reverted_ids.union(*(change.party_ids for change in refused))
         if relative_ids and self.prices.family_discount is not None:
             year = self.terms.year
             relatives = Repricing(self._unit, year, relative_ids, on=self._changed_on, is_mistake=self._is_mistake)
