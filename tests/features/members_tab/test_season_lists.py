@@ -2,6 +2,7 @@
 
 import csv
 from datetime import UTC, date, datetime
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -96,3 +97,11 @@ def test_importing_an_export_again_keeps_the_choices_made_for_next_season(club: 
     club.app.imports.import_file(tmp_path / "members.csv")
     assert club.renewal() == 110
     assert club.asked() == {2026: 370}
+
+
+def test_an_export_of_members_gives_the_amounts_due_and_paid(club: DanceClub, tmp_path: Path) -> None:
+    rows = export_rows(club.app, tmp_path)
+
+    totals = club.app.dues.season_totals()
+    for header, total in (("Montant dû", totals.asked), ("Montant payé", totals.received)):
+        assert sum(Decimal(row[header].replace(",", ".") or 0) for row in rows) == total
