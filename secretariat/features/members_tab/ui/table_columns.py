@@ -125,8 +125,8 @@ def _adapt_columns_to_persons(
         replace(
             general["category"],
             title=lambda: get_category_title(setting().member_kind),
-            width=160,
-            min_width=150,  # rates often differ only by their last word
+            width=140,
+            min_width=132,  # rates often differ only by their last word
             max_width=240,
             stretch=2,
         ),

@@ -300,7 +300,7 @@ def test_september_keeps_renewals_and_earlier_debts_out_of_what_is_owed(club: Cl
     assert flat(late.detail) == "25,00 € en retard · Dettes antérieures : 130,00 €"
 
     renewals = next(todo for todo in load_campaign_todos(club.app, club.app.today) if todo.key == "renewals")
-    assert (renewals.title, renewals.urgency) == ("4 adhérents à renouveler", Urgency.WEEK)
+    assert (renewals.title, renewals.urgency) == ("4 adhérents à renouveler", Urgency.TODAY)
 
     club.page.resize(900, 500)
     club.settle()

@@ -602,7 +602,7 @@ def test_archiving_the_shown_member_from_the_palette_asks_first(
 
     open_result_about(ask(demo_window, "archiver"), user, shown_firm.name)
 
-    assert QApplication.activeModalWidget().windowTitle() == f"Changer l’état de {shown_firm.name}"
+    assert QApplication.activeModalWidget().windowTitle() == f"Changer l’état d’{shown_firm.name}"
     assert app.history() == before
     user.press("Escape")
 
