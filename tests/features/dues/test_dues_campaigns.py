@@ -318,6 +318,16 @@ def test_a_due_takes_another_amount_with_its_reason(app: Application) -> None:
     assert app.dues.dues_status(members["Brume"]).standing is DuesStatus.UP_TO_DATE
 
 
+def test_a_due_of_a_closed_year_still_takes_another_amount(app: Application) -> None:
+    brume = prepare_with_dues(app)["Brume"]
+    call = app.dues.campaigns()[0]
+    app.dues.close_campaign(CloseCampaign(id=call.id, version=call.version))
+
+    set_due_amount(app, app.dues.member_dues(brume)[0], 0, "Liquidation", app.today)
+
+    assert app.dues.member_dues(brume)[0].balance == 0
+
+
 def test_a_due_that_already_has_the_amount_is_not_adjusted(app: Application) -> None:
     (row,) = app.dues.member_dues(prepare_with_dues(app)["Brume"])
     with pytest.raises(ValidationError) as refused:

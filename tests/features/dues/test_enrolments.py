@@ -39,7 +39,7 @@ from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import CHOIR_RATES, create_club, give_discount
 from tests.helpers.departures import record_departure
-from tests.helpers.due_amounts import set_due_amount
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from tests.helpers.families import add_person
 
 UP_TO_DATE = DuesStatus.UP_TO_DATE
@@ -640,6 +640,7 @@ def test_a_rolling_year_is_to_renew_from_its_anniversary(app: Application, clock
     assert [app.dues.dues_status(anne, day).renewal for day in days] == [None, 40, 40]
 
     clock.instant = datetime(2029, 2, 1, 10, tzinfo=UTC)
+    assert quote_renewal(app, anne, 2029) == 40
     app.dues.enrol([anne])
     assert [(due.starts_on, due.ends_on) for due in app.dues.debts()] == [(date(2028, 5, 10), date(2029, 5, 9))]
 

@@ -25,7 +25,7 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.export_service import FullExportService
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
-from secretariat.features.dues.commands import AddDueLines, CancelDue, RecordPayment
+from secretariat.features.dues.commands import AddDueLines, CancelDue, RecordPayment, SaveEnrolment
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
@@ -515,6 +515,20 @@ def test_an_invoiced_due_stays_protected_while_invoices_are_off(app: Application
     due = due_of(app, members["Écume"])
     with pytest.raises(InvoiceImmutableError, match=r"FAC-2027-0001.*Réglages › Fonctionnalités"):
         app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
+
+
+def test_another_amount_for_an_invoiced_due_announces_and_issues_its_credit_note(
+    app: Application, members: dict[str, int]
+) -> None:
+    issue(app, members["Écume"])
+    due = due_of(app, members["Écume"])
+    command = SaveEnrolment(party_ids=(due.party_id,), year=due.year, amount=Decimal(300), reason="Geste")
+    assert app.dues.quote_enrolment(command).cancels_invoice
+
+    app.dues.save_enrolment(command)
+
+    issue(app, members["Écume"])
+    assert [row.total for row in app.service(InvoicesService).invoices().rows if row.is_active] == [300]
 
 
 def test_cancelling_an_invoiced_due_issues_its_credit_note(app: Application, members: dict[str, int]) -> None:

@@ -13,18 +13,21 @@ from PySide6.QtWidgets import QApplication, QComboBox, QWidget
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.routes import CampaignYearRoute
+from secretariat.features.dues.routes import CampaignYearRoute, LateDuesRoute
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.shared.enrolment_dialog import ChangeCause, EnrolmentDialog
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.members_tab.queries.member_record import load_member_overview
+from secretariat.features.members.queries.season_members import load_members_on
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.theme import Theme
 from tests.helpers.family_club import FamilyClub
+from tests.helpers.ui.controls import choose_entry
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.money_received import find_debt_boxes
 from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
 from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
 
 pytestmark = pytest.mark.gate
 
@@ -237,10 +240,10 @@ def test_giving_up_the_rest_lowers_the_due_from_today_with_its_reason(
 
 
 @pytest.mark.parametrize(
-    ("cause", "in_december"), [(ChangeCause.MISTAKE, (200, "Compétition")), (ChangeCause.NEW_FACT, (150, "Jeune"))]
+    ("cause", "amount", "rate"), [(ChangeCause.MISTAKE, 200, "Compétition"), (ChangeCause.NEW_FACT, 150, "Jeune")]
 )
 def test_only_an_entry_mistake_changes_the_past(
-    club: FamilyClub, screen: Screen, debtor: int, cause: ChangeCause, in_december: tuple[int, str]
+    club: FamilyClub, screen: Screen, debtor: int, cause: ChangeCause, amount: int, rate: str
 ) -> None:
     dialog = screen.open_enrolment(debtor)
     screen.choose(dialog.members.rows[0].fields.rate, "Compétition")
@@ -248,6 +251,41 @@ def test_only_an_entry_mistake_changes_the_past(
     screen.click(dialog.record)
 
     assert club.list_asked(debtor) == [200]
+    day = date(2026, 12, 1)
     with club.app.store.read() as unit:
-        december = load_member_overview(unit.session, debtor, date(2026, 12, 1))
-    assert (december.dues[0].called, december.rate) == in_december
+        rate_id = load_members_on(unit.session, day, [debtor])[debtor].category_id
+    assert (club.app.dues.member_dues(debtor, day)[0].called, rate_id) == (amount, club.rates[rate])
+
+
+def test_giving_up_last_seasons_debt_asks_for_its_date(club: FamilyClub, screen: Screen, debtor: int) -> None:
+    club.go_to(date(2027, 10, 5))
+    screen.show_season(2026)
+    dialog = screen.open_enrolment(debtor)
+
+    screen.click(dialog.give_up)
+    screen.click(dialog.record)
+    assert dialog.form.invalid_keys() == ("changed_on",)
+    screen.user.type("05/10/2027")
+    screen.click(dialog.record)
+
+    assert not club.app.dues.debts()
+    assert [due.balance for due in club.app.dues.debts(date(2027, 8, 31))] == [50]
+
+
+def test_a_companys_debt_is_given_up_from_the_list_of_debts(demo_window: MainWindow) -> None:
+    demo_window.go_to(LateDuesRoute())
+    settle(demo_window)
+    debts = demo_window.current_page().debts
+    debt = next(row for row in debts.list.model.rows if row.is_for_dues and len(row.dues) == 1 and row.dues[0].paid)
+    choose_entry(debts.build_row_menu(debt), "Modifier l’inscription…")
+    settle(demo_window)
+    dialog = QApplication.activeModalWidget()
+
+    for button in (dialog.give_up, dialog.record):
+        assert button.isVisible()
+        button.click()
+        settle(demo_window)
+
+    (due,) = debt.dues
+    lowered = demo_window.context.opened.dues.find_due(due.reference)
+    assert (lowered.called, lowered.balance) == (due.paid, 0)
