@@ -320,7 +320,7 @@ def test_a_due_takes_another_amount_with_its_reason(app: Application) -> None:
 
 def test_a_due_of_a_closed_year_still_takes_another_amount(app: Application) -> None:
     brume = prepare_with_dues(app)["Brume"]
-    call = app.dues.campaigns()[0]
+    call = app.dues.campaign_detail().campaign
     app.dues.close_campaign(CloseCampaign(id=call.id, version=call.version))
 
     set_due_amount(app, app.dues.member_dues(brume)[0], 0, "Liquidation", app.today)
