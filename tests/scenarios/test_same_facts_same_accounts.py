@@ -11,13 +11,14 @@ from random import Random
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.questions import answering
 from secretariat.db.store import Store
 from secretariat.features.ledger.rules.kinds import AccountingBasis
-from tests.helpers.histories.club_life import ClubLife, InvoicingClubLife
+from tests.helpers.histories.club_life import ClubLife, FamilyClubLife, InvoicingClubLife
 from tests.helpers.histories.figures import Figures, list_differences, read_figures, read_final_figures
 from tests.helpers.histories.locks import check_locked_years, lock_too_early, lock_when_complete
 from tests.helpers.histories.orders import draw_files
-from tests.helpers.histories.treasurer import Bookkeeping, Treasurer
+from tests.helpers.histories.treasurer import Bookkeeping, Treasurer, follows_family_discount
 from tests.helpers.histories.ways import (
     enter_late,
     enter_payments_as_income,
@@ -99,6 +100,32 @@ def test_corrected_mistakes_give_the_same_accounts_as_correct_entries(
     facts = ClubLife(random, careful_treasurer).live()
 
     enter_with_mistakes(random, careless_treasurer, facts)
+
+    check_same_figures(careful_treasurer, careless_treasurer)
+
+
+@parametrize_seeds(gate=(0, 3))
+def test_family_discounts_entered_late_give_the_same_accounts_as_on_time(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
+    random = Random(f"family late {seed}")
+    with answering(follows_family_discount):
+        facts = FamilyClubLife(random, careful_treasurer, refunds_orders=True).live()
+
+        enter_late(random, careless_treasurer, lock_when_complete(careless_treasurer, facts))
+
+    check_same_figures(careful_treasurer, careless_treasurer)
+
+
+@parametrize_seeds(gate=(1, 2))
+def test_corrected_mistakes_give_the_same_family_discounts_as_correct_entries(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
+    random = Random(f"family corrected {seed}")
+    with answering(follows_family_discount):
+        facts = FamilyClubLife(random, careful_treasurer).live()
+
+        enter_with_mistakes(random, careless_treasurer, facts)
 
     check_same_figures(careful_treasurer, careless_treasurer)
 

@@ -26,6 +26,7 @@ from tests.helpers.histories.facts import (
     PayRent,
     RefundAdvance,
     RefundPlace,
+    SetFamilyDiscount,
 )
 from tests.helpers.histories.files import (
     MembersFile,
@@ -39,6 +40,7 @@ from tests.helpers.histories.invoices import Bill, CancelInvoice, PayInvoice, Se
 from tests.helpers.histories.orders import NAMES, REFUNDED, OrderDrawer, sum_payments
 from tests.helpers.histories.treasurer import (
     ACTIVITY_PRICES,
+    FAMILY_DISCOUNTS,
     FIRST_DAY,
     LAST_DAY,
     RENEWAL_DAY,
@@ -59,6 +61,9 @@ _TURNING_DAYS = (date(2026, 12, 31), date(2027, 1, 1), date(2027, 8, 31), date(2
 class ClubLife:
     """Draw a history. To add a kind of fact, write a method and give it a weight in ``_choose_action``."""
 
+    _names = NAMES  # in the order in which they join
+    _rates = ("Foyer", "Foyer", "Adulte")
+
     def __init__(self, random: Random, treasurer: Treasurer, *, refunds_orders: bool = False) -> None:
         self._refunds_orders = refunds_orders
         self._random = random
@@ -70,7 +75,7 @@ class ClubLife:
         self._rise = random.choice((0, 0, 10))
 
         self._facts: list[Fact] = []
-        self._newcomers = list(NAMES)
+        self._newcomers = list(self._names)
         self._first_seasons: dict[str, int] = {}  # of the current members, by name
         self._cheques_in_hand: list[Pay] = []
         self._deposited_cheques: list[Pay] = []
@@ -89,12 +94,15 @@ class ClubLife:
             self._day = day
             self._treasurer.go_to(day)
             if day == RENEWAL_DAY:
-                self._enter(OpenSeason(day, self._rise))
+                self._open_season()
             action = self._choose_action()
             action()
             self._end_day()
 
         return self._facts
+
+    def _open_season(self) -> None:
+        self._enter(OpenSeason(self._day, self._rise))
 
     def _end_day(self) -> None:
         """Enter what a kind of club does besides the day's fact."""
@@ -155,7 +163,7 @@ class ClubLife:
             self._day,
             name,
             self._choose_season(),
-            rate=self._random.choice(("Foyer", "Foyer", "Adulte")),
+            rate=self._random.choice(self._rates),
             activities=tuple(self._random.sample(list(ACTIVITY_PRICES), self._random.randint(0, 2))),
             housemate=relatives[0] if relatives else None,
             percent_off=self._random.choice((0, 0, 10)),
@@ -298,6 +306,39 @@ class ClubLife:
         self._enter(StatementFile(self._day, tuple(self._bank_lines)))
         self._enter(Reconcile(self._day, tuple(self._bank_lines)))
         self._bank_lines.clear()
+
+
+class FamilyClubLife(ClubLife):
+    """Draw the history of a club with a family discount, where siblings mostly have a rate each."""
+
+    _names = ("Lou Marin", "Mia Marin", "Noe Marin", "Cyril Ozan", "Eva Marin", "Diane Ozan", *NAMES[5:])
+    _rates = ("Adulte", "Adulte", "Adulte", "Foyer")
+
+    def live(self) -> list[Fact]:
+        self._enter(SetFamilyDiscount(FIRST_DAY, SEASONS[0], self._random.choice(FAMILY_DISCOUNTS)))
+        return super().live()
+
+    def _open_season(self) -> None:
+        super()._open_season()
+        self._enter(SetFamilyDiscount(self._day, SEASONS[1], self._random.choice(FAMILY_DISCOUNTS)))
+
+    def _choose_action(self) -> Callable[[], None]:
+        if len(self._first_seasons) > 2 and self._happens(0.06):
+            return self._leave
+        if len(self._first_seasons) < 5 and self._happens(0.1):
+            return self._join
+        return super()._choose_action()
+
+    def _join(self) -> None:
+        super()._join()
+        if self._happens(0.5):
+            super()._join()
+
+    def _enrol(self) -> None:
+        """Enrol a member or change her activities, and often do so for another on the same day."""
+        super()._enrol()
+        if self._happens(0.5):
+            super()._enrol()
 
 
 class InvoicingClubLife(ClubLife):

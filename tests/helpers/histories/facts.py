@@ -14,6 +14,7 @@ from secretariat.features.dues.commands import (
     StartSeason,
 )
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.ui.payment_entry import TickedDebts
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
@@ -25,7 +26,7 @@ from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 from tests.helpers.histories.treasurer import (
     ACTIVITY_PRICES,
-    LAST_DAY,
+    BIRTH_DATES,
     RATE_PRICES,
     SEASONS,
     Treasurer,
@@ -75,6 +76,7 @@ class Join(Fact):
         treasurer.member_ids[self.name] = add_person(
             treasurer.app,
             self.name,
+            born_on=BIRTH_DATES.get(self.name),
             joined_on=self.day,
             season_year=self.year,
             category_id=treasurer.rate_ids[self.rate],
@@ -92,9 +94,6 @@ class OpenSeason(Fact):
     rise: int
 
     def enter(self, treasurer: Treasurer) -> None:
-        if treasurer.app.today > LAST_DAY and not self.rise:
-            return  # the season is over, and its prices were the former ones
-
         dues = treasurer.app.dues
         rates = [replace(rate, amount=Decimal(RATE_PRICES[rate.name] + self.rise)) for rate in dues.rates()]
         # A second membership that was ordered online has become an activity, under the name of its rate.
@@ -103,6 +102,20 @@ class OpenSeason(Fact):
             for item in dues.activities()
         ]
         dues.start_season(StartSeason(year=SEASONS[1], rates=tuple(rates), activities=tuple(activities)))
+
+
+@dataclass(frozen=True)
+class SetFamilyDiscount(Fact):
+    """Give the season that starts in ``year`` a family discount, or none."""
+
+    year: int
+    rule: FamilyDiscount | None
+
+    def enter(self, treasurer: Treasurer) -> None:
+        dues = treasurer.app.dues
+        dues.start_season(
+            StartSeason(year=self.year, rates=dues.season_draft(self.year).rates, family_discount=self.rule)
+        )
 
 
 @dataclass(frozen=True)

@@ -43,7 +43,8 @@ class MembersFile(Fact):
     def enter(self, treasurer: Treasurer) -> None:
         imports = treasurer.app.imports
         source = imports.read_source(self._build_list())
-        answers = ImportAnswers(year=self.year)
+        # The club sells no deposits, whatever its list of prices says that day.
+        answers = ImportAnswers(year=self.year, full_prices={"Adulte": True})
 
         # The club has no namesakes: a possible duplicate is the same member, with another payer's e-mail address.
         lines = imports.preview(source, answers=answers).lines

@@ -1,8 +1,8 @@
 """Mistype facts, and correct them as the user guide says."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from decimal import Decimal
 from random import Random
@@ -23,6 +23,7 @@ from tests.helpers.histories.facts import (
     Deposit,
     Enrol,
     Fact,
+    GiveUpDebt,
     HoldDinner,
     Join,
     Leave,
@@ -30,18 +31,20 @@ from tests.helpers.histories.facts import (
     Pay,
     PayRent,
     RefundAdvance,
+    SetFamilyDiscount,
 )
 from tests.helpers.histories.files import MembersFile, Reconcile
 from tests.helpers.histories.invoices import Bill, CancelInvoice, Sell
 from tests.helpers.histories.treasurer import (
+    FAMILY_DISCOUNTS,
     FIRST_DAY,
-    LAST_DAY,
     READING_DAY,
     RENEWAL_DAY,
     SEASONS,
     Debt,
     Treasurer,
     find_season,
+    follows_family_discount,
     get_last_name,
 )
 from tests.helpers.services.events import edited
@@ -61,6 +64,9 @@ class Mistake(ABC):
     def is_revealed_by(self, _fact: Fact, /) -> bool:
         """Return whether the mistake must be corrected before a fact, after which the program keeps it on purpose."""
         return False
+
+    def witness(self, _fact: Fact, /) -> None:  # noqa: B027
+        """Take note of a fact that is entered before the correction."""
 
     @abstractmethod
     def make(self, treasurer: Treasurer) -> None:
@@ -207,11 +213,7 @@ class MemberTwice(Mistake):
     duplicate_id: int = 0
 
     def is_revealed_by(self, fact: Fact) -> bool:
-        if _may_end_due(fact, self.fact.name):
-            return True
-
-        # A merge keeps the activities of both records, as the guide says, even one that was stopped on the other.
-        return isinstance(fact, Enrol) and fact.name == self.fact.name and bool({*fact.stops} & {*self.fact.activities})
+        return _may_end_due(fact, self.fact.name)
 
     def make(self, treasurer: Treasurer) -> None:
         self.fact.enter(treasurer)
@@ -254,11 +256,6 @@ class WrongAgreedAmount(Mistake):
 class ForgottenActivities(Mistake):
     fact: Join
 
-    @property
-    def last_day(self) -> date:
-        # A renewal would copy the mistake into another season.
-        return RENEWAL_DAY if self.fact.year == SEASONS[0] else READING_DAY
-
     def is_revealed_by(self, fact: Fact) -> bool:
         return _may_end_due(fact, self.fact.name)
 
@@ -266,32 +263,60 @@ class ForgottenActivities(Mistake):
         replace(self.fact, activities=()).enter(treasurer)
 
     def correct(self, treasurer: Treasurer) -> None:
-        Enrol(self.fact.day, self.fact.name, self.fact.year, starts=self.fact.activities).enter(treasurer)
+        with answering(_accepts_correction):
+            Enrol(self.fact.day, self.fact.name, self.fact.year, starts=self.fact.activities).enter(treasurer)
 
 
 @dataclass
-class WrongSeasonPrices(Mistake):
-    fact: OpenSeason
-    excess: int
+class WrongPriceList(Mistake):
+    """Give the season that starts in ``year`` other prices, or another family discount.
 
-    @property
-    def last_day(self) -> date:
-        return LAST_DAY  # the prices of a season that is over cannot change
+    The correction asks once about all agreed amounts: each stays whole, or moves by the whole difference in price. So
+    it must come before a due mixes agreed and listed prices, or before two such dues need different answers.
+    """
+
+    fact: OpenSeason | SetFamilyDiscount
+    typed: OpenSeason | SetFamilyDiscount
+    year: int
+    member_ids: Mapping[str, int] = field(default_factory=dict, repr=False)
+    agreed_families: set[str] = field(default_factory=set)  # since the mistake
+    has_given_up_debt: bool = False
 
     def is_revealed_by(self, fact: Fact) -> bool:
-        # An amount set by hand moves by the difference in price (decision 067): it may have been a discount.
-        if isinstance(fact, Join) and fact.amount is not None:
-            return fact.year == SEASONS[1]
+        if not isinstance(fact, Join | Enrol | GiveUpDebt | MembersFile) or fact.year != self.year:
+            return _accepts_a_season(fact)
 
-        # New prices reach neither those who have left nor what was ordered online.
-        return isinstance(fact, Leave | MembersFile) or _accepts_a_season(fact)
+        if isinstance(fact, GiveUpDebt):
+            return bool(self.agreed_families)
+        if isinstance(fact, MembersFile):
+            # A member may take activities that her order does not mention.
+            return self.has_given_up_debt or fact.orders[0].payer in self.member_ids
+        if isinstance(fact, Join) and fact.amount is not None:
+            return self.has_given_up_debt
+        return get_last_name(fact.name) in self.agreed_families
+
+    def witness(self, fact: Fact) -> None:
+        match fact:
+            case GiveUpDebt(year=year) if year == self.year:
+                self.has_given_up_debt = True
+            case MembersFile(year=year) if year == self.year:
+                self.agreed_families.add(get_last_name(fact.orders[0].payer))
+            case Join(year=year, amount=Decimal()) if year == self.year:
+                self.agreed_families.add(get_last_name(fact.name))
 
     def make(self, treasurer: Treasurer) -> None:
-        replace(self.fact, rise=self.fact.rise + self.excess).enter(treasurer)
+        self.member_ids = treasurer.member_ids
+        self.typed.enter(treasurer)
 
     def correct(self, treasurer: Treasurer) -> None:
-        with answering(_applies_new_prices):
+        with answering(self._answer):
             self.fact.enter(treasurer)
+
+    def _answer(self, question: ActionQuestion) -> bool:
+        """Let an amount that was set by hand follow if it is a sum off the price, and not if it was agreed."""
+        if question.alternative == "Les modifier":
+            return self.has_given_up_debt
+        return _accepts_correction(question)
 
 
 @dataclass
@@ -307,7 +332,7 @@ class WrongDinnerPrice(Mistake):
         command = edited(
             treasurer.app, treasurer.event_ids[self.fact.title], member_price=price, guest_price=price + GUEST_SURCHARGE
         )
-        with answering(_applies_new_prices):
+        with answering(_accepts_correction):
             treasurer.app.events.edit_event(command)
 
 
@@ -375,7 +400,10 @@ def draw_mistake(random: Random, fact: Fact, typed_on: date, names: Sequence[str
         case Join():
             mistakes = [MemberTwice(fact), ForgottenActivities(fact)]
         case OpenSeason():
-            mistakes = [WrongSeasonPrices(fact, random.choice((-5, 5)))]
+            mistakes = [WrongPriceList(fact, replace(fact, rise=fact.rise + random.choice((-5, 5))), SEASONS[1])]
+        case SetFamilyDiscount():
+            rules = [rule for rule in (None, *FAMILY_DISCOUNTS) if rule != fact.rule]
+            mistakes = [WrongPriceList(fact, replace(fact, rule=rule), fact.year) for rule in rules]
         case HoldDinner():
             mistakes = [WrongDinnerPrice(fact, random.choice((0, 20, 52)))]
         case PayRent():
@@ -417,14 +445,17 @@ def _list_wrong_payments(random: Random, fact: Pay, wrong_day: date, names: Sequ
         values["method"] = random.choice((PaymentMethod.CHEQUE, PaymentMethod.CASH, PaymentMethod.TRANSFER))
     if fact.year is not None and fact.day >= RENEWAL_DAY:
         values["year"] = next(year for year in SEASONS if year != fact.year)
-    return [WrongPayment(fact, field, value) for field, value in values.items() if value != getattr(fact, field)]
+    return [WrongPayment(fact, name, value) for name, value in values.items() if value != getattr(fact, name)]
 
 
 def _depends_on_renewal(fact: Fact, name: str) -> bool:
     """Return whether a fact changes, by hand or by an order, the enrolments of a member's household.
 
-    That confirms a renewal, or makes it with its own date and holder, or changes what it will copy (decision 067).
+    That confirms a renewal, or makes it with its own date, or changes what it will copy (decision 067). A newcomer
+    matters only if she shares the renewal's due, which keeps its date and, once paid, its holder.
     """
+    if isinstance(fact, Join) and (fact.rate, fact.year) != ("Foyer", SEASONS[1]):
+        return False
     if isinstance(fact, MembersFile):
         return any(member.name == name for order in fact.orders for member in order.members)
     return isinstance(fact, Enrol | Join | Leave) and get_last_name(fact.name) == get_last_name(name)
@@ -446,5 +477,6 @@ def _accepts_a_season(fact: Fact, name: str = "") -> bool:
     return any(f"{name.upper()} COTISATION REF" in line.text and line.day >= RENEWAL_DAY for line in lines)
 
 
-def _applies_new_prices(question: ActionQuestion) -> bool:
-    return question.alternative.startswith("Appliquer")
+def _accepts_correction(question: ActionQuestion) -> bool:
+    """Let a correction reach the dues that are paid and the season that is renewed."""
+    return question.alternative.startswith(("Appliquer", "L’ajouter")) or follows_family_discount(question)

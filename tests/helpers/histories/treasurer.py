@@ -10,12 +10,14 @@ from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.questions import ActionQuestion
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentRow
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.invoices.service import InvoicesService
@@ -23,6 +25,7 @@ from secretariat.features.ledger.commands import SaveAccount
 from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.kinds import AccountingBasis
+from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.services.invoices import SIRET
 from tests.helpers.setup_cache import cached_setup
 
@@ -34,6 +37,20 @@ READING_DAY = date(2028, 10, 10)
 
 RATE_PRICES = {"Foyer": 20, "Adulte": 60}
 ACTIVITY_PRICES = {"Éveil": 200, "Jazz": 300, "Licence": 50, "Yoga": 180}
+FAMILY_DISCOUNTS = (
+    FamilyDiscount(Discount(amount=Decimal(20))),
+    FamilyDiscount(Discount(percent=15), Discount(percent=25)),
+)
+
+# The order of ages is not that in which they join. The others have no date of birth.
+BIRTH_DATES = {
+    "Lou Marin": date(2014, 3, 2),
+    "Mia Marin": date(2011, 6, 9),
+    "Noe Marin": date(2017, 1, 20),
+    "Eva Marin": date(1984, 5, 4),
+    "Cyril Ozan": date(1990, 2, 1),
+    "Diane Ozan": date(1988, 7, 14),
+}
 
 
 class UnexpectedScreenError(Exception):
@@ -130,6 +147,11 @@ class Treasurer:
         if debt.subject in self.event_ids:
             return self.find_place(debt.subject, debt.name).receivable_id
         return self.sale_ids[debt]
+
+
+def follows_family_discount(question: ActionQuestion) -> bool:
+    """Let a paid due follow the family discount even upwards, and take the proposed answer to any other question."""
+    return "réduction famille" in question.title.lower() and question.alternative.startswith("Modifier")
 
 
 def get_last_name(name: str) -> str:

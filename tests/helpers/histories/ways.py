@@ -61,6 +61,8 @@ def enter_with_mistakes(random: Random, treasurer: Treasurer, facts: Sequence[Fa
         pending = [(min(day, today) if made.is_revealed_by(fact) else day, made) for day, made in pending]
         _correct_until(treasurer, pending, today)
         treasurer.go_to(today)
+        for _day, made in pending:
+            made.witness(fact)
 
         mistake = draw_mistake(random, fact, today, list(treasurer.member_ids))
         if mistake is not None and random.random() < _MISTAKE_RATE and _make(treasurer, mistake):

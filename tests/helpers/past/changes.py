@@ -9,6 +9,7 @@ from secretariat.features.committees.commands import EndMandate, NameOfficers
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import SaveEnrolment, SetDiscount, StartSeason
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.meetings.offices.commands import StatedCandidate, TypeUpElection
 from secretariat.features.members.commands import NewGuardian, Readmit, SaveCategory
@@ -25,6 +26,13 @@ def raise_prices(sample: PastSample) -> None:
     rates = tuple(replace(rate, amount=rate.amount + 7) for rate in dues.rates())
     activities = tuple(replace(activity, amount=activity.amount + 11) for activity in dues.activities())
     dues.start_season(StartSeason(year=NEXT_YEAR, rates=rates, activities=activities))
+
+
+def change_family_discount(sample: PastSample) -> None:
+    dues = sample.app.dues
+    if sample.is_club:
+        rule = FamilyDiscount(Discount(percent=30))
+        dues.start_season(StartSeason(year=NEXT_YEAR, rates=dues.season_draft(NEXT_YEAR).rates, family_discount=rule))
 
 
 def rename_rates_and_classes(sample: PastSample) -> None:
@@ -162,7 +170,7 @@ def renew_board(sample: PastSample) -> None:
     )
 
 
-RENEWAL_CHANGES = (raise_prices, choose_other_rates_and_classes, give_discount, renew)
+RENEWAL_CHANGES = (raise_prices, change_family_discount, choose_other_rates_and_classes, give_discount, renew)
 """Changes that concern the next season alone, even when they are made in June."""
 
 CHANGES = (

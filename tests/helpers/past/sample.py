@@ -14,7 +14,8 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.dues.commands import CallDues
+from secretariat.features.dues.commands import CallDues, StartSeason
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -28,6 +29,7 @@ from secretariat.features.members.commands import (
     NewGuardian,
     SaveCategory,
 )
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import ContactRoleKind, State
 from tests.helpers.families import add_person
 from tests.helpers.services.events import draft
@@ -177,6 +179,9 @@ def _create_association(sample: PastSample, kind: MemberKind) -> None:
     app.dues.save_activities(
         [PricedActivity(name="Jazz", amount=Decimal(300)), PricedActivity(name="Piano", amount=Decimal(150))]
     )
+    if sample.is_club:
+        rule = FamilyDiscount(Discount(amount=Decimal(20)))
+        app.dues.start_season(StartSeason(year=YEAR, rates=app.dues.rates(), family_discount=rule))
 
     sample.ids |= {rate.name: rate.id for rate in app.members.categories()}
     sample.ids |= {activity.name: activity.activity_id or 0 for activity in app.dues.activities()}
@@ -188,6 +193,7 @@ def _enrol_members(sample: PastSample) -> None:
         sample.add_member(name, *choices)
     if sample.is_club:
         sample.app.members.group_into_household([sample.ids["Emma"], sample.ids["Félix"]])
+        sample.app.members.group_into_household([sample.ids["Bruno"], sample.ids["Gaëlle"]])
         sample.app.members.set_guardian(sample.ids["Chloé"], NewGuardian(first_name="Nadia", last_name="Marin"))
     else:
         sample.call_dues(YEAR)
