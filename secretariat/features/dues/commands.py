@@ -170,6 +170,7 @@ class SimulateScale:
     effective_on: date
     lines: tuple[ScaleLineRow, ...]
     reductions: tuple[Reduction, ...] = ()
+    family_discount: FamilyDiscount | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,13 +3,21 @@
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from itertools import permutations
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.core.questions import answering
-from secretariat.features.dues.commands import CancelDue, CancelPayment, EditPayment, SaveEnrolment, StartSeason
+from secretariat.features.dues.commands import (
+    CancelDue,
+    CancelPayment,
+    EditPayment,
+    SaveEnrolment,
+    SimulateScale,
+    StartSeason,
+)
 from secretariat.features.dues.rows.payments import PaymentChoices
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
@@ -22,6 +30,7 @@ from tests.helpers.club import give_discount
 from tests.helpers.departures import record_departure
 from tests.helpers.family_club import TWENTY_OFF, FamilyClub
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
+from tests.helpers.services.dues_letters_sample import read_letter_texts
 from tests.helpers.services.duplicates_sample import merge
 
 TEN_PERCENT = FamilyDiscount(Discount(percent=10))
@@ -346,3 +355,37 @@ def test_merging_a_duplicate_in_the_family_takes_back_its_discount(club: FamilyC
 
     merge(club.app, second, first)
     assert club.list_asked(second) == [150]
+
+
+def test_the_expected_total_of_a_draft_scale_counts_its_discount(club: FamilyClub) -> None:
+    club.add_siblings()
+    (scale,) = club.app.dues.scale_detail().scales
+    draft = SimulateScale(lines=scale.lines, effective_on=date(2027, 9, 1), family_discount=TEN_PERCENT)
+
+    assert club.app.dues.simulate_scale(draft).amount == 335
+
+
+@pytest.mark.parametrize("order", list(permutations(range(3))))
+def test_renewals_of_one_day_give_the_quoted_dues_in_any_order(club: FamilyClub, order: tuple[int, ...]) -> None:
+    club.set_rule(FamilyDiscount(Discount(percent=10), Discount(percent=25)))
+    lucie, arthur = club.add_siblings()
+    zoe = club.add("Zoé Morel", relative=lucie, activity_ids=(club.activities["Licence"],))
+    family = (lucie, arthur, zoe)
+    club.open_next_season()
+    quoted = list_quoted(club, lucie, arthur, zoe)
+
+    for index in order:
+        club.app.dues.enrol([family[index]], 2027)
+    assert club.list_asked(*family, year=2027) == quoted == [200, Decimal("112.50"), 165]
+
+
+def test_a_request_and_a_certificate_name_the_discount(club: FamilyClub) -> None:
+    _lucie, arthur = club.add_siblings()
+    letters = club.app.dues_letters
+    request = read_letter_texts(letters.prepare_calls(2026, [arthur]), arthur)[0]
+    assert "130,00 €, après la réduction « famille »" in request
+
+    club.app.dues.mark_paid([arthur], PaymentMethod.CASH, club.app.today)
+    certificate = read_letter_texts(letters.prepare_certificates(2026, [arthur]), arthur)[0]
+    print(certificate)
+    assert "130,00 € après réduction famille" in certificate

@@ -9,6 +9,7 @@ from secretariat.core.errors import UserError
 from secretariat.features.dues.commands import SimulateScale
 from secretariat.features.dues.queries.enrolment_plan import group_by_due
 from secretariat.features.dues.queries.enrolments import load_members
+from secretariat.features.dues.queries.family_reductions import Companions, FamilyPlanner
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.scales import ExpectedTotal
@@ -25,10 +26,12 @@ def load_expected_total(session: Session, draft: SimulateScale, today: date) -> 
     terms = replace(load_season_terms(session, today, year), prorata=Prorata.NONE)
     prices = SeasonPrices(session, terms, draft)
     members = load_members(session, today, Membership.state == State.ACTIVE, ~Party.is_archived)
+    groups = group_by_due(session, prices, members)
+    families = FamilyPlanner(session, prices, members)
 
     amounts = []
     unpriced_count = 0
-    for group in group_by_due(session, prices, members).values():
+    for group in families.add_reductions(groups, Companions.CHOSEN).values():
         try:
             due = prices.plan_due(put_holder_first(group))
         except UserError:

@@ -304,6 +304,7 @@ class ScaleView(QWidget):
             draft = SimulateScale(
                 lines=tuple(line for line in lines if line.amount != MISSING_AMOUNT),
                 reductions=rules,
+                family_discount=self.family_discount.value(),
                 effective_on=self.effective_on.value() or self._context.today(),
             )
             self._total_query.set_query(lambda app: app.dues.simulate_scale(draft), self._show_total)
