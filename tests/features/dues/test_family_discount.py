@@ -387,5 +387,4 @@ def test_a_request_and_a_certificate_name_the_discount(club: FamilyClub) -> None
 
     club.app.dues.mark_paid([arthur], PaymentMethod.CASH, club.app.today)
     certificate = read_letter_texts(letters.prepare_certificates(2026, [arthur]), arthur)[0]
-    print(certificate)
     assert "130,00 € après réduction famille" in certificate
