@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QCheckBox, QWidget
+from PySide6.QtWidgets import QCheckBox, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, join_details
@@ -19,9 +19,9 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
-    column,
     fill_layout,
     label,
+    row,
 )
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.result_strip import ResultStrip
@@ -62,7 +62,7 @@ class NewSeasonDialog(ModalDialog):
         )
         title = name_season(season) if season.is_over else _("New season {year}", year=period.label)
 
-        super().__init__(parent, title, dates, size=QSize(680, 620))
+        super().__init__(parent, title, dates, size=QSize(1000 if season.discounts else 680, 620))
         self._context = context
         self.accepted.connect(lambda: context.go_to(CampaignYearRoute(period.year)))
 
@@ -72,14 +72,19 @@ class NewSeasonDialog(ModalDialog):
         self.prices.finished.connect(self.submit)
 
         rates = Panel("surface", margins=(0, 0, 8, 0))
-        rates.add(label(_("Keep or change the rates"), "strong"), self.prices)
+        rates.add(label(_("Keep or change the rates"), "strong"), self.prices, None)
+        columns = row((ScrollColumn(rates), 2), spacing=16)
+
+        # Below the rates, the discounts would be out of sight.
         self.discount_boxes = {entry.party_id: _build_discount_box(entry, season) for entry in season.discounts}
         if self.discount_boxes:
-            heading = label(_("Discounts to keep in {year} and afterwards", year=period.label), "strong")
-            rates.add(heading, column(*self.discount_boxes.values(), spacing=0))
-        rates.add(None)
+            discounts = Panel("surface", margins=(0,), spacing=2)
+            heading = label(_("Discounts to keep in {year} and afterwards", year=period.label), "strong", wrap=True)
+            discounts.add(heading, *self.discount_boxes.values(), None)
+            columns.addWidget(ScrollColumn(discounts), 1)
+
         note = ResultStrip("info", *_describe_opening(season))
-        fill_layout(self.body, (ScrollColumn(rates), 1), self.prices.strip, note)
+        fill_layout(self.body, (columns, 1), self.prices.strip, note)
         self.save_button = self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
 
     def submit(self) -> None:
@@ -105,6 +110,8 @@ class NewSeasonDialog(ModalDialog):
 def _build_discount_box(entry: RenewableDiscount, season: SeasonDraft) -> QCheckBox:
     text = join_details(entry.name, format_discount(entry.discount, season.currency))
     box = QCheckBox(text.replace("&", "&&"))
+    box.setToolTip(text)
+    box.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
     box.setChecked(entry.is_proposed)
     return box
 
