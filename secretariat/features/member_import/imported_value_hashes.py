@@ -6,23 +6,15 @@ hashes are stored, never names.
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import Any
 from zlib import crc32
-
-from sqlalchemy import select
-from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import normalize
 from secretariat.features.member_import.contact_builder import list_contacts
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.members.fields.importable_fields import BY_KEY
-from secretariat.features.members.models import ImportMapping
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, CONTACT_FACTS
-
-IMPORTED_HASHES_KEY = "said"
-"""Key under which a saved layout stores the hashes, as one string per party id."""
 
 CONTACT_VALUE_KEYS = tuple(
     key.rpartition(".")[2] for key in BY_KEY if key.startswith("contact.1.") and not key.endswith("name")
@@ -65,12 +57,3 @@ def _iter_tracked_values(values: Mapping[str, Any]) -> Iterator[tuple[object, ..
         for key in CONTACT_VALUE_KEYS:
             if value := getattr(contact, key):
                 yield contact.name, key, value
-
-
-def load_imported_hashes(session: Session) -> dict[int, str]:
-    """Load the hashes of the values last imported with each file layout, by party id."""
-    hashes: dict[int, str] = defaultdict(str)
-    for fields in session.scalars(select(ImportMapping.fields)):
-        for party_id, marks in fields.get(IMPORTED_HASHES_KEY, {}).items():
-            hashes[int(party_id)] += f" {marks}"
-    return hashes

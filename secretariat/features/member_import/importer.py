@@ -61,7 +61,7 @@ from secretariat.features.member_import.import_groups import ImportGroupIds, fin
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.imported_lines import ImportedLines
 from secretariat.features.member_import.imported_numbers import drop_foreign_numbers, drop_line_numbers
-from secretariat.features.member_import.imported_value_hashes import hash_draft_values, load_imported_hashes
+from secretariat.features.member_import.imported_value_hashes import hash_draft_values
 from secretariat.features.member_import.known_member_warnings import (
     flag_deleted_members,
     format_absent_members_note,
@@ -114,6 +114,7 @@ from secretariat.features.members.mutations.custom_fields import declare_custom_
 from secretariat.features.members.queries.custom_fields import load_extra_fields
 from secretariat.features.members.queries.family_directory import load_family_contacts
 from secretariat.features.members.queries.former_identities import load_former_identities
+from secretariat.features.members.queries.imported_hashes import load_imported_hashes
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.queries.season_members import load_season_finder
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind, parse_extra_values

@@ -92,6 +92,7 @@ def list_own_discounts(club: Club) -> list[str]:
         ([ROUX, "Blanc Ava Adulte 0, Blanc Eva Enfant 80"], FamilyDiscount(TWENTY), ["Ava"]),
         ([ROUX, PETIT, "Blanc Ava Enfant 80, Blanc Eva Enfant 80"], None, ["Karim", "Tom"]),
         (["Roux Léa Enfant 60", "Petit Karim Adulte 100"], None, ["Karim", "Léa"]),
+        (["Blanc Ava Adulte 120, Blanc Eva Enfant 80, Blanc Ida Enfant 72"], None, ["Ida"]),
     ],
     ids=[
         "a sum on any member",
@@ -104,6 +105,7 @@ def list_own_discounts(club: Club) -> list[str]:
         "a free parent",
         "a family at the full price",
         "no family",
+        "one discount among three members",
     ],
 )
 def test_the_rule_that_explains_the_totals_is_adopted_and_only_other_discounts_stay_personal(

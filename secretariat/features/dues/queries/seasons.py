@@ -13,9 +13,9 @@ from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.queries.rates import find_year_scale, get_late_joining, load_activities, load_rates
 from secretariat.features.dues.queries.season_periods import load_period, load_priced_season
 from secretariat.features.dues.rows.campaigns import RenewableDiscount, SeasonDraft
-from secretariat.features.member_import.imported_value_hashes import load_imported_hashes
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.dues_options import load_discounts
+from secretariat.features.members.queries.imported_hashes import load_imported_hashes
 from secretariat.features.members.queries.members import count_active_members
 from secretariat.features.members.rules.members import State
 

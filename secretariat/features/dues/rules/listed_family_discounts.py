@@ -67,17 +67,27 @@ def infer_family_discount(families: Sequence[ListedFamily], *, prefers_percent: 
         thirds = (third for family in sample if len(family.prices) > 2 for third in _iter_values(family, with_third))
         rules += map(with_third, dict.fromkeys(thirds))
 
+    def count_equal_sums(rule: FamilyDiscount) -> int:
+        return sum(_count_equal_sums(family, rule) for family in sample)
+
     def rank(rule: FamilyDiscount) -> tuple[int, ...]:
-        values = (rule.second, rule.third or rule.second)
         return (
             sum(bool(family.find_explained(rule)) for family in sample),
-            sum(_count_equal_sums(family, rule) for family in sample),
+            count_equal_sums(rule),
             rule.third is None,
-            sum((value.percent or value.amount or 0) % _ROUND_STEP == 0 for value in values),
-            sum((value.percent is not None) == prefers_percent for value in values),
+            _is_round(rule),
+            (rule.second.percent is not None) == prefers_percent,
+            ((rule.third or rule.second).percent is not None) == prefers_percent,
         )
 
-    return next((rule for rule in sorted(rules, key=rank, reverse=True) if _fits(rule, families)), None)
+    # Any total can be divided into an odd sum, which proves nothing unless somebody has that sum.
+    plausible = [rule for rule in rules if _is_round(rule) or count_equal_sums(rule)]
+    return next((rule for rule in sorted(plausible, key=rank, reverse=True) if _fits(rule, families)), None)
+
+
+def _is_round(rule: FamilyDiscount) -> bool:
+    values = (rule.second, rule.third or rule.second)
+    return all((value.percent or value.amount or 0) % _ROUND_STEP == 0 for value in values)
 
 
 def _iter_values(family: ListedFamily, build_rule: Callable[[Discount], FamilyDiscount]) -> Iterator[Discount]:
