@@ -143,6 +143,16 @@ def test_leaving_the_club_raises_no_due_even_when_it_is_repriced(club: FamilyClu
     assert club.list_asked(arthur) == [230]
 
 
+def test_a_leaver_takes_the_discount_that_her_brother_loses_by_becoming_the_dearest(club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    club.go_to(date(2026, 12, 1))
+    record_departure(club.app, lucie, writes_off=False)
+
+    add_course(club, arthur)
+
+    assert club.list_asked(lucie, arthur) == [180, 250]
+
+
 @pytest.mark.parametrize("leaver", [0, 1])
 def test_leaving_the_family_raises_no_due_even_when_it_is_repriced(club: FamilyClub, leaver: int) -> None:
     lucie = club.add("Lucie Morel")

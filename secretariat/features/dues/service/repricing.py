@@ -249,12 +249,9 @@ class Repricing:
 
     def follow_family(self, party_ids: Collection[int]) -> None:
         """Save the family reductions that the rule now gives to some enrollees, after asking about protected dues."""
-        # The due of somebody who left during the season was settled by her departure.
-        leaver_ids = {
-            party_id
-            for party_id, member in self.members.items()
-            if member.has_left and (member.left_on or date.max) < self.terms.ends_on
-        }
+        # What was given up at a departure is not asked again.
+        by_hand = [state for state in self._states.values() if state.is_set_by_hand]
+        leaver_ids = {member.party_id for state in by_hand for member in state.enrollees if member.has_left}
         changed_ids = self._update_family_reductions(set(party_ids) - leaver_ids)
         if not changed_ids:
             return
