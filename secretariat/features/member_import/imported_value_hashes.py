@@ -21,7 +21,7 @@ CONTACT_VALUE_KEYS = tuple(
 )
 """Importable fields of a contact, other than the name."""
 
-_HASHED_KEYS = frozenset(("state", "domains", "addresses", "contacts", "billing_email"))
+_HASHED_KEYS = frozenset(("state", "domains", "addresses"))
 
 
 def hash_imported_value(*fact: object) -> str:
@@ -31,7 +31,7 @@ def hash_imported_value(*fact: object) -> str:
 
 def hash_draft_values(draft: MemberImportDraft) -> str:
     """Return the space-separated hashes of a line's tracked values and warnings; empty for most simple lists."""
-    if not draft.warnings and _HASHED_KEYS.isdisjoint(draft.values):
+    if not draft.warnings and _HASHED_KEYS.isdisjoint(draft.values) and not list_contacts(draft.values):
         return ""
     hashes = [hash_imported_value(*fact) for fact in _iter_tracked_values(draft.values)]
     hashes += [hash_imported_value(warning) for warning in draft.warnings]
