@@ -458,7 +458,6 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_saved_list_dialog, a_list),
     ],
     "members, death": [(secretariat.features.members_tab.ui.contact_death_dialog._show_death_dialog, a_death)],
-    "dues, campaign": [],
     "dues, subsidies": [
         (GrantForm, new_on_page(GrantsRoute())),
         (GrantList.give_up_remainder, give_up_grant_remainder),

@@ -137,6 +137,7 @@ def test_two_children_change_group_and_pay_with_one_cheque_in_eleven_clicks(
         screen.choose(row.fields.rate, "Compétition")
     assert [read_text(row.amount) for row in dialog.members.rows] == ["180,00 €", "200,00 €"]
     assert read_text(dialog.fields.total.text) == "Total pour 2027-2028 : 380,00 €"
+    assert "réduction famille" in read_text(dialog.fields.total.detail).lower()
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
     screen.click(dialog.record)
