@@ -33,10 +33,7 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
-from secretariat.ui.widgets.basic_controls import (
-    column,
-    label,
-)
+from secretariat.ui.widgets.basic_controls import button, column, label, row
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import is_submit_key
@@ -70,7 +67,8 @@ class ScaleView(QWidget):
         self.name = QLineEdit()
         self.effective_on = DateEdit(DateTense.ENTRY, today=context.today)
         self.prorata = ComboField()
-        self.family_discount = FamilyDiscountField(self)
+        self.family_discount = FamilyDiscountField()
+        self.family_link = button(_("Family discount") + "…", "link", on=self._reveal_family_discount, compact=True)
         self.strip = ResultStrip("info")
         self._tax_hint = label(_("Amounts include tax: an invoice adds none to them."), "small", wrap=True)
         self.amounts = ScaleAmountsEditor(self.prorata)
@@ -89,16 +87,14 @@ class ScaleView(QWidget):
             "effective_on", _("In force from"), self.effective_on, 3, missing=_("Enter the date from which it applies.")
         )
         self.form.add("prorata", _("Rate for those who join during the year"), self.prorata, 6)
-        if self._context.member_kind.has_persons:
-            self.form.add("family_discount", _("Family discount"), self.family_discount, 6)
-        else:
-            self.family_discount.hide()
+        self.form.add("family_discount", _("Family discount"), self.family_discount, 6)
+        self.form.fields["family_discount"].hide()
         self._set_source(None)
 
         head = CardPanel(margins=(16, 10, 16, 12))
-        head.add(self.form, self._tax_hint)
+        head.add(self.form, row((self._tax_hint, 1), self.family_link))
         body = Panel("window", margins=(16, 12, 16, 12), spacing=10)
-        restrict(Permission.MONEY, self.form, self.amounts)
+        restrict(Permission.MONEY, self.form, self.family_link, self.amounts)
         body.add(self.strip, head, self.amounts, None)
         self.frame = ScaleFrame(body, head)
         self.setLayout(column(self.frame, spacing=0))
@@ -271,7 +267,9 @@ class ScaleView(QWidget):
         self.strip.set_result("info", "")
         self.family_discount.set_currency(get_currency(self._detail.currency))
         values = {"name": name, "effective_on": effective_on, "prorata": prorata, "family_discount": self._family_rule}
-        self.form.set_values({key: values[key] for key in self.form.fields})
+        self.form.set_values(values)
+        self.form.fields["family_discount"].setVisible(self._family_rule is not None)
+        self.family_link.setVisible(self._context.member_kind.has_persons and not (self._family_rule or is_used))
 
         for edit in (self.name, self.effective_on):
             set_prop(edit, readOnly=is_used)  # before setReadOnly, after which nothing is left to restyle
@@ -284,6 +282,11 @@ class ScaleView(QWidget):
         self._initial_amounts = self.amounts.value()
         self.frame.update_buttons(is_saved=self._current_scale is not None, is_used=is_used)
         self._request_total()
+
+    def _reveal_family_discount(self) -> None:
+        self.form.fields["family_discount"].show()
+        self.family_discount.setFocus()
+        self.family_link.hide()
 
     def _on_edited(self) -> None:
         self._is_dirty = True

@@ -164,6 +164,7 @@ def test_the_scale_editor_keeps_the_late_joining_rule_and_opens_the_activity_pri
     dialog.submit()
     qtbot.waitUntil(lambda: bool(app.dues.activities(2027)))
     assert not app.dues.activities(2026)
+    qtbot.waitUntil(lambda: not context.runner.pending())
 
 
 def test_a_new_season_saved_by_a_colleague_is_not_overwritten(
@@ -257,3 +258,4 @@ def test_a_grid_of_rates_keeps_and_changes_its_family_discount(
     view.save_button.click()
     rule = FamilyDiscount(Discount(percent=10), Discount(percent=25))
     qtbot.waitUntil(lambda: app.dues.current_season().family_discount == rule)
+    qtbot.waitUntil(lambda: not context.runner.pending())

@@ -51,8 +51,8 @@ class FamilyDiscountField(QWidget):
 
     value_changed = Signal(object)
 
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+    def __init__(self) -> None:
+        super().__init__()
         self.second = _DiscountLine(_("off from the second member of a family"))
         self.third = _DiscountLine(_("off from the third (optional)"))
         self.error = ""
