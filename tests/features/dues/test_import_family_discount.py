@@ -92,7 +92,7 @@ def list_own_discounts(club: Club) -> list[str]:
         ([ROUX, "Blanc Ava Adulte 0, Blanc Eva Enfant 80"], FamilyDiscount(TWENTY), ["Ava"]),
         ([ROUX, PETIT, "Blanc Ava Enfant 80, Blanc Eva Enfant 80"], None, ["Karim", "Tom"]),
         (["Roux Léa Enfant 60", "Petit Karim Adulte 100"], None, ["Karim", "Léa"]),
-        (["Blanc Ava Adulte 120, Blanc Eva Enfant 80, Blanc Ida Enfant 72"], None, ["Ida"]),
+        (["Blanc Ava Adulte 120, Blanc Eva Enfant 80, Blanc Ida Enfant 73"], None, ["Ida"]),
     ],
     ids=[
         "a sum on any member",
