@@ -21,8 +21,13 @@ from secretariat.features.ledger.rules.periods import DAY
 from secretariat.features.members.models import FormerChoice
 
 
-def backdate_price_change(unit: WriteUnit, state: DueState, former: SeasonPrices, prices: SeasonPrices) -> None:
-    """Split the price correction just added to a due among the dates on which its enrolment changed."""
+def backdate_price_change(
+    unit: WriteUnit, state: DueState, relatives: Sequence[Enrollee], former: SeasonPrices, prices: SeasonPrices
+) -> None:
+    """Split the price correction just added to a due among the dates on which its enrolment changed.
+
+    ``relatives`` are the other enrollees of its family, on whom the family discount depends.
+    """
     *earlier_lines, correction = state.lines
     if state.tax or not earlier_lines:
         return
@@ -32,11 +37,13 @@ def backdate_price_change(unit: WriteUnit, state: DueState, former: SeasonPrices
 
     moved = ZERO
     for day, next_day in pairwise(sorted(days)):
-        members = _load_enrollees_on(unit, state, prices.terms.year, max(next_day - DAY, prices.terms.starts_on))
+        last_day = max(next_day - DAY, prices.terms.starts_on)
+        members = _load_enrollees_on(unit, state.enrollees, prices.terms.year, last_day)
         if not members or not all(_has_one_price(season, members[0]) for season in (former, prices)):
             continue
 
-        part = _compute_price(prices, members) - _compute_price(former, members) - moved
+        others = _load_enrollees_on(unit, relatives, prices.terms.year, last_day)
+        part = _compute_price(prices, members, others) - _compute_price(former, members, others) - moved
         if part:
             line = ReceivableAdjustment(
                 receivable_id=state.due.id,
@@ -56,10 +63,10 @@ def backdate_price_change(unit: WriteUnit, state: DueState, former: SeasonPrices
         correction.kind = get_adjustment_kind(correction.amount)
 
 
-def _load_enrollees_on(unit: WriteUnit, state: DueState, season: int, day: date) -> list[Enrollee]:
-    """Load those who shared a due on a day, with the choices that they had then. Their activities have no price."""
+def _load_enrollees_on(unit: WriteUnit, enrollees: Sequence[Enrollee], season: int, day: date) -> list[Enrollee]:
+    """Load those who had joined by a day, with the choices that they had then. Their activities have no price."""
     members = []
-    for member in state.enrollees:
+    for member in enrollees:
         if (member.joined_on or day) > day:
             continue
 
@@ -81,6 +88,12 @@ def _has_one_price(prices: SeasonPrices, member: Enrollee) -> bool:
     return len(lines) == 1 and lines[0].is_flat
 
 
-def _compute_price(prices: SeasonPrices, members: Sequence[Enrollee]) -> Decimal:
-    priced = [replace(member, activities=prices.price_activities(member.activities)) for member in members]
+def _compute_price(prices: SeasonPrices, members: Sequence[Enrollee], relatives: Sequence[Enrollee]) -> Decimal:
+    family = [replace(other, activities=prices.price_activities(other.activities)) for other in (*members, *relatives)]
+    reductions = prices.compute_family_reductions(family, {})
+
+    priced = family[: len(members)]
+    for index, member in enumerate(priced):
+        if member.party_id in reductions and not member.is_family_reduction_fixed:
+            priced[index] = replace(member, family_reduction=reductions[member.party_id].amount)
     return prices.plan_due(priced).owed
