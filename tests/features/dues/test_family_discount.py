@@ -14,6 +14,7 @@ from secretariat.features.dues.commands import (
     CancelDue,
     CancelPayment,
     EditPayment,
+    RecordPayment,
     SaveEnrolment,
     SimulateScale,
     StartSeason,
@@ -32,6 +33,7 @@ from tests.helpers.family_club import TWENTY_OFF, FamilyClub
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.dues_letters_sample import read_letter_texts
 from tests.helpers.services.duplicates_sample import merge
+from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
 
 TEN_PERCENT = FamilyDiscount(Discount(percent=10))
 
@@ -356,6 +358,37 @@ def test_an_amount_set_by_hand_stays_when_the_user_keeps_it_under_a_new_rule(clu
     club.set_rule(FamilyDiscount(Discount(amount=Decimal(30))))
 
     assert club.list_asked(arthur, zoe) == [100, 120]
+
+
+def test_a_later_online_order_does_not_fix_the_discount_of_a_sibling(app: Application) -> None:
+    club = FamilyClub(app, TEN_PERCENT)
+    lucie, arthur = club.add_siblings()
+    club.go_to(date(2026, 10, 1))
+    club.add("Zoé Morel", relative=lucie)
+    order = SampleOrder(1, app.today, "Zoé Morel", [OrderedMember("Zoé Morel", "Jeune", 150)])
+    import_members_list(app, build_members_list(order), year=2026)
+
+    add_course(club, lucie)
+    add_course(club, arthur)
+
+    assert club.list_asked(lucie, arthur) == [300, 225]
+
+
+def test_a_forgotten_rule_is_dated_from_each_change_of_an_enrolment(app: Application) -> None:
+    club = FamilyClub(app, None)
+    lucie, arthur = club.add_siblings()
+    app.dues.record_payment(
+        RecordPayment(party_id=arthur, paid_on=app.today, amount=Decimal(100), method=PaymentMethod.CASH)
+    )
+    club.go_to(date(2027, 2, 1))
+    add_course(club, lucie)
+    add_course(club, arthur)
+
+    with answering(lambda _question: True):
+        club.set_rule(TEN_PERCENT)
+
+    assert [due.balance for due in app.dues.debts(date(2026, 12, 31)) if due.party_id == arthur] == [135 - 100]
+    assert club.list_asked(lucie, arthur) == [300, 225]
 
 
 def test_merging_a_duplicate_in_the_family_takes_back_its_discount(club: FamilyClub) -> None:

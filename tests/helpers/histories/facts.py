@@ -112,6 +112,7 @@ class SetFamilyDiscount(Fact):
     rule: FamilyDiscount | None
 
     def enter(self, treasurer: Treasurer) -> None:
+        treasurer.has_family_discount = True
         dues = treasurer.app.dues
         dues.start_season(
             StartSeason(year=self.year, rates=dues.season_draft(self.year).rates, family_discount=self.rule)

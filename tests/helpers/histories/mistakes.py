@@ -136,6 +136,8 @@ class PaymentTwice(Mistake):
         # The treasurer would have to choose between the two, and a payment with a refund cannot be cancelled.
         if isinstance(fact, RefundAdvance):
             return fact.paid_on == self.fact.day
+        if isinstance(fact, Enrol) and fact.refund:
+            return get_last_name(fact.name) == get_last_name(self.fact.name)
         # If the second payment has renewed the member, there is no renewal left to type.
         if fact == Enrol(fact.day, self.fact.name, SEASONS[1]):
             return True
@@ -255,11 +257,16 @@ class WrongAgreedAmount(Mistake):
 @dataclass
 class ForgottenActivities(Mistake):
     fact: Join
+    has_family_discount: bool = False
 
     def is_revealed_by(self, fact: Fact) -> bool:
+        # Family reductions follow as of one date. Across a later change they end right, but may fall in another year.
+        if self.has_family_discount and isinstance(fact, Enrol) and (fact.starts or fact.stops):
+            return get_last_name(fact.name) == get_last_name(self.fact.name)
         return _may_end_due(fact, self.fact.name)
 
     def make(self, treasurer: Treasurer) -> None:
+        self.has_family_discount = treasurer.has_family_discount
         replace(self.fact, activities=()).enter(treasurer)
 
     def correct(self, treasurer: Treasurer) -> None:

@@ -171,6 +171,11 @@ class ListedEnrolments:
         return {ref for due in self._accepted for ref in due.refs} - self.kept_refs
 
     @property
+    def first_date(self) -> date:
+        """Return the date before which the list changes no due; ``date.min`` if it gives none."""
+        return min((self._get_change_date(due) or date.min for due in self._accepted), default=date.min)
+
+    @property
     def fixed_refs(self) -> set[int]:
         """Return the members whose family reduction the list decides."""
         return {member.party_id for due in self._accepted for member in due.members if member.is_family_reduction_fixed}

@@ -4,6 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from datetime import date
 
 from secretariat.core.money import round_half_up
 from secretariat.core.text_normalization import normalize
@@ -28,12 +29,13 @@ from secretariat.features.members.queries.households import load_relative_ids
 _FAMILY_REASON = re.compile(r"famil|enfant|fratrie|frere|soeur|couple|child|sibling")
 
 
-def fix_family_reductions(unit: WriteUnit, year: int, party_ids: Collection[int]) -> None:
-    """Keep the family discount from moving the dues that some members and their relatives have for a season."""
+def fix_family_reductions(unit: WriteUnit, year: int, party_ids: Collection[int], since: date = date.min) -> None:
+    """Keep the family discount from moving a season's dues of some members, and of relatives enrolled since a date."""
     relative_ids = load_relative_ids(unit.session)
     fixed_ids = set(party_ids).union(*(relative_ids.get(party_id, ()) for party_id in party_ids))
     for enrolment in load_records_by(unit.session, Enrolment.year, year):
-        if enrolment.party_id in fixed_ids:
+        is_earlier_relative = enrolment.party_id not in party_ids and (enrolment.enrolled_on or date.min) < since
+        if enrolment.party_id in fixed_ids and not is_earlier_relative:
             enrolment.is_family_reduction_fixed = True
     unit.session.flush()
 

@@ -844,7 +844,7 @@ class DuesPaymentImporter:
         enrolments = self._enrolments
         if enrolments is not None:
             if refs := enrolments.fixed_refs:
-                fix_family_reductions(unit, year, {resolve_ref(ref, new_ids) for ref in refs})
+                fix_family_reductions(unit, year, {resolve_ref(ref, new_ids) for ref in refs}, enrolments.first_date)
             # The approved changes come first, so that following the records does not announce them as refused.
             enrolments.save_changes(unit, new_ids)
             if refs := enrolments.growing_household_refs:
