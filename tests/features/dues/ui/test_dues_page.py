@@ -29,6 +29,7 @@ from secretariat.features.dues.routes import (
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.request_dues_dialogs import RequestDuesDialog
+from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.commands import SaveAccount
@@ -236,9 +237,7 @@ def test_chips_and_search_narrow_the_list_and_an_empty_one_says_why(screen: Scre
     assert len(screen.shown()) == 3
 
 
-def test_a_due_takes_a_promise_then_a_new_amount_from_the_panel_beside_the_list(
-    screen: Screen, app: Application
-) -> None:
+def test_a_due_takes_a_promise_beside_the_list_then_another_amount(screen: Screen, app: Application) -> None:
     view = screen.page.season
     screen.select("Nacelle")
     row = view.list.table.current_row()
@@ -257,16 +256,11 @@ def test_a_due_takes_a_promise_then_a_new_amount_from_the_panel_beside_the_list(
     assert app.dues.member_dues(row.id)[0].promised_on == date(2027, 5, 30)
     assert view.list.chips.chip("promised").isVisible()
 
-    # A new amount needs a reason.
     screen.page.edit_record()
-    form = view._split.side.currentWidget()
-    assert isinstance(form, FormPanel)
-    assert screen.page.focusWidget() is form.form.fields["amount"].control, "the form opens on the amount"
-    form.submit()
-    assert form.form.fields["reason"].state == "error"
-
-    form.form.set_values({"amount": Decimal(900), "reason": "Effectif revu"})
-    form.submit()
+    screen.settle()
+    dialog = screen.page.findChild(EnrolmentDialog)
+    dialog.form.set_values({"amount": Decimal(900), "reason": "Effectif revu"})
+    dialog.submit()
     screen.settle()
     assert app.dues.member_dues(row.id)[0].called == Decimal("900.00")
     assert not view._split.is_panel_shown
@@ -492,7 +486,8 @@ def test_the_name_and_remarks_columns_stay_readable_when_the_panel_is_open(
     (due,) = app.dues.member_dues(members["Nacelle"])
     app.dues.set_due_follow_up(SetDueFollowUp(id=due.id, version=due.version, promised_on=date(2027, 9, 28)))
     table = screen.page.season.list.table
-    screen.page.edit_record()
+    menu = screen.page.season.build_row_menu(table.selected_rows())
+    next(action for action in list_entries(menu) if action.text().startswith("Promesse")).trigger()
 
     for width in (1366, 1280):
         screen.page.resize(width, 719)
@@ -673,10 +668,10 @@ def test_the_send_calls_button_is_hidden_once_the_calls_are_marked_as_sent(
 
 
 def test_a_form_opened_right_after_a_row_change_stays_open(screen: Screen) -> None:
-    """Test ↓ and F2 arriving together, as they may on a slow computer."""
+    """Test ↓ and Del arriving together, as they may on a slow computer."""
     view = screen.page.season
     view.list.table.step(1)
-    view.edit_record()
+    view.list.table.remove_requested.emit(view.list.table.selected_rows())
     screen.settle()
     assert isinstance(view._split.form(), FormPanel)
 

@@ -93,10 +93,10 @@ def club(context: UiContext) -> Iterator[Club]:
 def test_a_new_rate_after_payment_is_shown_then_owed_and_renewed(club: Club) -> None:
     club.page.actions_.change_enrolment([row for row in club.page.model.rows if row.name == "Ava"])
     club.wait()
-    fields = QApplication.activeModalWidget().fields
-    QTest.keyClicks(fields.rate, "N")
+    dialog = QApplication.activeModalWidget()
+    QTest.keyClicks(dialog.members.rows[0].fields.rate, "N")
     club.wait()
-    assert "40,00" in fields.total.text.text()
+    assert "40,00" in dialog.fields.total.text.text()
 
     club.submit_dialog()
     assert club.questions == []
@@ -166,14 +166,14 @@ def test_debtors_and_free_members_stay_to_renew_until_they_pay_or_leave(club: Cl
     assert {row.name: row.balance for row in page.model.rows if row.balance} == {"Zoé": 40}
 
 
-def test_ticked_members_are_enrolled_again_with_their_household(club: Club) -> None:
+def test_ticked_members_are_renewed_without_their_unticked_relatives(club: Club) -> None:
     club.open_in_september(2027)
     club.page.view.selectAll()
     club.page.actions_.enrol([row for row in club.page.model.rows if row.name in ("Ava", "Michel")])
     club.submit_dialog()
     assert not club.page.view.selected_rows()
-    assert [row.name for row in club.page.model.rows if row.is_to_renew] == ["Paul", "Zoé"]
-    assert club.read_statuses()["Annie"] == "La famille doit 65,00 €"
+    assert [row.name for row in club.page.model.rows if row.is_to_renew] == ["Annie", "Paul", "Zoé"]
+    assert [due.called for due in club.app.dues.member_dues(club.ids["Michel"]) if due.year == 2027] == [65]
 
 
 def test_the_footer_keeps_earlier_debts_and_expected_renewals_out_of_what_is_owed(club: Club) -> None:
