@@ -74,7 +74,7 @@ def load_stopped_activities(session: Session, kept_id: int, absorbed_id: int, ye
     kept = _load_activity_history(session, kept_id, year)
     absorbed = _load_activity_history(session, absorbed_id, year)
 
-    stopped_on = {}
+    stopped_on: dict[int, date] = {}
     for (started, _stopped), (_started, stopped) in ((kept, absorbed), (absorbed, kept)):
         stopped_on |= {id_: day for id_, day in stopped.items() if id_ in started and started[id_] <= day}
     return stopped_on
