@@ -6,10 +6,12 @@ The keys are those of the members' import. ``name`` is an organisation's; ``full
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import pairwise
 from statistics import median_low
 
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.name_recognition import is_organisation_name
+from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements.cell_parsing import parse_date_cell
 from secretariat.importing import cells
 from secretariat.importing.cells import are_constant, are_distinct, are_mostly, are_people, compute_share
@@ -43,6 +45,14 @@ _MIN_CONSTANT_LINES = 6  # fewer lines with one address may be a family
 _MAX_SHARED_NUMBERS = 1 / 20  # a long list may have a few typing errors
 _MAX_USUAL_CONTACTS = 3  # a firm seldom has more contacts in a list
 _MIN_CONSTANT_NAME_LINES = 11  # one organisation on this many lines is not taken as the member
+
+
+def _read_contact_number(column: ImportColumn) -> int | None:
+    """Return the number above 1 by which a header designates a contact, as « E-mail contact 2 » does."""
+    # That digit is missing from the qualifier, because « E-mail 2 » is a known header too.
+    after_contact = [word for former, word in pairwise(split_header_words(column.header)) if former in _CONTACT_WORDS]
+    numbers = (int(word) for word in (*column.qualifier, *after_contact) if word.isdecimal() and len(word) < 3)
+    return next((number for number in numbers if number > 1), None)
 
 
 class MemberListRules:
@@ -387,7 +397,7 @@ class MemberListRules:
             else:
                 continue
 
-            rank = next((int(word) for word in column.qualifier if word.isdecimal() and len(word) < 3), rank)
+            rank = _read_contact_number(column) or rank
             if column.key in (*_CONTACT_KEYS, "name", "nationality"):
                 key = "name" if column.key in ("full_name", "listed_name") else column.key
                 evidence = Evidence.VAGUE if column.subject is Subject.OTHER else Evidence.UNDERSTOOD

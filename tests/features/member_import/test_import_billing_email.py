@@ -75,3 +75,11 @@ def test_a_named_contact_still_receives_the_invoices_and_the_line_says_so(app: A
 
     assert load_recipients(app) == [DIRECTOR, "luc@altosoft.example"]
     assert "Luc Roy reçoit toujours les factures" in line.warnings[0]
+
+
+@pytest.mark.parametrize("first_email", ["Email", "Email contact", "Email contact 1"])
+def test_an_address_goes_to_the_contact_whose_number_it_has(app: Application, first_email: str) -> None:
+    headers = f"Raison sociale;Contact 1;{first_email};Contact 2;Email contact 2"
+    source = app.imports.read_source(f"{headers}\nAltosoft;Anne Aubert;{DIRECTOR};Paul Martin;{ACCOUNTS}\n".encode())
+
+    assert source.mapping.keys[3:] == ("contact.2.name", "contact.2.email")
