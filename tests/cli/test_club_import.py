@@ -17,6 +17,10 @@ BARBIER;Paul;4 impasse du Moulin;35830;couple;65
 BARBIER;Monique;4 impasse du Moulin;35830;couple;
 GARNIER;Luc;9 square du Berry;35000;réduit;oui
 """
+SIBLINGS = """Numéro;Nom;Prénom;Adresse;CP;Tarif
+1;MOREL;Lucie;4 impasse du Moulin;35830;Compétition
+2;MOREL;Arthur;4 impasse du Moulin;35830;Jeune
+"""
 
 
 def test_import_asks_about_an_unknown_rate_then_makes_the_families(run: Run, tmp_path: Path) -> None:
@@ -158,6 +162,21 @@ def test_new_takes_a_family_discount_that_the_rates_show_and_change(run: Run, tm
     assert "10 % de moins pour la deuxième inscription et 25 %" in " ".join(run(*rates).out.split())
     assert "20,00 € de moins à partir de la deuxième" in " ".join(run(*rates, "--family-discount", "20").out.split())
     assert "Réduction famille" not in run(*rates, "--family-discount", "0").out
+
+
+@pytest.mark.parametrize(("first", "second"), [("1", "2"), ("2", "1")])
+def test_one_payment_renews_siblings_with_their_discount(run: Run, tmp_path: Path, first: str, second: str) -> None:
+    file = tmp_path / "club.secretariat"
+    source = tmp_path / "liste.csv"
+    source.write_text(SIBLINGS, encoding="utf-8")
+    rates = ("--rate", "Jeune=150", "--rate", "Compétition=200", "--family-discount", "20")
+    run("new", file, "--name", "Club", "--members", "persons", *rates)
+    run("--db", file, "members", "import", source)
+
+    paid = run("--db", file, "dues", "pay", first, "330", "--year", "2027", "--for", first, "--for", second)
+
+    assert paid.code == 0, paid.err
+    assert re.search(r"2027.*330,00", paid.out)
 
 
 @pytest.mark.parametrize(

@@ -167,6 +167,25 @@ def test_leaving_the_family_raises_no_due_even_when_it_is_repriced(club: FamilyC
     assert club.list_asked(lucie, arthur) == [150, 230]
 
 
+@pytest.mark.parametrize("leaver", [0, 1])
+def test_a_family_that_was_a_mistake_loses_its_discount(club: FamilyClub, leaver: int) -> None:
+    siblings = club.add_siblings()
+    club.go_to(date(2026, 10, 1))
+    with answering(lambda question: question.alternative == "Erreur de saisie" and "Arthur Morel" in question.text):
+        club.app.members.remove_from_household(siblings[leaver])
+    assert club.list_asked(*siblings) == [200, 150]
+
+    add_course(club, siblings[1])
+    assert club.list_asked(*siblings) == [200, 250]
+
+
+def test_leaving_a_family_asks_nothing_if_no_discount_depends_on_it(club: FamilyClub) -> None:
+    lucie, _arthur = club.add_siblings()
+    free = club.add("Anne Morel", "Gratuit", relative=lucie)
+    with answering(lambda question: pytest.fail(question.title)):
+        club.app.members.remove_from_household(free)
+
+
 def test_leaving_the_family_before_a_season_ends_its_discount(club: FamilyClub) -> None:
     lucie, arthur = club.add_siblings()
     club.open_next_season()
@@ -277,6 +296,34 @@ def test_relatives_who_are_marked_paid_together_pay_the_discounted_total(club: F
 
     totals = club.app.dues.season_totals(2027)
     assert (totals.received, totals.owed) == (330, 0)
+
+
+@pytest.mark.parametrize("payer", [0, 1])
+@pytest.mark.parametrize("child_count", [2, 3])
+def test_the_familys_total_paid_for_one_child_is_offered_for_the_others(
+    club: FamilyClub, payer: int, child_count: int
+) -> None:
+    children = list(club.add_siblings())
+    if child_count == 3:
+        children.append(club.add("Zoé Morel", relative=children[0], born_on=date(2018, 1, 1)))
+    club.app.dues.mark_paid(children, PaymentMethod.CASH, club.app.today)
+    club.open_next_season()
+
+    amounts = [200, 130, 130][:child_count]
+    payment = RecordPayment(
+        party_id=children[payer],
+        paid_on=club.app.today,
+        amount=Decimal(sum(amounts)),
+        method=PaymentMethod.TRANSFER,
+        year=2027,
+        keep_credit=True,
+    )
+    with answering(lambda question: question.highlights_alternative):
+        club.app.dues.record_payment(payment)
+
+    totals = club.app.dues.season_totals(2027)
+    assert club.list_asked(*children, year=2027) == amounts
+    assert (totals.received, totals.owed) == (sum(amounts), 0)
 
 
 def test_a_payment_that_is_typed_late_ranks_its_enrolment_by_its_date(club: FamilyClub) -> None:

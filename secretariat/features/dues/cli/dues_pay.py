@@ -16,6 +16,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency, get_currency, parse_amount
 from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.rules.family_offers import compute_savings
 from secretariat.features.dues.rules.payment_season import find_labelled_year
 from secretariat.features.dues.rules.settlement import Charge, split_payment
 from secretariat.features.dues.text.payment_phrases import describe_payment_parts
@@ -139,7 +140,9 @@ def _load_payable_charges(
         draft = app.dues.payment_draft(debtor_id, year, paid_on=paid_on)
         charges += [due.charge for due in (*draft.dues, *draft.others) if due.is_proposed or due.reference]
         first_ids += [due.charge.id for due in draft.dues if due.is_proposed]
-    return charges, first_ids
+
+    savings = compute_savings({charge.id: charge.family_offer for charge in charges})
+    return [charge.lower(savings.get(charge.id, ZERO)) for charge in charges], first_ids
 
 
 def _choose_method(arguments: Namespace, account: AccountRow | None) -> PaymentMethod:

@@ -1,6 +1,6 @@
 """Offer to pay for a payer's family, or group of companies, with money that she does not owe herself."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -19,11 +19,16 @@ from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.other_debts import build_charge, load_other_debts
 from secretariat.features.dues.rows.enrolment_plans import ExpectedDue
+from secretariat.features.dues.rules.family_offers import compute_savings
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
 from secretariat.features.dues.service.payer_debts import load_payer_dues
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
-from secretariat.features.dues.service.payment_resplitting import load_original_excess, spend_excess
+from secretariat.features.dues.service.payment_resplitting import (
+    load_original_excess,
+    load_original_splits,
+    spend_excess,
+)
 from secretariat.features.ledger.models import Payment, Receivable, Split
 from secretariat.features.ledger.queries.allocations import load_held_amounts
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
@@ -33,7 +38,7 @@ from secretariat.features.members.queries.households import load_relative_ids
 
 
 def ask_family_dues(
-    unit: WriteUnit, party_id: int, amount: Decimal, on: date, *, with_renewals: bool = False
+    unit: WriteUnit, party_id: int, amount: Decimal, on: date, renewals: Sequence[ExpectedDue] = ()
 ) -> list[Charge]:
     """Ask whether an amount pays what a payer's relatives owe up to a date's season, and list it if so.
 
@@ -50,7 +55,6 @@ def ask_family_dues(
 
     dues = _lock_family_dues(session, party_id, relative_ids, on)
     others = load_other_debts(session, LATEST, Receivable.party_id.in_(relative_ids))
-    renewals = _load_family_renewals(unit, party_id, relative_ids, on) if with_renewals else []
     extras = [*_deduct_held(session, [build_charge(other) for other in others]), *(due.charge for due in renewals)]
 
     parts = split_payment(amount, [*dues, *(debt for debt in extras if debt.balance <= amount)]).parts
@@ -92,7 +96,24 @@ def offer_amount_to_family(
     unit: WriteUnit, party_id: int, payments: Sequence[Payment], amount: Decimal, paid_on: date
 ) -> bool:
     """Ask whether an amount of some payments' excess pays or renews the payer's relatives; return whether it did."""
-    chosen = ask_family_dues(unit, party_id, amount, paid_on, with_renewals=True)
+    if amount <= 0:
+        return False
+
+    # The family's total counts the discount of renewing together, which may go to a due that was just paid in full.
+    renewals = _load_family_renewals(unit, party_id, paid_on)
+    savings = compute_savings({due.charge.id: due.charge.family_offer for due in renewals})
+    together = [replace(due, charge=due.charge.lower(savings.get(due.charge.id, ZERO))) for due in renewals]
+    overpaid = _find_overpaid_parts(unit, payments, savings)
+    with_overpaid = amount + sum((part for _payment, _due_id, part in overpaid), ZERO)
+    is_family_total = with_overpaid == sum(due.charge.balance for due in together)
+    if is_family_total:
+        renewals = together
+        amount = with_overpaid
+
+    chosen = ask_family_dues(unit, party_id, amount, paid_on, renewals)
+    if is_family_total and chosen:
+        for payment, due_id, part in overpaid:
+            spend_excess(unit, payment, {due_id: -part})
 
     enrolment = PayerEnrolment(unit, paid_on)
     new_ids = enrolment.create_dues({debt.id: debt.balance for debt in chosen if debt.is_expected})
@@ -110,8 +131,27 @@ def offer_amount_to_family(
     return bool(chosen)
 
 
-def _load_family_renewals(unit: WriteUnit, party_id: int, relative_ids: Collection[int], on: date) -> list[ExpectedDue]:
+def _find_overpaid_parts(
+    unit: WriteUnit, payments: Sequence[Payment], savings: Mapping[int, Decimal]
+) -> list[tuple[Payment, int, Decimal]]:
+    """List as (payment, due id, amount) what payments put on dues that savings, given by due id, would lower."""
+    parts = []
+    left = dict(savings)
+    for payment in reversed(payments):
+        for split in load_original_splits(unit, payment):
+            if split.receivable_id is not None and left.get(split.receivable_id, ZERO) > 0:
+                part = min(split.amount, left[split.receivable_id])
+                parts.append((payment, split.receivable_id, part))
+                left[split.receivable_id] -= part
+    return parts
+
+
+def _load_family_renewals(unit: WriteUnit, party_id: int, on: date) -> list[ExpectedDue]:
     """Load the relatives' renewals up to a date's season, except in a season that the payer has yet to renew."""
+    relative_ids = _load_group_company_ids(unit.session, party_id) or load_relative_ids(unit.session).get(party_id)
+    if not relative_ids:
+        return []
+
     season = load_payment_season(unit.session, load_today(unit), paid_on=on)
     renewals = load_expected_dues(unit.session, season, [party_id, *relative_ids], with_next=True)
     own_years = {due.plan.year for due in renewals if any(member.party_id == party_id for member in due.plan.enrollees)}

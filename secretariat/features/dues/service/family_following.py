@@ -1,11 +1,15 @@
 """Let family reductions follow who is enrolled and who is in which family (decision 067)."""
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
+from dataclasses import replace
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
@@ -50,8 +54,44 @@ def follow_families(unit: WriteUnit) -> None:
             repricing = Repricing(unit, year, corrected_ids[year] | moved_ids | housemate_ids, is_mistake=True)
             repricing.follow_family(repricing.members.keys())
         elif moved_ids and year >= running_year:
+            if year == running_year and changes.left_household_ids:
+                _offer_to_forget_left_families(unit, year, changes.left_household_ids.keys())
             repricing = Repricing(unit, year, moved_ids | housemate_ids)
             repricing.follow_family(repricing.list_ids_ranked_from(moved_ids))
+
+
+def _offer_to_forget_left_families(unit: WriteUnit, year: int, party_ids: Collection[int]) -> None:
+    """Ask whether those who left a family were in it by mistake, if a discount depends on it; if so, take it back."""
+    repricing = Repricing(unit, year, party_ids)
+    together = repricing.members
+    apart = together | {id_: replace(together[id_], former_household_id=None) for id_ in together.keys() & party_ids}
+    kept = repricing.prices.compute_family_reductions(together.values(), {})
+    corrected = repricing.prices.compute_family_reductions(apart.values(), {})
+
+    losers = [together[id_] for id_ in kept if corrected[id_].amount < kept[id_].amount]
+    names = [member.name for member in losers if member.family_reduction and not member.is_family_reduction_fixed]
+    if not names:
+        return
+
+    question = ActionQuestion(
+        title=_("Keep the family discount?"),
+        text=_(
+            "The family discount of {names} still applies for {season}. If this family was a mistake, the dues are "
+            "calculated again.",
+            names=format_list(sorted(names)),
+            season=repricing.terms.label,
+        ),
+        proposed=_("Keep the discount"),
+        alternative=_("Entry mistake"),
+    )
+    if not chooses_alternative(question):
+        return
+
+    query = select(Enrolment).where(Enrolment.year == year, Enrolment.party_id.in_(party_ids))
+    for enrolment in unit.session.scalars(query).all():
+        enrolment.former_household_id = None
+    unit.session.flush()
+    Repricing(unit, year, together.keys(), is_mistake=True).follow_family(together.keys())
 
 
 def _list_discounted_years(session: Session) -> list[int]:

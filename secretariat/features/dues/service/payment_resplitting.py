@@ -63,7 +63,10 @@ def load_original_excess(unit: WriteUnit, payment: Payment) -> Decimal:
 
 
 def spend_excess(unit: WriteUnit, payment: Payment, parts: Mapping[int, Decimal]) -> None:
-    """Make an unlocked payment pay more debts (amounts by id) from its day, out of what it left as credit."""
+    """Make an unlocked payment pay more debts (amounts by id) from its day, out of what it left as credit.
+
+    A negative amount goes back from its debt to the credit.
+    """
     splits = load_original_splits(unit, payment)
     splits += [SplitDraft(part, debt_id) for debt_id, part in parts.items()]
     rest = payment.amount - sum((split.amount for split in splits), ZERO)
