@@ -17,7 +17,7 @@ from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.bank.service import BankService
 from secretariat.features.charters.commands import RecordSignatures
 from secretariat.features.charters.service import ChartersService
-from secretariat.features.dues.commands import CancelDue, SaveEnrolment, SetDiscount
+from secretariat.features.dues.commands import CancelDue, SaveEnrolment
 from secretariat.features.dues.models import Scale
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
@@ -46,6 +46,7 @@ from secretariat.features.members.rules.members import Channel, State
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.press.service import PressService
 from tests.helpers.club import create_club
+from tests.helpers.enrolments import save_discount
 from tests.helpers.families import add_person
 from tests.helpers.services import charters, event_tickets, mail_sample, press, voting_elections
 from tests.helpers.services.association import image
@@ -204,7 +205,7 @@ def test_activities_and_discounts(app: Application) -> None:
     rates = create_club(app)
     anne = add_person(app, "Anne Roy")
     app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
-    app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=Discount(percent=10), year=2026))
+    save_discount(app, (anne,), 2026, Discount(percent=10))
     app.dues.save_enrolment(
         SaveEnrolment(party_ids=(anne,), year=2026, edit=EnrolmentEdit(category_id=rates["Réduit"]))
     )

@@ -25,7 +25,6 @@ from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.ledger.commands import clean_cheque_number
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import LARGEST_HEADCOUNT
-from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.season_rows import SeasonChoice
 
 INVALID_PERCENT_MESSAGE = N_("Enter a whole percentage from 1 to 100, for example 50.")
@@ -152,15 +151,6 @@ class SaveEnrolment:
     def edits(self) -> dict[int, EnrolmentEdit]:
         """Return each member's edit, by party id."""
         return {party_id: self.own_edits.get(party_id, self.edit) for party_id in self.party_ids}
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SetDiscount:
-    """Give members a discount, or remove theirs with None, from the season that starts in ``year`` on."""
-
-    party_ids: tuple[int, ...]
-    discount: Discount | None
-    year: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

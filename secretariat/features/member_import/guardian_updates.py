@@ -24,7 +24,6 @@ class _Listing:
 
     guardian: Party
     values: dict[str, str]
-    may_replace: bool
 
 
 class GuardianUpdates:
@@ -47,7 +46,7 @@ class GuardianUpdates:
         if listed.mobile:
             values[_choose_phone_key(guardian, listed.mobile)] = listed.mobile
 
-        self._listings[child_ref] = _Listing(guardian, values, may_replace)
+        self._listings[child_ref] = _Listing(guardian, values)
         for key, value in values.items():
             if may_replace or not getattr(guardian, key):
                 self._listed_values[guardian.id, key].add(value.lower())

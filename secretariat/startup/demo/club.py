@@ -28,8 +28,9 @@ from secretariat.features.association.rules import MeetingKind, MembershipPeriod
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale, SetDiscount, StartSeason
+from secretariat.features.dues.commands import CallDues, RecordPayment, SaveEnrolment, SaveScale, StartSeason
 from secretariat.features.dues.demo import leave_to_renew
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, EventFields
@@ -473,7 +474,9 @@ class _ClubBuilder:
 
     def add_discounts(self) -> None:
         party_ids = tuple(self.walk_leader_ids)
-        self.app.dues.set_discount(SetDiscount(party_ids=party_ids, discount=_DISCOUNT, year=self.season.year))
+        edit = EnrolmentEdit(discount=_DISCOUNT)
+        command = SaveEnrolment(party_ids=party_ids, year=self.season.year, edit=edit, is_choice_only=True)
+        self.app.dues.save_enrolment(command)
 
     def add_payments(self) -> None:
         """Record this season's payments. About one member in seven still owes, and a few have not renewed."""

@@ -18,6 +18,7 @@ from secretariat.features.members.commands import ChangeState, NewGuardian
 from secretariat.features.members.rules.members import State
 from tests.helpers.club import create_club
 from tests.helpers.departures import record_departure
+from tests.helpers.enrolments import load_unrenewed_ids
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_letters_sample import addressee, read_letter_texts
@@ -59,7 +60,7 @@ def test_a_club_renews_its_season_with_new_rates_departures_a_new_family_and_a_c
     # In September: everybody else is renewed at the new rate, and the child's reminder goes to her mother.
     clock.instant = datetime(2027, 9, 2, 10, tzinfo=UTC)
     app.members.apply_scheduled_states()
-    assert app.dues.unrenewed_ids() == {anne, marc, michel, annie, lea}
+    assert load_unrenewed_ids(app) == {anne, marc, michel, annie, lea}
     app.dues.enrol()
     assert {due.party_ids: due.balance for due in app.dues.debts()} == {
         (anne,): 45,

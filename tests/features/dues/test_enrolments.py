@@ -22,7 +22,6 @@ from secretariat.features.dues.commands import (
     CancelDue,
     RecordPayment,
     SaveScale,
-    SetDiscount,
     SimulateScale,
     StartSeason,
 )
@@ -40,6 +39,7 @@ from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import CHOIR_RATES, create_club, give_discount
 from tests.helpers.departures import record_departure
 from tests.helpers.due_amounts import quote_renewal, set_due_amount
+from tests.helpers.enrolments import load_unrenewed_ids, save_discount
 from tests.helpers.families import add_person
 
 UP_TO_DATE = DuesStatus.UP_TO_DATE
@@ -306,7 +306,7 @@ def test_a_new_season_carries_the_rates_over_without_an_undo_step_or_a_change_to
     assert list_statuses(app, michel, annie, on=date(2027, 8, 31)) == [UP_TO_DATE, UP_TO_DATE]
     assert [rate.amount for rate in app.dues.rates(date(2027, 8, 31)) if rate.name == "Couple"] == [65]
     assert app.dues.dues_status(michel).renewal == 70
-    assert app.dues.unrenewed_ids() == {michel, annie}
+    assert load_unrenewed_ids(app) == {michel, annie}
 
 
 def test_a_locked_period_is_corrected_from_today_on(app: Application, rates: dict[str, int]) -> None:
@@ -649,7 +649,7 @@ def test_correcting_the_first_month_moves_the_season_with_its_enrolments(app: Ap
     anne = add_person(app, "Anne Roy", activity_ids=(piano,))
     app.association.update_association(copy_fields(UpdateAssociation, app.association.detail(), year_start_month=2))
     assert get_amounts_by_year(app, anne) == {2027: 40 + 150}
-    assert app.dues.unrenewed_ids() == set()
+    assert load_unrenewed_ids(app) == set()
 
 
 def test_an_activity_can_be_dropped_for_the_next_season_but_not_while_somebody_is_enrolled_for_it(
@@ -677,7 +677,7 @@ def test_activities_with_a_negative_price_a_duplicate_name_or_no_name_are_refuse
 def test_a_discount_that_only_the_enrolment_has_can_be_removed(app: Application, rates: dict[str, int]) -> None:
     anne = add_person(app, "Anne Roy")
     half = Discount(percent=50)
-    app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=replace(half, year=2026), year=2026))
+    save_discount(app, (anne,), 2026, replace(half, year=2026))
     assert get_debts_by_name(app) == {"Anne Roy": 20}
-    app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=None, year=2026))
+    save_discount(app, (anne,), 2026, None)
     assert get_debts_by_name(app) == {"Anne Roy": 40}

@@ -22,6 +22,7 @@ from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club
 from tests.helpers.due_amounts import set_due_amount
+from tests.helpers.enrolments import load_enrolment
 from tests.helpers.families import Families, add_families, add_person
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.accounting_sample import pay
@@ -234,7 +235,7 @@ def test_an_excess_renews_a_relative_on_the_payers_household_rate(
     with answering(lambda question: "Annie Duval" in question.text):
         app.dues.record_payment(command)
 
-    assert app.dues.enrolment(club.annie, 2027)
+    assert load_enrolment(app, club.annie, 2027)
     assert sum_owed(app, club.annie) == 0
     assert sum(part.amount for part in app.dues.payments()[0].parts) == 215
 

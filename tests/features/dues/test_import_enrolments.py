@@ -22,6 +22,7 @@ from secretariat.features.members.mutations.dues_options import set_discount
 from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts
 from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.club import create_club
+from tests.helpers.enrolments import set_prorata
 from tests.helpers.tables import assert_undoable
 
 RATES = (
@@ -176,7 +177,7 @@ def test_household_amount_may_be_repeated_or_spread(club: Club, first: int, seco
 
 
 def test_late_joining_explains_an_amount_and_applies_after_a_discount(club: Club) -> None:
-    club.app.dues.save_rates(club.app.dues.rates(), Prorata.QUARTER)
+    set_prorata(club.app, Prorata.QUARTER)
     club.go_to(2027, 3)
     club.import_list(
         "Nom;Prénom;Tarif;Date d'adhésion;Dû\nRoux;Léa;Adulte;10/03/2027;30\nBlanc;Luc;Adulte;10/03/2027;25\n"
@@ -371,7 +372,7 @@ def test_credit_from_last_season_is_not_mistaken_for_a_listed_payment(club: Club
 
 
 def test_member_of_last_season_is_no_late_joiner_whatever_date_the_list_gives(club: Club) -> None:
-    club.app.dues.save_rates(club.app.dues.rates(), Prorata.MONTH)
+    set_prorata(club.app, Prorata.MONTH)
     club.import_list(PAID_LIST)
     club.go_to(2028, 3)
     club.import_list("Nom;Prénom;Date d'adhésion;Payé\nRoux;Léa;10/03/2028;40\n")
@@ -379,7 +380,7 @@ def test_member_of_last_season_is_no_late_joiner_whatever_date_the_list_gives(cl
 
 
 def test_late_order_does_not_make_a_known_member_a_late_joiner(club: Club) -> None:
-    club.app.dues.save_rates(club.app.dues.rates(), Prorata.MONTH)
+    set_prorata(club.app, Prorata.MONTH)
     club.import_list(PAID_LIST.replace("40", ""))
     club.go_to(2027, 6)
     club.import_list(ORDER_LIST)

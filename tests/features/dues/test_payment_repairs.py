@@ -11,6 +11,7 @@ from secretariat.features.dues.commands import CancelDue, EditPayment
 from secretariat.features.dues.service.collection import DuePaidError
 from secretariat.features.events.commands.events import RegisterParticipant
 from tests.helpers.due_amounts import set_due_amount
+from tests.helpers.enrolments import load_enrolment
 from tests.helpers.families import add_person
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services import event_tickets
@@ -114,7 +115,7 @@ def test_removing_an_enrolment_gives_back_the_advance_that_it_took(app: Applicat
 
     assert_undoable(app, lambda: remove_enrolment(app, club.anne))
 
-    assert app.dues.enrolment(club.anne, 2027) is None
+    assert load_enrolment(app, club.anne, 2027) is None
     assert app.dues.payments(ids=[payment_id])[0].credit == 5
 
 

@@ -19,6 +19,7 @@ from secretariat.features.dues.rules.settlement import ExpectedDueId
 from secretariat.features.dues.service.payment_checks import BalanceChangedError, OverpaidError
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from tests.helpers.club import CHOIR_RATES
+from tests.helpers.enrolments import load_enrolment
 from tests.helpers.families import add_person
 from tests.helpers.renewing_club import RenewingClub
 
@@ -90,10 +91,10 @@ def test_marking_as_paid_deducts_credit_and_one_undo_removes_every_enrolment(
     assert app.dues.members_draft(party_ids, 2027, PaymentChoices()).expected == 80 - credit
 
     app.dues.mark_paid(party_ids, PaymentMethod.CHEQUE, app.today, 2027)
-    assert all(app.dues.enrolment(party_id, 2027) for party_id in party_ids)
+    assert all(load_enrolment(app, party_id, 2027) for party_id in party_ids)
 
     app.undo()
-    assert not any(app.dues.enrolment(party_id, 2027) for party_id in party_ids)
+    assert not any(load_enrolment(app, party_id, 2027) for party_id in party_ids)
     assert club.balances(club.anne) == {2026: 0}
     assert app.dues.payment_draft(club.anne).credit == credit
 
@@ -108,7 +109,7 @@ def test_one_cheque_renews_the_ticked_housemates_who_have_their_own_rate(app: Ap
     assert app.dues.mark_paid([club.anne], PaymentMethod.CHEQUE, app.today, 2027, choices) == 1
     assert app.dues.payments()[0].amount == 80
     assert club.balances(club.paul) == {2026: 40, 2027: 0}
-    assert app.dues.enrolment(club.emma, 2027) is None
+    assert load_enrolment(app, club.emma, 2027) is None
 
 
 def test_marking_as_paid_refuses_a_total_that_the_form_did_not_show(app: Application, club: RenewingClub) -> None:
@@ -118,9 +119,9 @@ def test_marking_as_paid_refuses_a_total_that_the_form_did_not_show(app: Applica
 
 def test_a_member_with_a_free_rate_is_simply_enrolled(app: Application, club: RenewingClub) -> None:
     assert app.dues.mark_paid([club.emma], PaymentMethod.CHEQUE, app.today, 2027) == 0
-    assert app.dues.enrolment(club.emma, 2027)
+    assert load_enrolment(app, club.emma, 2027)
     app.undo()
-    assert app.dues.enrolment(club.emma, 2027) is None
+    assert load_enrolment(app, club.emma, 2027) is None
 
 
 def test_undoing_the_payment_of_somebody_who_joined_her_households_due_leaves_no_debt(

@@ -17,7 +17,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import answering
 from secretariat.core.roles import Role
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.dues.commands import SaveEnrolment, SetDiscount
+from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.queries.due_shares import load_due_shares
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.models import ReceivableAdjustment, Refund
@@ -27,6 +27,7 @@ from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.club import CHOIR_RATES, give_discount
 from tests.helpers.dance_club import DanceClub
 from tests.helpers.due_amounts import quote_renewal, set_due_amount
+from tests.helpers.enrolments import load_enrolment, save_discount
 from tests.helpers.families import add_person
 from tests.helpers.services.online_orders import import_members_list
 
@@ -167,7 +168,7 @@ def test_a_class_can_be_stopped_while_the_amount_stays(app: Application, club: D
     club.change_bea(stop=club.jazz, amount=Decimal(370))
     assert club.asked() == {2026: 370}
     assert sum_debts(app) == 0
-    assert set(app.dues.enrolment(club.bea, 2026).activities) == {club.licence}
+    assert set(load_enrolment(app, club.bea, 2026).activities) == {club.licence}
 
 
 @on_time_or_years_later
@@ -295,7 +296,7 @@ def test_a_discount_for_one_season_given_to_several_members_replaces_the_lasting
     anne = add_person(app, "Anne Roy", activity_ids=(club.jazz,), discount=Discount(percent=10))
     season_discount = Discount(amount=Decimal(50), year=2026)
 
-    app.dues.set_discount(SetDiscount(party_ids=(anne, club.bea), year=2026, discount=season_discount))
+    save_discount(app, (anne, club.bea), 2026, season_discount)
     app.dues.enrol([anne], 2027)
 
     assert club.asked(anne) == {2026: 270, 2027: 288}  # 20 + Jazz 300, less 50 and then less 10 %
@@ -308,7 +309,7 @@ def test_a_discount_for_a_season_not_yet_enrolled_in_is_refused_to_a_member_with
     anne = add_person(app, "Anne Roy", discount=Discount(percent=10))
 
     with pytest.raises(ValidationError, match="Anne Roy"):
-        app.dues.set_discount(SetDiscount(party_ids=(anne,), year=2027, discount=Discount(percent=50, year=2027)))
+        save_discount(app, (anne,), 2027, Discount(percent=50, year=2027))
 
 
 def test_saving_an_enrolment_before_dues_are_called_returns_the_price_and_enrols_nobody(app: Application) -> None:
@@ -320,7 +321,7 @@ def test_saving_an_enrolment_before_dues_are_called_returns_the_price_and_enrols
     quote = app.dues.save_enrolment(SaveEnrolment(party_ids=(anne,), year=2027, edit=edit))
 
     assert quote.after == 25  # the price of « Réduit »
-    assert app.dues.enrolment(anne, 2027) is None
+    assert load_enrolment(app, anne, 2027) is None
 
 
 def test_a_role_without_money_rights_can_discount_an_unpaid_due_but_not_a_paid_one(
@@ -330,10 +331,10 @@ def test_a_role_without_money_rights_can_discount_an_unpaid_due_but_not_a_paid_o
     free = Discount(percent=100, year=2026)
     app.store.role = Role.SECRETARIAT
 
-    app.dues.set_discount(SetDiscount(party_ids=(anne,), year=2026, discount=free))
+    save_discount(app, (anne,), 2026, free)
     # Bea has paid. Her record refuses too, even when the question about her due is answered.
     with pytest.raises(UserError, match="ne permet pas"):
-        app.dues.set_discount(SetDiscount(party_ids=(club.bea,), year=2026, discount=free))
+        save_discount(app, (club.bea,), 2026, free)
     with pytest.raises(UserError, match="ne permet pas"), answering(lambda _question: True):
         give_discount(app, club.bea, free)
     assert club.asked(anne) == {2026: 0}

@@ -10,6 +10,7 @@ from random import Random
 
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
+from tests.helpers.enrolments import load_enrolment
 from tests.helpers.histories.facts import (
     DINNER_PRICE,
     Bounce,
@@ -175,7 +176,7 @@ class ClubLife:
     def _enrol(self) -> None:
         name, year = self._choose_member()
         activity = self._random.choice(list(ACTIVITY_PRICES))
-        enrolment = self._dues.enrolment(self._treasurer.member_ids[name], year)
+        enrolment = load_enrolment(self._treasurer.app, self._treasurer.member_ids[name], year)
 
         if enrolment is None and self._happens(0.5):
             self._enter(Enrol(self._day, name, year))
@@ -281,7 +282,7 @@ class ClubLife:
 
     def _order_membership(self) -> None:
         name, year = self._choose_member()
-        if self._dues.enrolment(self._treasurer.member_ids[name], year) and self._happens(0.8):
+        if load_enrolment(self._treasurer.app, self._treasurer.member_ids[name], year) and self._happens(0.8):
             name = self._newcomers.pop()
             self._first_seasons[name] = year
 

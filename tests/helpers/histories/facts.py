@@ -23,6 +23,7 @@ from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import State
 from tests.helpers.due_amounts import set_due_amount
+from tests.helpers.enrolments import load_enrolment
 from tests.helpers.families import add_person
 from tests.helpers.histories.treasurer import (
     ACTIVITY_PRICES,
@@ -146,7 +147,7 @@ class Enrol(Fact):
     def enter(self, treasurer: Treasurer) -> None:
         command = self.build_command(treasurer)
         if self.stops:
-            enrolment = treasurer.app.dues.enrolment(treasurer.member_ids[self.name], self.year)
+            enrolment = load_enrolment(treasurer.app, treasurer.member_ids[self.name], self.year)
             if enrolment is None or not command.edit.removed_ids.issubset(enrolment.activities):
                 raise UnexpectedScreenError("she does not take this activity")
         if self.refund and treasurer.app.dues.quote_enrolment(command).excess != self.refund:

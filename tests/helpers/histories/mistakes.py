@@ -17,6 +17,7 @@ from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.merge.service import MergeService
 from tests.helpers.due_amounts import set_due_amount
+from tests.helpers.enrolments import load_enrolment
 from tests.helpers.histories.facts import (
     GUEST_SURCHARGE,
     Bounce,
@@ -100,8 +101,9 @@ class WrongPayment(Mistake):
     def make(self, treasurer: Treasurer) -> None:
         if self.fact.day >= RENEWAL_DAY and self.field in ("name", "year"):
             names = (self.fact.name, self.value) if self.field == "name" else (self.fact.name,)
-            dues = treasurer.app.dues
-            self.unrenewed = tuple(name for name in names if not dues.enrolment(treasurer.member_ids[name], SEASONS[1]))
+            self.unrenewed = tuple(
+                name for name in names if not load_enrolment(treasurer.app, treasurer.member_ids[name], SEASONS[1])
+            )
 
         replace(self.fact, **{self.field: self.value}).enter(treasurer)
 

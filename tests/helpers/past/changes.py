@@ -7,7 +7,7 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate, NameOfficers
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.dues.commands import SaveEnrolment, SetDiscount, StartSeason
+from secretariat.features.dues.commands import SaveEnrolment, StartSeason
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -16,6 +16,7 @@ from secretariat.features.members.commands import NewGuardian, Readmit, SaveCate
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import ChangeFirm
+from tests.helpers.enrolments import save_discount
 from tests.helpers.past.sample import YEAR, PastSample
 
 NEXT_YEAR = YEAR + 1
@@ -57,9 +58,7 @@ def choose_other_rates_and_classes(sample: PastSample) -> None:
 
 
 def give_discount(sample: PastSample) -> None:
-    sample.app.dues.set_discount(
-        SetDiscount(party_ids=(sample.ids["Anne"],), discount=Discount(percent=10), year=NEXT_YEAR)
-    )
+    save_discount(sample.app, (sample.ids["Anne"],), NEXT_YEAR, Discount(percent=10))
 
 
 def renew(sample: PastSample) -> None:

@@ -9,7 +9,6 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign
-from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.queries.rates import find_year_scale, get_late_joining, load_activities, load_rates
 from secretariat.features.dues.queries.season_periods import load_period, load_priced_season
 from secretariat.features.dues.rows.campaigns import RenewableDiscount, SeasonDraft
@@ -76,8 +75,3 @@ def _load_renewable_discounts(session: Session, year: int) -> tuple[RenewableDis
         for party_id, name in session.execute(members)
         if party_id in discounts
     )
-
-
-def load_unrenewed_ids(session: Session, on: date) -> frozenset[int]:
-    """Load the party ids of the members who are « À renouveler » on a date."""
-    return frozenset(party_id for party_id, status in load_dues_statuses(session, on).items() if status.is_to_renew)

@@ -13,19 +13,16 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import has_automatic_dues
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
-from secretariat.features.dues.commands import SaveEnrolment, SetDiscount
+from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.enrolment_form import load_enrolment_draft, load_renewal_draft
-from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan
-from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
-from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.enrolment_saving import save_enrolment
@@ -58,12 +55,6 @@ class EnrolmentActions(BaseService):
         """Enrol members as :func:`renew_members` does; ``with_household`` adds those who share their household rate."""
         with self._store.write() as unit:
             return for_screen(renew_members(unit, party_ids, year, on, with_household=with_household))
-
-    def enrolment(self, party_id: int, year: int) -> Enrollee | None:
-        """Load a member's enrolment for the season that starts in ``year``, or None if she is not enrolled."""
-        with self._store.read() as unit:
-            conditions = (Enrolment.party_id == party_id, Enrolment.year == year)
-            return next(iter(load_enrollees(unit.session, self._today(unit), *conditions).values()), None)
 
     def enrolled_dues(self, year: int | None = None) -> tuple[DueRow, ...]:
         """Load by name the dues of the enrolments of the season that starts in ``year``.
@@ -122,14 +113,6 @@ class EnrolmentActions(BaseService):
         """
         with self._store.write() as unit:
             return save_enrolment(unit, command)
-
-    def set_discount(self, command: SetDiscount) -> None:
-        """Give members a discount, or remove theirs, without enrolling them. Raises like :meth:`save_enrolment`."""
-        year = command.year
-        if command.discount is not None and command.discount.year is not None:
-            year = command.discount.year
-        edit = EnrolmentEdit(discount=command.discount)
-        self.save_enrolment(SaveEnrolment(party_ids=command.party_ids, year=year, edit=edit, is_choice_only=True))
 
     def activities(self, year: int | None = None) -> tuple[PricedActivity, ...]:
         """Load the activities offered in the season that starts in ``year``, with their prices."""

@@ -27,7 +27,7 @@ from secretariat.features.dues.queries.season_periods import (
     load_priced_season,
     load_season,
 )
-from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
+from secretariat.features.dues.queries.seasons import load_season_draft
 from secretariat.features.dues.rows.campaigns import SeasonDraft
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonTotals
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
@@ -58,11 +58,9 @@ class RateActions(BaseService):
         with self._store.read() as unit:
             return load_rates(unit.session, on or self._today(unit))
 
-    def save_rates(self, rates: Sequence[Rate], prorata: Prorata | None = None) -> None:
-        """Replace the running season's rates, and any prorata given, as :meth:`start_season` does."""
-        late_joining = None if prorata is None else LateJoining(prorata)
-        year = self.current_season().period.year
-        self.start_season(StartSeason(year=year, rates=tuple(rates), late_joining=late_joining))
+    def save_rates(self, rates: Sequence[Rate]) -> None:
+        """Replace the running season's rates, as :meth:`start_season` does."""
+        self.start_season(StartSeason(year=self.current_season().period.year, rates=tuple(rates)))
 
     def save_family_discount(self, rule: FamilyDiscount) -> None:
         """Set the running season's family discount, even before it has rates. Raises ``ValidationError``."""
@@ -160,11 +158,6 @@ class RateActions(BaseService):
                 _renew_discounts(unit, period.year, command.kept_discounts)
             if not isinstance(command.family_discount, Unchanged):
                 write_family_discount(unit, period, command.family_discount)
-
-    def unrenewed_ids(self, on: date | None = None) -> frozenset[int]:
-        """Load the party ids of the current members who are not enrolled for the season of a date."""
-        with self._store.read() as unit:
-            return load_unrenewed_ids(unit.session, on or self._today(unit))
 
 
 def add_past_season(unit: WriteUnit, year: int, rates: Sequence[Rate]) -> None:

@@ -111,7 +111,7 @@ def _list_choices(page: BaseMembersPage, rows: Sequence[MemberRow]) -> list[tupl
     return choices
 
 
-def open_departure_correction_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
+def open_departure_correction_dialog(page: BaseMembersPage, row: MemberRow) -> FormDialog:
     """Open the dialog that removes a departure recorded by mistake, or gives it its right date."""
     form = FormWidget(page.context)
     form.add_date(
@@ -131,7 +131,6 @@ def open_departure_correction_dialog(page: BaseMembersPage, row: MemberRow, then
         size=QSize(560, 320),
         make=lambda values: CorrectDeparture(party_id=row.id, **values),
         send=page.app.members.correct_departure,
-        then=then,
         draft_name=f"departure-correction:{row.id}",
     )
     dialog.begin()

@@ -26,6 +26,7 @@ from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.ui.context import make_context
 from secretariat.ui.theme import Theme
+from tests.helpers.enrolments import load_enrolment
 from tests.helpers.families import add_person
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.accounting_sample import pay
@@ -147,7 +148,7 @@ def test_a_member_with_nothing_to_pay_is_renewed_without_a_payment(club: ClubWin
     payments = app.dues.payments()
     club.open_form(party_ids=[club.emma], year=2027)
     club.record()
-    assert app.dues.enrolment(club.emma, 2027)
+    assert load_enrolment(app, club.emma, 2027)
     assert app.dues.payments() == payments
 
 
@@ -160,7 +161,7 @@ def test_several_members_pay_what_is_ticked_and_renew_no_relative(club: ClubWind
 
     club.record()
     assert sorted(payment.amount for payment in app.dues.payments()[:2]) == [65, 80]
-    assert [bool(app.dues.enrolment(id_, 2027)) for id_ in (club.michel, club.emma, club.annie)] == [True, True, False]
+    assert [bool(load_enrolment(app, id_, 2027)) for id_ in (club.michel, club.emma, club.annie)] == [True, True, False]
 
 
 def test_among_several_members_one_who_has_paid_this_season_is_not_renewed_early(club: ClubWindow) -> None:

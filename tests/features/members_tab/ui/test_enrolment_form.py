@@ -19,6 +19,7 @@ from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from tests.helpers.dance_club import DanceClub
+from tests.helpers.enrolments import load_enrolment
 from tests.helpers.families import add_person
 from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
 
@@ -58,7 +59,7 @@ class Screen:
         self.wait()
         editor = self.page.editing.editor
         editor.form.fields["housemate_id"].control.set_value(club.bea)
-        editor.member_form.enrolment.rate.set_value(club.app.dues.enrolment(club.bea, 2026).category_id)
+        editor.member_form.enrolment.rate.set_value(load_enrolment(club.app, club.bea, 2026).category_id)
         self.click(editor.member_form.enrolment.activities.boxes[club.eveil])
         return editor
 
