@@ -265,6 +265,9 @@ class ForgottenActivities(Mistake):
         # The false advance may keep a cheque from renewing her, and one that has bounced is not split again.
         if isinstance(fact, Bounce):
             return self.fact.year == SEASONS[0] and fact.day >= RENEWAL_DAY
+        # An invoiced due changes only from its credit note, so the renewal would keep what the false advance paid.
+        if isinstance(fact, Bill):
+            return fact.debt == Debt(self.fact.name, SEASONS[0])
         # Family reductions follow as of one date. Across a later change they end right, but may fall in another year.
         if self.has_family_discount and isinstance(fact, Enrol) and (fact.starts or fact.stops):
             return get_last_name(fact.name) == get_last_name(self.fact.name)
