@@ -29,7 +29,7 @@ def build_integrity_report(app: Application) -> dict[str, Any]:
         "up_to_date": counts.up_to_date,
         "late": counts.late,
         "jobs_represented": counts.jobs_represented,
-        "departments": len(counts.departements),
+        "departments": counts.departement_count,
         "events": events.total,
         "events_held": events.held,
         "unbalanced_transactions": app.ledger.count_unbalanced(),

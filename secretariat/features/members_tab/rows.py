@@ -312,25 +312,11 @@ class FullMemberRecord:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class DepartementCount:
-    """Hold the numbers of active members and of their jobs in a département or province."""
-
-    code: str
-    members: int
-    jobs: int
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class MembershipCounts:
-    """Hold the key figures on a date. ``members`` are active; ``counted`` of them have a known headcount.
-
-    ``departements`` omits members without one.
-    """
+    """Hold the key figures of the members who are active on a date."""
 
     members: int
     jobs_represented: int
-    counted: int
     up_to_date: int
     late: int
-    candidates: int
-    departements: tuple[DepartementCount, ...]
+    departement_count: int

@@ -24,7 +24,6 @@ from secretariat.features.members.commands import (
 )
 from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
-from secretariat.features.members_tab.list_export import ExportColumn
 from secretariat.formats.table_reader import read_table
 from secretariat.formats.vcards import read_vcards
 from tests.helpers.services.import_files import counts, create_association, csv_file
@@ -249,19 +248,6 @@ def test_archived_members_are_exported_when_selected(app: Application, tmp_path:
     row = app.overview.rows()[0]
     app.members.archive_members([row.id])
     assert app.overview.export_members(tmp_path / "export.csv", only={row.id}).count == 1
-
-
-def test_an_export_holds_the_shown_columns_of_the_shown_rows_in_their_order(app: Application, tmp_path: Path) -> None:
-    add_sample_members(app)
-    rows = sorted(app.overview.rows(), key=lambda row: row.name, reverse=True)[:2]
-    columns = (
-        ExportColumn(title="Nom", value=lambda row: row.name),
-        ExportColumn(title="Effectif", value=lambda row: row.headcount),
-    )
-    assert app.overview.export_rows(tmp_path / "vue.csv", columns, rows) == 2
-    table = read_table(tmp_path / "vue.csv")
-    assert table.headers == ("Nom", "Effectif")
-    assert [row.cells for row in table.rows] == [("Tonnelier", "42"), ("Jean Le Goff", "")]
 
 
 def test_vcards_are_written_for_persons_and_for_the_contacts_of_organisations(app: Application, tmp_path: Path) -> None:

@@ -9,7 +9,7 @@ from secretariat.application import Application
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.documents.attendance_sheet import build_event_attendance_sheet
 from secretariat.features.members.commands import EditMember
-from secretariat.features.members_tab.list_export import ExportColumn, export_rows
+from secretariat.formats.table_writer import write_table
 from tests.helpers.club import create_club
 from tests.helpers.families import Families, add_families, add_person
 from tests.helpers.services.events import draft
@@ -49,13 +49,8 @@ def test_an_export_holds_the_parents_details_and_changes_nothing_when_imported(
 
 @pytest.mark.usefixtures("families")
 def test_importing_the_list_as_shown_gives_nobody_a_relatives_details(app: Application, tmp_path: Path) -> None:
-    columns = [
-        ExportColumn(title="Nom", value=lambda row: row.last_name),
-        ExportColumn(title="Prénom", value=lambda row: row.first_name),
-        ExportColumn(title="Téléphone", value=lambda row: row.phone_or_mobile),
-        ExportColumn(title="E-mail", value=lambda row: row.email),
-    ]
-    export_rows(tmp_path / "list.csv", columns, app.overview.rows())
+    cells = [[row.last_name, row.first_name, row.phone_or_mobile, row.email] for row in app.overview.rows()]
+    write_table(tmp_path / "list.csv", ["Nom", "Prénom", "Téléphone", "E-mail"], cells)
     assert counts(app.imports.import_file(tmp_path / "list.csv")) == {"unchanged": 4}
 
 

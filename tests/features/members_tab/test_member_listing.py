@@ -255,9 +255,8 @@ def test_a_member_with_no_overdue_due_is_up_to_date_in_the_list_and_the_key_figu
 
 def test_key_figures_count_active_members_only(app: Application, cluster: dict[str, int]) -> None:
     counts = app.overview.counts()
-    assert (counts.members, counts.jobs_represented, counts.counted) == (3, 30, 2)
-    assert (counts.up_to_date, counts.late, counts.candidates) == (2, 1, 1)
-    assert [(row.code, row.members, row.jobs) for row in counts.departements] == [("16", 1, 22), ("86", 1, 8)]
+    assert (counts.members, counts.jobs_represented, counts.departement_count) == (3, 30, 2)
+    assert (counts.up_to_date, counts.late) == (2, 1)
 
     app.members.set_headcount(SetHeadcount(party_id=cluster["cobalt"], count=25, counted_on=MARCH))
     app.members.change_state(ChangeState(party_id=cluster["abeille"], state=State.RESIGNED, since=date(2027, 4, 1)))

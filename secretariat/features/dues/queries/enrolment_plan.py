@@ -54,7 +54,7 @@ def plan_enrolments(
     if not with_household and wanted_ids is not None:
         members = [member for member in members if member.party_id in wanted_ids]
     if not members:
-        return EnrolmentPlan(terms=terms, currency=load_currency(session).code)
+        return EnrolmentPlan(currency=load_currency(session).code)
 
     prices = SeasonPrices(session, terms)
     groups = group_by_due(session, prices, members, edits)
@@ -87,7 +87,6 @@ def plan_enrolments(
         planned = [replace(due, family_offer=families.build_offer(due.enrollees)) for due in planned]
 
     return EnrolmentPlan(
-        terms=terms,
         currency=prices.currency.code,
         dues=tuple(due for due in planned if not due.is_free),
         free=tuple(due for due in planned if due.is_free),

@@ -32,8 +32,6 @@ class CampaignRow:
     ends_on: date
     called_on: date
     due_on: date
-    scale_id: int
-    prorata: Prorata
     sent_on: date | None
     closed_on: date | None
     origin: DuesOrigin = DuesOrigin.CALL

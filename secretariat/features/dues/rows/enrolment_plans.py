@@ -112,7 +112,6 @@ class EnrolmentPlan:
     For members without a headcount, ``by_price`` gives the possible dues by (party id, bracket price).
     """
 
-    terms: SeasonTerms
     currency: str
     dues: tuple[PlannedDue, ...] = ()
     free: tuple[PlannedDue, ...] = ()

@@ -91,7 +91,6 @@ class SeasonList:
     labels: Mapping[int, str]
     running_year: int
     credits: Mapping[int, Decimal]  # by party id, listed or not
-    rate_names: Mapping[int, str]
     activity_names: Mapping[int, str]  # those offered or taken in the season
     activity_totals: Mapping[int, Decimal]  # what the dues ask for each, even from those who have stopped it
     calls: tuple[CampaignRow, ...]  # latest first
@@ -115,10 +114,6 @@ class SeasonList:
     @property
     def currency(self) -> str:
         return self.totals.currency
-
-    @property
-    def is_over(self) -> bool:
-        return self.year < self.running_year
 
     def list_credit_holders(self) -> list[SeasonMemberRow]:
         """List the members to renew whose credit would go to their due."""

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
 from datetime import date
 
 from sqlalchemy import select
@@ -19,18 +18,17 @@ from secretariat.features.members.rules.members import State
 from secretariat.features.members_tab.queries.list_columns import (
     load_latest_headcounts,
 )
-from secretariat.features.members_tab.rows import DepartementCount, MembershipCounts
+from secretariat.features.members_tab.rows import MembershipCounts
 
 
 def load_member_counts(session: Session, on: date) -> MembershipCounts:
     """Compute the published membership figures as of a date: members, jobs, dues status, départements."""
     departements = dict(session.execute(select(Party.id, Party.departement)).all())
-    states = {
-        party_id: member.state
+    active_ids = [
+        party_id
         for party_id, member in load_members_on(session, on).items()
-        if not member.is_archived and (member.joined_on or date.min) <= on
-    }
-    active_ids = [party_id for party_id, state in states.items() if state is State.ACTIVE]
+        if member.state is State.ACTIVE and not member.is_archived and (member.joined_on or date.min) <= on
+    ]
 
     headcounts = load_latest_headcounts(session, on)
     dues_statuses = load_dues_statuses(session, on)
@@ -38,21 +36,7 @@ def load_member_counts(session: Session, on: date) -> MembershipCounts:
     return MembershipCounts(
         members=len(active_ids),
         jobs_represented=sum(headcounts.get(party_id, 0) for party_id in active_ids),
-        counted=sum(party_id in headcounts for party_id in active_ids),
         up_to_date=sum(count for status, count in status_counts.items() if status.is_up_to_date),
         late=status_counts[DuesStatus.LATE],
-        candidates=sum(state is State.CANDIDATE for state in states.values()),
-        departements=_count_by_departement(active_ids, departements, headcounts),
+        departement_count=len({departements[party_id] for party_id in active_ids} - {""}),
     )
-
-
-def _count_by_departement(
-    party_ids: Iterable[int], departements: dict[int, str], headcounts: dict[int, int]
-) -> tuple[DepartementCount, ...]:
-    members: Counter[str] = Counter()
-    jobs: Counter[str] = Counter()
-    for party_id in party_ids:
-        if departement := departements[party_id]:
-            members[departement] += 1
-            jobs[departement] += headcounts.get(party_id, 0)
-    return tuple(DepartementCount(code=code, members=members[code], jobs=jobs[code]) for code in sorted(members))

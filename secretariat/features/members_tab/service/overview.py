@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from datetime import date
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import document_language
 from secretariat.core.progress import Progress
@@ -22,10 +22,7 @@ from secretariat.features.members_tab.queries.member_list import load_member_row
 from secretariat.features.members_tab.rows import FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
 
 if TYPE_CHECKING:
-    from secretariat.features.members_tab.list_export import ExportColumn
     from secretariat.features.members_tab.member_export import MemberExportResult
-
-R = TypeVar("R")
 
 
 class MemberOverviewService(BaseService):
@@ -114,20 +111,3 @@ class MemberOverviewService(BaseService):
                 with_former=with_former,
                 year=year,
             )
-
-    @document_language()
-    def export_rows(
-        self,
-        target: Path,
-        columns: Sequence[ExportColumn[R]],
-        rows: Sequence[R],
-        title: str = "",
-        progress: Progress | None = None,
-    ) -> int:
-        """Write the given columns and rows to a table file, in order, and return the row count.
-
-        Raises ``UnknownExtensionError``, or ``InfrastructureError`` if the file cannot be written.
-        """
-        from secretariat.features.members_tab.list_export import export_rows
-
-        return export_rows(target, columns, rows, title=title, progress=progress)
