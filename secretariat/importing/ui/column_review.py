@@ -13,8 +13,6 @@ from secretariat.core.i18n import _
 from secretariat.formats.table_types import format_column_title
 from secretariat.importing.fields import ColumnMatch, ImportField
 from secretariat.importing.ui.choosers import CHOOSER_WIDTH, ImportChooser, ImportRowList
-from secretariat.importing.ui.value_questions import ValueQuestionList
-from secretariat.importing.values import ValueAnswers, ValueQuestion
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import (
     column,
@@ -69,14 +67,13 @@ class _SampleCells(ElidedLabel):
 
 
 class ColumnReview(QWidget):
-    """List the columns of a table, each with a few of its cells and a choice of field, above the value questions.
+    """List the columns of a table, each with a few of its cells and a choice of field.
 
     ``field_chosen`` gives the position of the column that the user changed, just before ``mapping_changed``.
     """
 
     field_chosen = Signal(int)
     mapping_changed = Signal()
-    answers_changed = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -85,14 +82,12 @@ class ColumnReview(QWidget):
         self._unsure_positions: set[int] = set()
         self._choices = _ChoiceModel(self, ())
         self._list = ImportRowList()
-        self.questions = ValueQuestionList()
-        self.questions.answers_changed.connect(self.answers_changed)
 
         target = label(_("Import as"), "small")
         target.setFixedWidth(theme.current().px(CHOOSER_WIDTH))
         heading = row(12, (label(_("Column of the file"), "small"), 2), (label(_("Examples"), "small"), 3))
         fill_layout(heading, theme.current().px(_MARK_WIDTH) + 8, target, 12)
-        self.setLayout(column(heading, divider_line(), (self._list, 1), self.questions, spacing=6))
+        self.setLayout(column(heading, divider_line(), (self._list, 1), spacing=6))
 
     def set_table(
         self,
@@ -101,7 +96,7 @@ class ColumnReview(QWidget):
         fields: Sequence[ImportField | FieldChoice],
         matches: Sequence[ColumnMatch],
     ) -> None:
-        """Show a table with the proposed field of each column, and forget the questions about the previous one."""
+        """Show a table with the proposed field of each column."""
         previous = self._choices
         self._choices = _ChoiceModel(self, [FieldChoice("", _("— not imported —")), *fields])
         self.choosers = []
@@ -114,7 +109,6 @@ class ColumnReview(QWidget):
             rows.append(self._build_row(format_column_title(header, position), cells, match))
         self._list.show_rows(rows)
         previous.deleteLater()
-        self.questions.set_questions(())
 
     def _build_row(self, title: str, cells: Sequence[str], match: ColumnMatch) -> QWidget:
         chooser = ImportChooser(_("Field for the column “{column}”", column=title))
@@ -162,14 +156,3 @@ class ColumnReview(QWidget):
         if choosers := doubtful or self.choosers:
             choosers[0].setFocus()
             self._list.ensureWidgetVisible(choosers[0])
-
-    def set_questions(self, questions: Sequence[ValueQuestion]) -> None:
-        self.questions.set_questions(questions)
-
-    def answers(self) -> ValueAnswers:
-        return self.questions.answers()
-
-    @property
-    def is_complete(self) -> bool:
-        """Return whether every question about a value has an answer."""
-        return self.questions.is_complete

@@ -7,6 +7,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.importing.fields import ColumnMatch, ImportField
 from secretariat.importing.ui.column_review import ColumnReview
+from secretariat.importing.ui.value_questions import ValueQuestionList
 from secretariat.importing.values import ValueChoice, list_value_questions
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.layout_checks import assert_accessible
@@ -21,6 +22,14 @@ def review(qtbot: QtBot, app_theme: Theme) -> ColumnReview:
     qtbot.addWidget(widget)
     matches = [ColumnMatch("name"), ColumnMatch("note", is_sure=False), ColumnMatch()]
     widget.set_table(["Nom", "Divers", ""], [["Roy", "a", "b"], ["Abad"]], FIELDS, matches)
+    widget.show()
+    return widget
+
+
+@pytest.fixture
+def values(qtbot: QtBot, app_theme: Theme) -> ValueQuestionList:
+    widget = ValueQuestionList()
+    qtbot.addWidget(widget)
     widget.show()
     return widget
 
@@ -46,26 +55,28 @@ def test_only_a_repeatable_field_may_have_two_columns(qtbot: QtBot, review: Colu
     assert review.keys() == ("", "note", "name")
 
 
-def test_unknown_value_is_asked_once_without_a_default_and_keeps_its_answer(qtbot: QtBot, review: ColumnReview) -> None:
+def test_unknown_value_is_asked_once_without_a_default_and_keeps_its_answer(
+    qtbot: QtBot, values: ValueQuestionList
+) -> None:
     questions = list_value_questions(1, "Vient", ["oui", "Bof", "bof", "?"], CHOICES)
-    review.set_questions(questions[:1])
-    assert review.answers() == {}
-    assert not review.is_complete
-    assert "« Bof » dans la colonne « Vient » (2 lignes)" in review.questions.focus_problem().replace("\xa0", " ")
+    values.set_questions(questions[:1])
+    assert values.answers() == {}
+    assert not values.is_complete
+    assert "« Bof » dans la colonne « Vient » (2 lignes)" in values.focus_problem().replace("\xa0", " ")
 
-    with qtbot.waitSignal(review.answers_changed):
-        review.questions.choosers[1, "bof"].choose("no")
-    assert review.is_complete
+    with qtbot.waitSignal(values.answers_changed):
+        values.choosers[1, "bof"].choose("no")
+    assert values.is_complete
 
-    review.set_questions(questions)
-    assert review.answers() == {(1, "bof"): "no"}
-    assert not review.is_complete
+    values.set_questions(questions)
+    assert values.answers() == {(1, "bof"): "no"}
+    assert not values.is_complete
 
 
-def test_popup_of_choices_shows_its_last_choice_whole(review: ColumnReview) -> None:
+def test_popup_of_choices_shows_its_last_choice_whole(values: ValueQuestionList) -> None:
     choices = tuple(ValueChoice(key, "Do not send the newsletter") for key in "abc")
-    review.set_questions(list_value_questions(0, "Newsletter", ["à redemander"], choices))
-    (chooser,) = review.questions.choosers.values()
+    values.set_questions(list_value_questions(0, "Newsletter", ["à redemander"], choices))
+    (chooser,) = values.choosers.values()
 
     chooser.showPopup()
     view = chooser.view()
