@@ -13,6 +13,7 @@ from secretariat.core.questions import answering
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.dues.commands import EditPayment
+from secretariat.features.ledger.queries.accounts import load_account_balances
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
 from secretariat.features.members.models import Membership
 from tests.helpers.histories.facts import (
@@ -45,7 +46,7 @@ from tests.helpers.histories.mistakes import (
     WrongAgreedAmount,
     WrongDinnerPrice,
     WrongPayment,
-    WrongSeasonPrices,
+    WrongPriceList,
 )
 from tests.helpers.histories.treasurer import FIRST_DAY, READING_DAY, RENEWAL_DAY, Bookkeeping, Debt, Treasurer
 from tests.helpers.histories.ways import enter_on
@@ -76,6 +77,10 @@ def build_payment(day: date, amount: int, year: int | None) -> Pay:
     return Pay(day, day.toordinal(), BEA, Decimal(amount), PaymentMethod.CASH, year)
 
 
+def build_wrong_prices(*, rise: int, typed_rise: int) -> WrongPriceList:
+    return WrongPriceList(OpenSeason(RENEWAL_DAY, rise), OpenSeason(RENEWAL_DAY, typed_rise), 2027)
+
+
 def correct_after(treasurer: Treasurer, mistake: Mistake, *facts: Fact) -> Figures:
     """Make a mistake, enter later facts, correct it the next spring, and read the figures."""
     treasurer.go_to(mistake.fact.day)
@@ -100,6 +105,59 @@ def test_an_advance_that_is_moved_to_a_season_enrols_for_it(treasurer: Treasurer
     pay_for_the_wrong_season(treasurer, 60)
 
     assert read_figures(treasurer)["season 2027, received"] == 60
+
+
+@pytest.mark.parametrize("is_corrected", [False, True], ids=["right at once", "corrected"])
+def test_a_payment_does_not_enrol_for_a_season_that_an_earlier_advance_covers(
+    treasurer: Treasurer, is_corrected: bool
+) -> None:
+    enter_facts(treasurer, JOINING, build_payment(FIRST_DAY, 120, 2026))
+
+    if is_corrected:
+        pay_for_the_wrong_season(treasurer, 45)
+    else:
+        enter_facts(treasurer, build_payment(OCTOBER, 45, 2027))
+
+    figures = read_figures(treasurer)
+    assert figures["report 2027, advances"] == 105
+    assert "season 2027, asked" not in figures
+
+
+def test_an_advance_pays_a_household_due_only_from_the_day_its_member_shares_it(app: Application) -> None:
+    treasurer = Treasurer(app, Bookkeeping(AccountingBasis.CASH, closes_in_december=True))
+    enter_facts(
+        treasurer,
+        Join(FIRST_DAY, LOU, 2026, "Foyer"),
+        Join(FIRST_DAY, "Mia Marin", 2026, "Foyer", housemate=LOU),
+        Pay(FIRST_DAY, 1, LOU, Decimal(55), PaymentMethod.CASH, 2026),
+        Enrol(OCTOBER, "Mia Marin", 2027, starts=("Jazz",)),
+    )
+    renewed_on = date(2028, 2, 1)
+
+    enter_facts(treasurer, Enrol(renewed_on, LOU, 2027))
+
+    assert [debt.balance for debt in app.dues.debts(date(2027, 12, 31))] == [320]
+    assert [debt.balance for debt in app.dues.debts(renewed_on)] == [285]
+
+
+def test_a_locked_cheque_that_the_statement_shows_to_be_a_transfer_stays_at_the_bank(treasurer: Treasurer) -> None:
+    transfer = replace(build_payment(FIRST_DAY, 60, 2026), method=PaymentMethod.TRANSFER)
+    lines = (StatementLine(FIRST_DAY, "VIR BEA NOEL", transfer.amount, transfer.number),)
+    enter_facts(treasurer, JOINING)
+
+    correct_after(
+        treasurer,
+        WrongPayment(transfer, "method", PaymentMethod.CHEQUE),
+        Lock(OCTOBER, date(2027, 8, 31)),
+        StatementFile(NOVEMBER, lines),
+        Reconcile(NOVEMBER, lines),
+    )
+
+    assert treasurer.find_payment(transfer.number).method is PaymentMethod.TRANSFER
+    assert treasurer.bank.unmatched_lines() == ()
+    with treasurer.app.store.read() as unit:
+        balances = load_account_balances(unit.session, READING_DAY)
+    assert {id_: balance for id_, balance in balances.items() if balance} == {treasurer.account_id: 5060}
 
 
 def test_a_payment_that_is_moved_to_a_paid_season_still_pays_an_older_debt(treasurer: Treasurer) -> None:
@@ -153,7 +211,7 @@ def test_payment_equal_to_the_corrected_price_renews_the_member(treasurer: Treas
 
     figures = correct_after(
         treasurer,
-        WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 0), 5),
+        build_wrong_prices(rise=0, typed_rise=5),
         Join(OCTOBER, LOU, 2027, "Adulte"),
         build_payment(OCTOBER, 60, None),
     )
@@ -165,7 +223,7 @@ def test_a_held_cheque_covers_a_corrected_price(treasurer: Treasurer) -> None:
     enter_facts(treasurer, JOINING)
     cheque = replace(build_payment(OCTOBER, 70, 2027), method=PaymentMethod.CHEQUE, held_until=NOVEMBER)
 
-    correct_after(treasurer, WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 10), -5), cheque)
+    correct_after(treasurer, build_wrong_prices(rise=10, typed_rise=5), cheque)
 
     dues = treasurer.app.dues.member_dues(treasurer.member_ids[BEA])
     assert {due.year: due.held for due in dues} == {2026: 0, 2027: 70}
@@ -250,7 +308,7 @@ def test_an_extra_transfer_of_march_that_is_found_late_enrols_for_no_season(trea
 def test_corrected_season_price_changes_the_year_before_a_class_was_added(treasurer: Treasurer) -> None:
     enter_facts(treasurer, JOINING, build_payment(FIRST_DAY, 60, 2026))
     treasurer.go_to(RENEWAL_DAY)
-    mistake = WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 10), excess=-5)
+    mistake = build_wrong_prices(rise=10, typed_rise=5)
     mistake.make(treasurer)
     enter_facts(treasurer, build_payment(RENEWAL_DAY, 70, 2027), Enrol(OCTOBER, BEA, 2027, starts=("Jazz",)))
 
@@ -458,7 +516,7 @@ def test_a_payment_changes_season_although_its_excess_was_refunded(treasurer: Tr
 
 def test_a_corrected_price_counts_from_before_a_class_added_in_the_same_year(treasurer: Treasurer) -> None:
     enter_facts(treasurer, JOINING)
-    mistake = WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 0), 5)
+    mistake = build_wrong_prices(rise=0, typed_rise=5)
 
     figures = correct_after(
         treasurer, mistake, build_payment(OCTOBER, 100, 2027), Enrol(NOVEMBER, BEA, 2027, starts=("Jazz",))

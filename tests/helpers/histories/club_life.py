@@ -271,7 +271,8 @@ class ClubLife:
 
     def _pay_place(self) -> None:
         title, name = self._unpaid_places.pop()
-        if left := self._treasurer.find_place(title, name).uncovered:
+        left = self._treasurer.find_place(title, name).uncovered
+        if left > 0:  # a place that is to be refunded does not offer « A payé »
             fact = PayPlace(self._day, title, name, left)
             self._enter(fact)
             self._paid_places.append(fact)

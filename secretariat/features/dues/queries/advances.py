@@ -133,6 +133,7 @@ def load_advance_history(session: Session, party_ids: Collection[int], open_on: 
         payer_due_ids = () if payment.party_id is None else due_ids_by_party.get(payment.party_id, ())
         history.payments[payment.id] = AdvanceSource(
             id=payment.id,
+            party_id=payment.party_id,
             paid_on=payment.paid_on,
             reserved_on=payment.reserved_on,
             reserved_year=payment.reserved_year,
@@ -181,6 +182,13 @@ def _load_timelines(session: Session, due_ids: Collection[int], today: date) -> 
 
     for line in session.scalars(select(ReceivableAdjustment).where(ReceivableAdjustment.receivable_id.in_(due_ids))):
         timelines[line.receivable_id].changes.append((line.noted_on, line.amount))
+
+    first_days: dict[int, date] = {}
+    enrolments = select(Enrolment.due_id, Enrolment.party_id, Enrolment.enrolled_on).order_by(Enrolment.enrolled_on)
+    enrolments = enrolments.where(Enrolment.due_id.in_(due_ids), Enrolment.enrolled_on.is_not(None))
+    for due_id, party_id, enrolled_on in session.execute(enrolments):
+        if enrolled_on > first_days.setdefault(due_id, enrolled_on):
+            timelines[due_id].shared_since[party_id] = enrolled_on
     return timelines
 
 

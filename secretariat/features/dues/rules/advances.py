@@ -51,6 +51,7 @@ class DueTimeline:
     cancelled_on: date | None
     changes: list[tuple[date, Decimal]] = field(default_factory=list)
     covers: list[HeldCover] = field(default_factory=list)
+    shared_since: dict[int | None, date] = field(default_factory=dict)  # by party id, for those who came to it later
 
     def compute_amount(self, on: date) -> Decimal:
         """Return the amount on a day. The lines of the day of its call count from the start."""
@@ -86,6 +87,7 @@ class AdvanceSource:
     """
 
     id: int
+    party_id: int | None
     paid_on: date
     reserved_on: date | None
     reserved_year: int | None
@@ -103,7 +105,7 @@ class AdvanceSource:
         return self.reserved_on is not None and self.reserved_on <= on
 
     def may_pay(self, due: DueTimeline, on: date) -> bool:
-        if on < due.exists_on:
+        if on < max(due.exists_on, due.shared_since.get(self.party_id, date.min)):
             return False
         return not self.is_reserved(on) or (self.reserved_year is not None and self.reserved_year <= due.year)
 
@@ -160,7 +162,7 @@ def _replay_until(
 
     due_ids_by_day = defaultdict[date, set[int]](set)
     for due in dues.values():
-        for day in due.list_days():
+        for day in (*due.list_days(), *due.shared_since.values()):
             due_ids_by_day[max(day, open_on)].add(due.id)
 
     replay = _Replay(dues, payments)

@@ -323,21 +323,23 @@ class _PaymentEditor:
 
     def _update_slip(self) -> None:
         payment = self._payment
-        is_cheque = self._method is PaymentMethod.CHEQUE
-        change = (self._amount if is_cheque else ZERO) - payment.amount
         if self._slip is None:
-            self._correct_deposit_without_slip(change)
+            self._correct_deposit_without_slip()
             return
 
+        is_cheque = self._method is PaymentMethod.CHEQUE
+        change = (self._amount if is_cheque else ZERO) - payment.amount
         if not is_cheque and payment.slip_id is not None:
             payment.slip_id = None
             self._slip.cheque_count -= 1
         correct_slip(self._unit, self._slip, change)
 
-    def _correct_deposit_without_slip(self, change: Decimal) -> None:
+    def _correct_deposit_without_slip(self) -> None:
         """Correct the bank account too, if a locked cheque reached it by a transfer from the cheques in hand."""
         unit = self._unit
         payment = self._payment
+        # A payment that is on a statement keeps its account, and so that transfer, even if it was no cheque after all.
+        change = (self._amount if self._account_id == payment.account_id else ZERO) - payment.amount
         if not change or payment.deposit_from is not None:
             return
 

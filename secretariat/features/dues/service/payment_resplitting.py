@@ -19,6 +19,7 @@ from secretariat.features.dues.queries.marked_dues import load_marks
 from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.payment_edits import load_paid_years
 from secretariat.features.dues.queries.season_periods import load_season
+from secretariat.features.dues.rows.enrolment_plans import ExpectedDue
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.allocations import has_own_payment
@@ -29,7 +30,13 @@ from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.models import Credit, Payment, Receivable, Split, Transaction
 from secretariat.features.ledger.mutations import reassign_to_party, replace_splits, reserve_credit
 from secretariat.features.ledger.queries.accounts import load_category_id
-from secretariat.features.ledger.queries.allocations import UNKNOWN_PAYER_ID, check_not_refunded, load_allocations
+from secretariat.features.ledger.queries.allocations import (
+    UNKNOWN_PAYER_ID,
+    check_not_refunded,
+    list_usable_credits,
+    load_allocations,
+    load_credits,
+)
 from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.reallocations import allocate_anew
@@ -197,13 +204,13 @@ def move_payment(unit: WriteUnit, payment: Payment, party_id: int, year: int | N
     for split in _list_parts_of_others(unit, payment, party_id, former):
         debt = unit.session.get(Receivable, split.receivable_id or NO_RECORD_ID)
         if year is not None and isinstance(debt, Due):
-            due_ids = _find_or_create_dues(unit, enrolment, debt.party_id, split.amount, year)
+            due_ids = _find_or_create_dues(unit, enrolment, payment, debt.party_id, split.amount, year)
             _pay_dues(unit, payment, splits, due_ids, split.amount)
         else:
             splits.append(split)
 
     available = payment.amount - sum((split.amount for split in splits), ZERO)
-    due_ids = _find_or_create_dues(unit, enrolment, party_id, available, own_year)
+    due_ids = _find_or_create_dues(unit, enrolment, payment, party_id, available, own_year)
     if year is None:
         season = load_payment_season(unit.session, load_today(unit), paid_on=payment.paid_on)
         dues = load_open_charges(unit.session, [party_id], with_covered=True, season=season).get(party_id, ())
@@ -260,7 +267,7 @@ def _list_parts_of_others(
 
 
 def _find_or_create_dues(
-    unit: WriteUnit, enrolment: PayerEnrolment, party_id: int, amount: Decimal, year: int | None
+    unit: WriteUnit, enrolment: PayerEnrolment, payment: Payment, party_id: int, amount: Decimal, year: int | None
 ) -> list[int]:
     """Return the ids of a member's dues for a season, even if a later payment settles them; enrol her if need be."""
     of_season = select(Due.id).join(Campaign).where(is_due_of([party_id]), Campaign.year == year)
@@ -274,9 +281,19 @@ def _find_or_create_dues(
 
     # The renewal seems to ask for nothing when this very payment lies there as an advance.
     season = load_payment_season(unit.session, load_today(unit), year)
-    if load_expected_dues(unit.session, season, [party_id]):
+    if any(_is_renewed_by(unit, payment, due) for due in load_expected_dues(unit.session, season, [party_id])):
         enrolment.enrol([party_id], year)
     return list(unit.session.scalars(of_season.where(Due.cancelled_on.is_(None))))
+
+
+def _is_renewed_by(unit: WriteUnit, payment: Payment, due: ExpectedDue) -> bool:
+    """Return whether a payment makes a renewal. One that finds its own debts skips what earlier advances cover."""
+    if not payment.is_split_automatic:
+        return True
+
+    credits = list_usable_credits(load_credits(unit.session, with_held=True), due.plan.party_ids, due.plan.year)
+    earlier = (part for part in credits if (part.paid_on, part.allocation.payment_id) < (payment.paid_on, payment.id))
+    return sum((part.amount for part in earlier), ZERO) < due.charge.amount
 
 
 def _pay_dues(
