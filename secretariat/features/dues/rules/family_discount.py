@@ -8,9 +8,9 @@ from decimal import Decimal
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.core.money import Currency, parse_amount, round_half_up
+from secretariat.core.money import Currency, round_half_up
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.discounts import Discount, parse_discount
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,17 +31,6 @@ class FamilyDiscount:
         if rank > 2 and self.third is not None:
             return self.third
         return self.second
-
-
-def parse_discount(text: str, currency: Currency) -> Discount:
-    """Parse a sum such as ``20``, or a whole percentage such as ``10%``. Raises ``UserError``."""
-    number, percent_sign, rest = text.strip().partition("%")
-    if percent_sign:
-        discount = Discount(percent=int(number) if number.strip().isdecimal() and not rest else None)
-    else:
-        discount = Discount(amount=parse_amount(number, currency))
-    discount.check(currency)
-    return discount
 
 
 def parse_family_discount(text: str, currency: Currency) -> FamilyDiscount | None:

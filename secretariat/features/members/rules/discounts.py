@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.core.money import Currency, check_amount
+from secretariat.core.money import Currency, check_amount, parse_amount
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,3 +37,14 @@ class Discount:
         if self.percent is not None:
             return price * (100 - self.percent) / 100
         return max(price - (self.amount or 0), Decimal(0))
+
+
+def parse_discount(text: str, currency: Currency) -> Discount:
+    """Parse a sum such as ``20``, or a whole percentage such as ``10%``. Raises ``UserError``."""
+    number, percent_sign, rest = text.strip().partition("%")
+    if percent_sign:
+        discount = Discount(percent=int(number) if number.strip().isdecimal() and not rest else None)
+    else:
+        discount = Discount(amount=parse_amount(number, currency))
+    discount.check(currency)
+    return discount

@@ -10,9 +10,9 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_number
 from secretariat.core.money import EUR, Currency
-from secretariat.features.dues.rules.family_discount import FamilyDiscount, parse_discount
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.text.enrolment_phrases import format_family_rule
-from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.discounts import Discount, parse_discount
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.widgets.basic_controls import column, label, row, with_accessible_name
 from secretariat.ui.widgets.combo_field import ComboField

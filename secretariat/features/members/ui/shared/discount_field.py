@@ -1,6 +1,7 @@
 """Provide the input for a member's discount, which works alone or as a field of a form."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any
 
 from PySide6.QtCore import Signal
@@ -9,10 +10,10 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_number
-from secretariat.core.money import Currency, parse_amount
+from secretariat.core.money import Currency
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
-from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.discounts import Discount, parse_discount
 from secretariat.features.members.text import format_discount, format_only_season
 from secretariat.ui.widgets.basic_controls import row, with_accessible_name
 from secretariat.ui.widgets.combo_field import ComboField
@@ -63,15 +64,10 @@ class DiscountField(QWidget):
         if text in ("", "0"):
             return None
 
-        reason = collapse_spaces(self.reason.text())
-        year = self.duration.value()
-        if self.unit.value() == _AMOUNT:
-            discount = Discount(amount=parse_amount(text, self._currency), reason=reason, year=year)
-        else:
-            digits = text.removesuffix("%").strip()
-            discount = Discount(percent=int(digits) if digits.isdecimal() else None, reason=reason, year=year)
-        discount.check(self._currency)
-        return discount
+        if self.unit.value() == _PERCENT and not text.endswith("%"):
+            text += "%"
+        discount = parse_discount(text, self._currency)
+        return replace(discount, reason=collapse_spaces(self.reason.text()), year=self.duration.value())
 
     def set_value(self, discount: Discount | None) -> None:
         if discount is None:
