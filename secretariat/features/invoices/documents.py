@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import io
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from typing import Any
 
-from secretariat.core.i18n import N_, _, document_language
+from secretariat.core.i18n import N_, _, document_language, pgettext
 from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.features.dues.documents.letter_blocks import build_payment_instructions
 from secretariat.features.dues.text.letter_template_types import PAYMENT_INSTRUCTIONS
@@ -16,20 +16,26 @@ from secretariat.features.invoices.rows import InvoicedDebt
 from secretariat.features.invoices.templates import INVOICE_LINES, PARTIES
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
-from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.template_types import Placeholder
 from secretariat.formats.facturx_xml_writer import FacturXInvoice, FacturXParty, build_facturx_xml
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, LetterTable, PaymentInstructions
 
+CREDIT_NOTES_KEY = "credit_notes"
+
 
 @dataclass(frozen=True, kw_only=True)
 class InvoiceLetters(LetterCorrespondence):
-    """Render one invoice or credit note per party id; the amount to pay follows the current state of the debt."""
+    """Render one invoice or credit note per party id; the amount to pay follows the current state of the debt.
+
+    ``credit_notes`` holds by party id the letters of those that go with its invoice.
+    """
 
     is_signed = False
 
     invoices: Mapping[int, InvoiceRow]
     debts: Mapping[int, InvoicedDebt]
+    credit_notes: Mapping[int, Sequence[InvoiceLetters]] = field(default_factory=dict)
 
     def is_member(self, addressee: Addressee) -> bool:
         return bool(addressee.number)
@@ -82,6 +88,14 @@ class InvoiceLetters(LetterCorrespondence):
             parts=(*parts, *(part for part in required_parts if part not in parts)),
             place_and_date=_("{city}, {date}", city=city, date=format_date(invoice.issued_on)),
         )
+
+    def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Return the selected PDFs: the invoice, then the credit notes of those that it replaces."""
+        files = super().build_enclosures(addressee, keys)
+        if CREDIT_NOTES_KEY in keys:
+            for note in self.credit_notes.get(addressee.party_id, ()):
+                files += note.build_enclosures(note.addressees[0], {note.letter_key})
+        return files
 
     def build_factur_x(self, addressee: Addressee) -> bytes:
         """Return the Factur-X XML of the invoice; empty if no VAT is charged or it is cancelled.
@@ -152,6 +166,9 @@ class InvoiceLetters(LetterCorrespondence):
         lines = list(invoice.parties)
         if invoice.order_reference:
             lines.append((_("Your reference"), invoice.order_reference))
+        for number, note in invoice.replaces:
+            text = _("{number}, cancelled by the credit note {note}", number=number, note=note)
+            lines.append((pgettext("invoice", "Replaces"), text))
         if not invoice.cancels:
             lines.append((_("Due date"), format_date(invoice.due_on)))
         return PaymentInstructions(title=heading, lines=tuple(lines))

@@ -106,6 +106,7 @@ def issue_invoice(
     party = unit.get(Party, reader.party_id)
     # The law asks for a company's head office, wherever its invoices are posted.
     address = copy_fields(PostalAddress, party) if reader.is_organisation and party.city else reader.address
+    earlier = load_invoice_rows(unit.session, receivable_ids=[part.id for part in debts])
     particulars = {
         "name": party.name,
         "parties": build_party_lines(association, command.taxation, party, address),
@@ -113,6 +114,7 @@ def issue_invoice(
         "lines": [[line.text, str(line.amount)] for line in net_lines],
         "received": [str(debt.paid), debt.last_paid_on.isoformat() if debt.last_paid_on else None],
         "held": str(debt.held),
+        "replaces": [[row.cancels, row.number] for row in earlier if row.cancels and row.party_id == party.id],
     }
 
     due_dates = [today, debt.due_on]
@@ -121,8 +123,7 @@ def issue_invoice(
 
     order_reference = command.order_reference
     if order_reference is None:
-        cancelled = load_invoice_rows(unit.session, receivable_ids=[part.id for part in debts])
-        order_reference = find_order_reference(debts, cancelled)
+        order_reference = find_order_reference(debts, earlier)
 
     invoice = unit.add(
         Invoice(

@@ -12,6 +12,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import (
     load_association_detail,
     load_currency,
+    load_first_unlocked_date,
     load_territory,
 )
 from secretariat.features.dues.models import Due
@@ -106,9 +107,15 @@ def load_debts_to_invoice(session: Session, receivable_ids: Collection[int]) -> 
 
 
 def load_credited_debts(session: Session, *, since: date) -> dict[Taxation, list[InvoicedDebt]]:
-    """Load the debts that a credit note has left without an invoice since a date, by the tax of that note."""
+    """Load the debts that a credit note has left without an invoice, by the tax of that note.
+
+    A note without tax counts if it was issued since a date. One with tax counts until its date is locked, because the
+    accounts take that tax for income meanwhile.
+    """
+    is_taxed = Invoice.taxation.in_([taxation for taxation in Taxation if taxation.rate])
+    is_listed = (Invoice.issued_on >= since) | (is_taxed & (Invoice.issued_on >= load_first_unlocked_date(session)))
     notes = select(InvoiceItem.receivable_id, Invoice.taxation).join_from(InvoiceItem, Invoice)
-    notes = notes.where(Invoice.cancels_id.is_not(None), Invoice.issued_on >= since).order_by(Invoice.id)
+    notes = notes.where(Invoice.cancels_id.is_not(None), is_listed).order_by(Invoice.id)
     taxations = dict(session.execute(notes).all())
     if not taxations:
         return {}

@@ -23,7 +23,7 @@ from secretariat.features.association.queries import (
 from secretariat.features.dues import queries
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
-from secretariat.features.invoices.documents import InvoiceLetters
+from secretariat.features.invoices.documents import CREDIT_NOTES_KEY, InvoiceLetters
 from secretariat.features.invoices.issuing import check_seller, issue_invoice, save_debtor
 from secretariat.features.invoices.queries import (
     load_debts,
@@ -54,11 +54,12 @@ from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.reallocations import reallocate
+from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.kinds import AdjustmentKind
 from secretariat.features.mail.addressees import build_addressee, find_already_sent_reason
 from secretariat.features.mail.queries.contents import load_personal_document
 from secretariat.features.mail.queries.messages import load_messages_by_document
-from secretariat.features.mail.rows import Addressee, MessageRow
+from secretariat.features.mail.rows import Addressee, Enclosure, MessageRow
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.members.models import Membership
 from secretariat.features.members.queries.addressees import load_addressees
@@ -173,8 +174,28 @@ class InvoicesService(LetterServiceBase):
     def prepare_invoices(self, invoice_ids: Collection[int]) -> InvoiceLetters:
         """Prepare the letters for invoices or credit notes, keeping the latest per member.
 
-        Raises ``NotFoundError`` if none of the ids exists.
+        An invoice that replaces another comes with its credit note, unless that was sent on its own. Raises
+        ``NotFoundError`` if none of the ids exists.
         """
+        letters = self._prepare_letters(invoice_ids)
+        credit_notes: dict[int, list[InvoiceLetters]] = {}
+        for party_id, note_id in self._list_unsent_credit_notes(letters.invoices.values()):
+            credit_notes.setdefault(party_id, []).append(self._prepare_letters((note_id,)))
+        if not credit_notes:
+            return letters
+
+        enclosure = Enclosure(key=CREDIT_NOTES_KEY, label=_(DUES_CREDIT_NOTE.label))
+        return replace(letters, credit_notes=credit_notes, enclosures=(*letters.enclosures, enclosure))
+
+    def _list_unsent_credit_notes(self, invoices: Collection[InvoiceRow]) -> list[tuple[int, int]]:
+        """List the party id and the id of each credit note that some invoices name, and that was not sent."""
+        numbers = {note for invoice in invoices for _number, note in invoice.replaces}
+        with self._store.read() as unit:
+            unsent = numbers - load_messages_by_document(unit.session, numbers, self._today(unit)).keys()
+            query = select(Invoice.party_id, Invoice.id).where(Invoice.number.in_(unsent)).order_by(Invoice.id)
+            return [(party_id, note_id) for party_id, note_id in unit.session.execute(query)]
+
+    def _prepare_letters(self, invoice_ids: Collection[int]) -> InvoiceLetters:
         with self._store.read() as unit:
             session = unit.session
             if not (rows := load_invoice_rows(session, invoice_ids)):
@@ -219,7 +240,7 @@ class InvoicesService(LetterServiceBase):
         ``is_updated`` shows today's payments instead. A cancelled invoice is always marked as such. Raises
         ``NotFoundError`` if the invoice does not exist.
         """
-        letters = self.prepare_invoices((invoice_id,))
+        letters = self._prepare_letters((invoice_id,))
         ((party_id, invoice),) = letters.invoices.items()
 
         if not (is_updated or invoice.cancelled_by):

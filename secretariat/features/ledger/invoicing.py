@@ -27,6 +27,7 @@ from secretariat.features.ledger.rules.numbering import format_serial_number
 INVOICES_COUNTER = "dues.credit_invoices"
 
 _UNCONFIRMED_KEY = "invoices_credited_unasked"
+_CHOSEN_KEY = "ledger.amount_chosen"
 _CONFIRMED_KEY = "invoices_agreed_to_credit"
 _MAX_LISTED_INVOICES = 8
 
@@ -147,6 +148,11 @@ def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, *, is_conf
     return note
 
 
+def put_credit_notes_forward(unit: WriteUnit) -> None:
+    """Note that the user has chosen a new amount, so that the question on its invoice proposes the credit note."""
+    unit.session.info[_CHOSEN_KEY] = True
+
+
 def confirm_credit_notes(unit: WriteUnit) -> None:
     """Ask one question about all the credit notes of an action.
 
@@ -199,7 +205,7 @@ def _ask_to_credit(unit: WriteUnit, invoice_ids: Sequence[int], *, follows_her_c
         text="\n".join((*lines, "", consequence)),
         proposed=ngettext("Issue {count} credit note", "Issue {count} credit notes", count),
         alternative=ngettext("Keep the invoice", "Keep the invoices", count),
-        highlights_alternative=not follows_her_choice,
+        highlights_alternative=not (follows_her_choice or unit.session.info.get(_CHOSEN_KEY)),
         needs_consent=True,
     )
     return not chooses_alternative(question)

@@ -791,6 +791,7 @@ class MemberImporter:
             imported_hashes=self._last_hashes.get(member.party_id, ""),
             prefers_file=prefers_file,
             former=self._former,
+            recounted_on=self._dues.default_headcount_date if self._dues else None,
         )
 
         if joined_on := self.prices.earlier_joining.get(member.party_id):

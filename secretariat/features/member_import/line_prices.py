@@ -341,7 +341,7 @@ class LinePriceReader:
             count,
             rate=self.default_rate,
         )
-        if self._has_rate_column:
+        if self._has_rate_column or (self._dues and self.default_rate in self._dues.bracket_rates):
             return note
         advice = _(
             "If a column gives the rates, import it as “Category”. If the dues depend on the headcount, "

@@ -105,6 +105,7 @@ def compare_with_member(
     imported_hashes: str = "",
     prefers_file: bool = False,
     former: FormerIdentities | None = None,
+    recounted_on: date | None = None,
 ) -> MemberImportUpdate:
     """Compute the changes that an imported line makes to a member. An empty cell never erases a value.
 
@@ -118,6 +119,7 @@ def compare_with_member(
         imported_hashes: Hashes of the values given by earlier imports, which are not applied again.
         former: Former names, addresses and numbers, which an old list does not bring back.
         prefers_file: The user chose the file's values over those protections.
+        recounted_on: The date of a new headcount that has none, instead of today.
     """
     change = MemberImportUpdate(
         member, only_fills, manual_edits or {}, imported_hashes, prefers_file, former=former, is_outdated=is_outdated
@@ -135,7 +137,7 @@ def compare_with_member(
         )
 
     _compare_appended_fields(change, values)
-    _compare_headcount(change, values, today)
+    _compare_headcount(change, values, recounted_on or today)
     if not draft.is_state_inferred:
         _compare_state(change, values, today)
     elif stored["state"] not in (None, values["state"], *ENDED) and not values.get("left_on"):
@@ -325,7 +327,7 @@ def _compare_domains(change: MemberImportUpdate, imported: Sequence[str]) -> Non
         change.set_value("domains", tags, tags + added)
 
 
-def _compare_headcount(change: MemberImportUpdate, values: dict[str, Any], today: date) -> None:
+def _compare_headcount(change: MemberImportUpdate, values: dict[str, Any], default_on: date) -> None:
     count = values.get("headcount")
     if count is None:
         return
@@ -348,7 +350,7 @@ def _compare_headcount(change: MemberImportUpdate, values: dict[str, Any], today
     change.set_value("headcount", before, count)
     if on and "headcount" in change.values:
         change.set_value("headcount_on", None, on)
-    change.values["headcount_on"] = on or today
+    change.values["headcount_on"] = on or max([default_on, *change.member.headcounts])
 
 
 def _compare_state(change: MemberImportUpdate, values: dict[str, Any], today: date) -> None:

@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import date, timedelta
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
+from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.questions import ActionQuestion, answering
 from secretariat.db.change_feed import Changes
 from secretariat.features.dues.commands import (
     AddDueLines,
@@ -26,10 +30,11 @@ from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.rules.kinds import AdjustmentKind
 from secretariat.features.members.commands import SetHeadcount
-from secretariat.features.members.models import Headcount, Party
+from secretariat.features.members.models import Party
 from tests.helpers.services.dues_letters_sample import addressee, create_debtors, read_letter_texts, record_sent_letter
 from tests.helpers.services.dues_sample import (
     COMPANIES,
+    JANUARY,
     SCHOOLS,
     add_member,
     build_brackets,
@@ -89,6 +94,107 @@ def test_hiring_after_the_call_counts_for_next_year_without_a_notice(app: Applic
 
     call_next_year(app)
     assert list_amounts(app, members["Caillou"]) == [600, 300]
+
+
+def accept_amount(question: ActionQuestion) -> bool:
+    return question.title.startswith("Modifier le montant")
+
+
+def move_to_january(app: Application, day: int) -> None:
+    app.store.clock = FixedClock(datetime(2027, 1, day, 10, tzinfo=UTC))
+
+
+@pytest.mark.parametrize("counted_on", [JANUARY, JANUARY - timedelta(days=1)])
+def test_a_headcount_of_the_call_that_is_typed_late_reprices_the_due(
+    app: Application, members: dict[str, int], counted_on: date
+) -> None:
+    with answering(accept_amount):
+        assert_undoable(app, lambda: record_headcount(app, members["Caillou"], 14, counted_on))
+
+    (due,) = app.dues.member_dues(members["Caillou"])
+    assert (due.called, due.headcount) == (600, 14)
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_a_notice_tells_that_a_due_does_not_follow_the_headcount_of_its_call(
+    app: Application, members: dict[str, int], is_closed: bool
+) -> None:
+    if is_closed:
+        campaign = app.dues.campaign_detail().campaigns[0]
+        app.dues.close_campaign(CloseCampaign(id=campaign.id, version=campaign.version))
+    changes_seen: list[Changes] = []
+    app.changes.subscribe(changes_seen.append)
+
+    with answering(lambda _question: is_closed):
+        record_headcount(app, members["Caillou"], 14, JANUARY)
+
+    assert list_amounts(app, members["Caillou"]) == [300]
+    assert "300,00" in changes_seen[-1].notices[0]
+
+
+def test_a_headcount_older_than_that_of_the_call_changes_no_due(app: Application, members: dict[str, int]) -> None:
+    with answering(accept_amount):
+        record_headcount(app, members["Caillou"], 60, date(2001, 1, 1))
+    assert list_amounts(app, members["Caillou"]) == [300]
+
+
+def test_a_member_of_a_free_bracket_gets_a_due_when_its_headcount_is_corrected(app: Application) -> None:
+    party_id = prepare(app)["Caillou"]
+    first, *others = build_brackets()
+    app.dues.call_dues(build_dues_call(save_scale(app, (replace(first, amount=Decimal(0)), *others))))
+
+    with answering(accept_amount):
+        record_headcount(app, party_id, 14, JANUARY)
+    assert list_amounts(app, party_id) == [600]
+
+
+def test_a_correction_in_the_form_reaches_a_later_call_that_used_the_same_headcount(
+    app: Application, members: dict[str, int]
+) -> None:
+    call_next_year(app)
+    with answering(accept_amount):
+        correct_headcount(app, members["Caillou"], 14)
+    assert list_amounts(app, members["Caillou"]) == [600, 600]
+
+
+@pytest.mark.parametrize(("is_recent", "amount"), [(True, 600), (False, 300)])
+def test_an_imported_headcount_without_a_date_counts_for_a_recent_call(
+    app: Application, members: dict[str, int], tmp_path: Path, is_recent: bool, amount: int
+) -> None:
+    if is_recent:
+        move_to_january(app, 21)
+    path = tmp_path / "effectifs.csv"
+    path.write_text(f"Raison sociale;Effectif\n{app.members.member(members['Caillou']).name};14", encoding="utf-8")
+
+    with answering(accept_amount):
+        app.imports.import_file(path)
+    assert list_headcounts(app, members["Caillou"])[0][1] == 14
+    assert list_amounts(app, members["Caillou"]) == [amount]
+
+
+def test_just_after_a_call_the_letter_and_the_record_use_its_date(app: Application) -> None:
+    party_id = create_debtors(app)["Horizon"]
+    move_to_january(app, 11)
+    for text in read_letter_texts(app.dues_letters.prepare_headcount_requests(), party_id):
+        assert "La cotisation 2027" in text
+        assert "votre effectif au 4 janvier 2027" in text
+
+    move_to_january(app, 25)
+    assert app.dues.default_headcount_date() == JANUARY
+
+
+def test_an_import_does_not_advise_brackets_that_exist(
+    app: Application, members: dict[str, int], tmp_path: Path
+) -> None:
+    path = tmp_path / "liste.csv"
+    path.write_text("Raison sociale;Effectif\nAlto Bois;14", encoding="utf-8")
+    assert "tranches" not in " ".join(app.imports.import_file(path).notes)
+
+
+def test_a_reminder_calls_overdue_the_amount_that_leaves_out_a_rise(app: Application) -> None:
+    party_id = create_debtors(app)["Horizon"]
+    correct_headcount(app, party_id, 60)
+    assert all("Montant échu" in text for text in read_letter_texts(app.dues_letters.prepare_reminders(), party_id))
 
 
 def test_a_due_that_changes_rate_keeps_the_headcount_of_its_call(app: Application) -> None:
@@ -242,11 +348,9 @@ def test_in_a_closed_year_a_headcount_serves_for_the_next_call(app: Application,
     assert list_amounts(app, members["Brume"]) == [900, 600]
 
 
-def test_the_letter_leaves_out_those_who_answered_or_were_asked_recently(app: Application) -> None:
+def test_the_letter_leaves_out_only_those_who_were_asked_recently(app: Application) -> None:
     members = create_debtors(app)
-    with app.store.write("Sample") as unit:
-        for headcount in unit.session.query(Headcount).all():
-            headcount.counted_on = date(2026, 1, 1)
+    record_headcount(app, members["Horizon"], 12, app.today)
     record_sent_letter(
         app, members["Nuage"], date(2027, 5, 30), kind="headcount_request", about_table=SEASON_TOPIC, about_id=2028
     )
@@ -259,9 +363,6 @@ def test_the_letter_leaves_out_those_who_answered_or_were_asked_recently(app: Ap
     for text in read_letter_texts(letters, members["Horizon"]):
         assert "votre effectif au 1er juin 2027, même s’il n’a pas changé" in text
         assert "salariés au 1er juin 2027" in text
-
-    record_headcount(app, members["Horizon"], 12, app.today)
-    assert addressee(app.dues_letters.prepare_headcount_requests(), members["Horizon"]).exclusion_reason is not None
 
 
 def test_a_missing_headcount_can_be_asked_for_before_any_call(app: Application) -> None:

@@ -5,13 +5,17 @@ from datetime import datetime, time, timedelta
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.questions import answering
 from secretariat.features.invoices import FEATURE
 from secretariat.features.invoices.commands import CreditInvoice
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.mail.models import Message
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
-from tests.helpers.services.dues_letters_sample import create_debtors
-from tests.helpers.services.invoices import due_of, issue
+from tests.helpers.services.dues_letters_sample import create_debtors, read_letter_texts, record_sent_letter
+from tests.helpers.services.headcounts import correct_headcount
+from tests.helpers.services.invoices import SIRET, due_of, issue, settle
 
 
 def issue_and_credit(app: Application, party_id: int, *, is_still_owed: bool = True, order: str = "") -> None:
@@ -62,3 +66,46 @@ def test_the_order_number_of_a_new_invoice_can_be_changed_or_removed(app: Applic
 
     issue(app, party_id, order_reference=order)
     assert app.service(InvoicesService).invoices().rows[-1].order_reference == order
+
+
+def list_attachment_names(app: Application, invoice_id: int) -> list[str]:
+    letters = app.service(InvoicesService).prepare_invoices([invoice_id])
+    keys = [enclosure.key for enclosure in letters.enclosures if enclosure.is_selected]
+    return [file.name.split(" - ")[0] for file in letters.build_attachments(letters.addressees[0], keys)]
+
+
+def test_a_new_invoice_names_the_cancelled_one_and_comes_with_its_credit_note(app: Application) -> None:
+    party_id = create_debtors(app)["Horizon"]
+    issue_and_credit(app, party_id)
+    (invoice_id,) = issue(app, party_id)
+
+    for text in read_letter_texts(app.service(InvoicesService).prepare_invoices([invoice_id]), party_id):
+        assert "FAC-2027-0001, annulée par l’avoir AV-2027-0001" in text
+    assert list_attachment_names(app, invoice_id) == ["Facture FAC-2027-0002", "Avoir AV-2027-0001"]
+
+
+def test_a_credit_note_that_was_sent_is_not_enclosed_again(app: Application) -> None:
+    party_id = create_debtors(app)["Horizon"]
+    issue_and_credit(app, party_id)
+    record_sent_letter(app, party_id, app.today - timedelta(days=1), kind="credit_note")
+    with app.store.write("Sample") as unit:
+        unit.session.query(Message).one().paper = "AV-2027-0001"
+
+    (invoice_id,) = issue(app, party_id)
+    assert list_attachment_names(app, invoice_id) == ["Facture FAC-2027-0002"]
+
+
+def test_the_answer_put_forward_saves_the_correction_of_an_invoiced_due(app: Application) -> None:
+    party_id = create_debtors(app)["Horizon"]
+    issue(app, party_id)
+    with answering(lambda question: question.highlights_alternative):
+        correct_headcount(app, party_id, 60)
+    assert due_of(app, party_id).called == 1200
+
+
+def test_the_home_page_keeps_asking_for_an_invoice_with_tax(app: Application) -> None:
+    party_id = create_debtors(app)["Horizon"]
+    settle(app, siret=SIRET)
+    issue(app, party_id, taxation=Taxation.VAT)
+    correct_headcount(app, party_id, 60)
+    assert len(list_todos(app, days_later=300)) == 1

@@ -53,7 +53,7 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date, *, is_remi
             pgettext("one year", "Dues") if dues[0].is_due else _("For"),
             _("Reference"),
             date_title,
-            _("Amount"),
+            _("Amount overdue") if is_reminder else _("Amount"),  # a reminder leaves out what is payable later
             _("Received"),
             _("Left to pay"),
         ),

@@ -169,24 +169,25 @@ class DuesCallLetters(DebtLetters):
 
 @dataclass(frozen=True, kw_only=True)
 class HeadcountRequestLetters(LetterCorrespondence):
-    """Render the letters that ask members for their headcount on the letter's date.
+    """Render the letters that ask members for their headcount on the date ``counted_on``.
 
-    ``headcounts`` are the latest known, by party id, and ``season`` is the label of the next season to call.
+    ``headcounts`` are those known for that date, by party id, and ``season`` names the season that they price.
     """
 
     headcounts: Mapping[int, int | None]
+    counted_on: date
     season: str
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the headcount coupon, which is this letter's only block."""
-        return build_headcount_coupon(self.stationery.association, self.readers[addressee.party_id], self.stationery.on)
+        return build_headcount_coupon(self.stationery.association, self.readers[addressee.party_id], self.counted_on)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Build the template values for the season, the known headcount and the date on which to count."""
         return {
             "year": self.season,
             "headcount": _format_headcount(self.headcounts[addressee.party_id]),
-            "counted_on": format_date(self.stationery.on),
+            "counted_on": format_date(self.counted_on),
         }
 
 

@@ -7,6 +7,8 @@ from decimal import Decimal
 from secretariat.core.i18n import _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.ledger.invoicing import put_credit_notes_forward
 from secretariat.features.ledger.rules.kinds import ZERO
 
 _MAX_LISTED_CHANGES = 8
@@ -47,6 +49,20 @@ def accept_changes(_changes: Sequence[DuesChange]) -> bool:
 def keep_protected(_changes: Sequence[DuesChange]) -> bool:
     """Refuse all changes to protected dues, without asking."""
     return False
+
+
+def ask_to_change_amounts(unit: WriteUnit, season: str, changes: Sequence[DuesChange]) -> bool:
+    """Ask whether protected dues follow a change of their members' records. By default they stay."""
+    question = ActionQuestion(
+        title=_("Change the amount?"),
+        text=format_changes(changes, season),
+        proposed=_("Keep the amount"),
+        alternative=_("Change the amount"),
+    )
+    is_accepted = chooses_alternative(question)
+    if is_accepted:
+        put_credit_notes_forward(unit)
+    return is_accepted
 
 
 def ask_about_family_discount(season: str, changes: Sequence[DuesChange]) -> bool:

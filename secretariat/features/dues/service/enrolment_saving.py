@@ -16,6 +16,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.queries.enrolment_form import load_season_offer
+from secretariat.features.dues.queries.record_changes import load_record_changes
 from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote, SeasonOffer
@@ -24,12 +25,14 @@ from secretariat.features.dues.service.change_approval import accept_changes, ke
 from secretariat.features.dues.service.collection import change_due_amount
 from secretariat.features.dues.service.enrolling import check_can_enrol
 from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quote_unenrolled
+from secretariat.features.dues.service.headcount_following import follow_headcounts
 from secretariat.features.dues.service.later_seasons import offer_added_activities
 from secretariat.features.dues.service.record_following import list_open_years, mark_followed
 from secretariat.features.dues.service.renewal_choices import save_renewal_choices
 from secretariat.features.dues.service.renewals import renew_members
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.field_checks import check_field_amount
+from secretariat.features.ledger.invoicing import put_credit_notes_forward
 from secretariat.features.ledger.reversals import refund_on_typed_date
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.models import Category, Headcount, Party
@@ -54,6 +57,7 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment, *, needs_date: bool 
 
     waiting_ids = offer.choices.keys() - offer.enrolled_ids
     if offer.enrolled_ids:
+        put_credit_notes_forward(unit)
         _change_enrolments(unit, command, offer, _find_change_date(unit, command, offer, needs_date=needs_date))
     elif enrols:
         waiting_ids -= _enrol(unit, command)
@@ -70,6 +74,9 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment, *, needs_date: bool 
         _refund(unit, snapshot.load_excess(), command.refunded_on or load_today(unit), command.refund_method)
 
     _pass_on_choices(unit, command, offer, waiting_ids)
+    if command.headcount is not None:  # another year's call may have used the same one
+        unit.session.flush()
+        follow_headcounts(unit, load_record_changes(unit.session, unit.row_changes).headcount_dates)
     mark_followed(unit)
 
     if waiting_ids == offer.choices.keys():

@@ -19,10 +19,11 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years, load_today
 from secretariat.features.dues.importing.dues_entries import NO_SEASON, PAYMENT_CHOICES, ParsedDuesEntry
 from secretariat.features.dues.importing.payment_cells import OWED_PATTERN
+from secretariat.features.dues.queries.call_headcounts import load_default_headcount_date
 from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.renewal_choices import load_later_record_choices
 from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
-from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.listed_family_discounts import infer_family_discount
 from secretariat.features.dues.service.change_approval import keep_protected
@@ -90,6 +91,7 @@ from secretariat.features.member_import.rows import (
 )
 from secretariat.features.members.mutations.dues_options import set_activities, set_discount
 from secretariat.features.members.mutations.edit_member import load_latest_membership
+from secretariat.features.members.queries.dues_options import load_rate_names
 from secretariat.features.members.season_rows import SeasonChoice
 from secretariat.importing.left_out import LeftOutAmount
 from secretariat.importing.values import ValueQuestion, list_value_questions
@@ -146,6 +148,16 @@ class DuesPaymentImporter:
     @property
     def season_starts_on(self) -> date:
         return self.context.period.starts_on
+
+    @cached_property
+    def default_headcount_date(self) -> date:
+        return load_default_headcount_date(self.context.session, self.context.today)
+
+    @property
+    def bracket_rates(self) -> Collection[str]:
+        session = self.context.session
+        prices = SeasonPrices(session, load_season_terms(session, self.context.today, self.context.year))
+        return [name for rate_id, name in load_rate_names(session).items() if rate_id in prices.bracket_rate_ids]
 
     @property
     def later_enrolled_ids(self) -> Collection[int]:

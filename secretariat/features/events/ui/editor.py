@@ -35,7 +35,9 @@ class EventEditor(FormPanel):
         self._detail: EventDetail | None = None
         self._kinds: dict[str, EventKindRow] = {}
         self._is_club = not context.member_kind.has_organisations
-        self._form = EventForm(has_groups=bool(EVENT_ORGANISERS.enabled(context.features)))
+        self._form = EventForm(
+            has_groups=bool(EVENT_ORGANISERS.enabled(context.features)), has_invoices="invoices" in context.features
+        )
 
         kinds_link = button(_("Edit types"), "link", compact=True, on=lambda: context.go_to(EventSettingsRoute()))
         # Keyboard users reach the same page through the settings.

@@ -40,7 +40,7 @@ from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 class EventForm(FormWidget):
     """Hold the fields of an event; the end moves with the start and the postcode fills in the town."""
 
-    def __init__(self, *, has_groups: bool) -> None:
+    def __init__(self, *, has_groups: bool, has_invoices: bool) -> None:
         super().__init__()
         self.defaults = EventDefaults(time_zone="Europe/Paris", currency="EUR", today=read_system_date())
         self._start: datetime | None = None
@@ -51,7 +51,7 @@ class EventForm(FormWidget):
         self._add_identity_fields(has_groups=has_groups)
         self._add_date_fields()
         self._add_venue_fields()
-        self._add_practical_fields()
+        self._add_practical_fields(has_invoices=has_invoices)
 
         self.venue_autofill = VenueAutofill(self)
         self.show_series()
@@ -106,13 +106,14 @@ class EventForm(FormWidget):
         self.add_text("city", _("Town"), span=4)
         self.add_text("link", _("Video link"), span=5)
 
-    def _add_practical_fields(self) -> None:
+    def _add_practical_fields(self, *, has_invoices: bool) -> None:
         self.add_section(_("Practical details"))
         self.add_text("host", _("Led by"), span=6)
         capacity_field = CountEdit(N_("Type at least one place, or leave the field empty for no limit."), max_digits=6)
         self.add("capacity", _("Places"), capacity_field, 6, help=_("Leave empty for no limit"))
-        self.add("member_price", _("Price for members"), MoneyEdit(), 6, check=_check_price)
-        self.add("guest_price", _("Price for guests"), MoneyEdit(), 6, check=_check_price)
+        tax_help = _("Tax included, if any.") if has_invoices else ""
+        self.add("member_price", _("Price for members"), MoneyEdit(), 6, check=_check_price, help=tax_help)
+        self.add("guest_price", _("Price for guests"), MoneyEdit(), 6, check=_check_price, help=tax_help)
 
         description = QPlainTextEdit()
         description.setMaximumHeight(80)

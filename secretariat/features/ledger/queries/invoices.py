@@ -106,6 +106,7 @@ def load_invoice_rows(
             traders=tuple(invoice.particulars.get("traders", ())),
             received=_parse_received(invoice.particulars.get("received")),
             held=Decimal(invoice.particulars.get("held", 0)),
+            replaces=() if cancels else tuple(map(tuple, invoice.particulars.get("replaces", ()))),
         )
         for (invoice, cancels, cancelled_issue_on, cancelled_by), covered_ids in covered.items()
     )

@@ -35,6 +35,7 @@ class InvoiceRow:
     traders: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)  # seller and buyer, where VAT is charged
     received: tuple[Decimal, date | None] | None = None  # (paid at issue, last payment date); None after an erasure
     held: Decimal = Decimal(0)  # what cheques kept for later covered at issue
+    replaces: tuple[tuple[str, str], ...] = ()  # the numbers of each cancelled invoice and of its credit note
 
     @property
     def total(self) -> Decimal:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from datetime import date
 from typing import Any
 
 from PySide6.QtCore import Signal
@@ -197,7 +198,7 @@ class MemberEditor(FormPanel):
 
     def _compute_dues_hint(self) -> tuple[str, str] | None:
         category_id = self.form.value("category_id") if self.data.is_new else self.data.category_id
-        hint = format_dues_hint(self.data, category_id, self.form.value("headcount"))
+        hint = format_dues_hint(self.data, category_id, self.form.value("headcount"), self.form.value("headcount_on"))
         return ("ok", hint) if hint else None
 
     def _update_dues_hint(self) -> None:
@@ -212,17 +213,20 @@ class MemberEditor(FormPanel):
             self.note_tasks.refresh()
         if key == "headcount":
             self._update_headcount_date()
+        if key in ("headcount", "headcount_on"):
             self._update_dues_hint()
         if key in (self._name_key, "first_name", *list_fields_tagged(REGISTRY_ID, CONTACT_DETAIL, LOCATION)):
             self._duplicate_timer.start()
 
     def _update_headcount_date(self) -> None:
-        """Set the date of an edited headcount to today, unless the user has typed another date."""
+        """Propose a date for an edited headcount, unless the user has typed one."""
         date_edit = self.form.fields["headcount_on"].control
         detail = self.data.detail
         stored = detail.latest_headcount if detail is not None else None
-        if isinstance(date_edit, DateEdit) and stored is not None and date_edit.value() == stored.counted_on:
-            date_edit.set_value(self.data.setting.today)
+        stored_on = stored.counted_on if stored is not None else None
+        if isinstance(date_edit, DateEdit) and detail is not None and date_edit.value() == stored_on:
+            setting = self.data.setting
+            date_edit.set_value(max(setting.recounted_on or setting.today, stored_on or date.min))
 
     # Duplicate detection
 

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from datetime import date
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_money
-from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, SeasonOffer
 from secretariat.features.dues.rows.scales import ScaleRow
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, format_bracket
 from secretariat.features.members.rows import (
@@ -35,6 +36,7 @@ class MemberEditorData:
     scale: ScaleRow | None = None
     enrolment: EnrolmentDraft | None = None  # of a new member
     category_id: int | None = None  # of a known member, in the season on screen
+    called_season: SeasonOffer | None = None  # that season, if a bracket has already priced the member's due
     outside_groups: tuple[CompanyGroup, ...] = ()
     group_names: GroupNameIndex = field(default_factory=GroupNameIndex, compare=False)
     is_prospect: bool = False  # typed during a phone call: the caller's fields come first
@@ -63,7 +65,9 @@ def load_member_editor_data(
     in_force = [scale for scale in scales if scale.effective_on <= setting.today or scale.years]
 
     enrolment = app.dues.enrolment_draft([] if party_id is None else [party_id], year)
-    choice = None if party_id is None else enrolment.seasons[enrolment.year].choices.get(party_id)
+    offer = enrolment.seasons[enrolment.year]
+    choice = None if party_id is None else offer.choices.get(party_id)
+    is_called = choice is not None and party_id in offer.enrolled_ids and choice.category_id in offer.bracket_rate_ids
 
     kind = kind if detail is None else detail.kind
     is_company = kind is PartyKind.ORGANISATION
@@ -75,16 +79,28 @@ def load_member_editor_data(
         scale=in_force[-1] if in_force else None,
         enrolment=enrolment if detail is None else None,
         category_id=choice.category_id if choice else None,
+        called_season=offer if is_called else None,
         outside_groups=app.members.outside_groups() if is_company else (),
         group_names=app.members.group_names() if is_company else GroupNameIndex(),
     )
 
 
-def format_dues_hint(data: MemberEditorData, category_id: int | None, headcount: int | None) -> str:
+def format_dues_hint(
+    data: MemberEditorData, category_id: int | None, headcount: int | None, counted_on: date | None = None
+) -> str:
     """Format the dues for a category and a headcount, or return "" if the scale gives no amount.
 
-    Example: « Tranche 26 à 50 : 900,00 € ».
+    Example: « Tranche 26 à 50 : 900,00 € ». A due that exists may keep its amount, so its hint only says whether
+    a headcount of that date (by default today) counts for it.
     """
+    season = data.called_season
+    if season is not None and season.headcount is not None:
+        called_on = season.headcount.counted_on
+        values = {"year": season.period.label, "date": format_short_date(called_on)}
+        if (counted_on or data.setting.today) > called_on:
+            return _("For next year. The {year} due uses the headcount of {date}.", **values)
+        return _("The {year} due uses the headcount of {date}.", **values)
+
     category = next((candidate for candidate in data.setting.categories if candidate.id == category_id), None)
     if data.scale is None or category is None or category.is_honorary:
         return ""

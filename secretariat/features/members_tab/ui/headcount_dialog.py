@@ -17,10 +17,10 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 def open_headcount_dialog(page: BaseMembersPage, row: MemberRow) -> FormDialog:
     """Open the dialog that records a member's number of employees on a date. Earlier counts are kept."""
     app = page.app
-    today = page.setting.today
+    counted_on = page.setting.recounted_on or page.setting.today
     form = FormWidget(page.context)
     form.add("count", _("Headcount"), build_headcount_edit(), 6, required=True)
-    form.add_date("counted_on", _("Headcount on"), today, tense=DateTense.PAST, span=6, required=True)
+    form.add_date("counted_on", _("Headcount on"), counted_on, tense=DateTense.PAST, span=6, required=True)
     subtitle = "" if row.headcount is None else _("Last known headcount: {count}", count=row.headcount)
 
     dialog = FormDialog(

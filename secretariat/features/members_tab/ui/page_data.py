@@ -36,6 +36,7 @@ class MemberPageSettings:
     territory: Territory = Territory.METROPOLE
     season: MembershipPeriod
     today: date
+    recounted_on: date | None = None  # proposed for a known member's new headcount, instead of today
     time_zone: str = "Europe/Paris"
     categories: tuple[CategoryRow, ...] = ()
     colleges: tuple[CollegeRow, ...] = ()
@@ -115,6 +116,7 @@ def load_member_page_settings(
         territory=association.territory,
         season=period,
         today=today,
+        recounted_on=app.dues.default_headcount_date() if association.member_kind.has_organisations else None,
         time_zone=association.time_zone,
         categories=app.members.categories(),
         colleges=app.members.colleges(),

@@ -18,7 +18,7 @@ from secretariat.features.dues.routes import (
     DuesScalesRoute,
     RequestHeadcountsRoute,
 )
-from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog, open_enrolment_dialog
+from secretariat.features.dues.ui.shared.enrolment_dialog import ChangeCause, EnrolmentDialog, open_enrolment_dialog
 from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members_tab.ui.editor_data import format_dues_hint, load_member_editor_data
 from tests.helpers.pdf.pdf_samples import flat
@@ -37,15 +37,24 @@ def run_outside_gui_thread(read: Callable[[], T]) -> T:
         return pool.submit(read).result()
 
 
-def test_the_form_of_a_member_shows_the_price_of_the_year_that_was_called(
+def test_the_form_of_a_new_member_shows_the_price_of_the_year_that_was_called(
     app: Application, members: dict[str, int]
 ) -> None:
     lines = (*build_brackets()[:3], replace(build_brackets()[3], amount=Decimal(1300)))
     scale_id = app.dues.save_scale(SaveScale(name="2028", effective_on=date(2028, 1, 1), lines=lines))
     app.dues.call_dues(build_dues_call(scale_id, year=2028))
 
-    data = run_outside_gui_thread(lambda: load_member_editor_data(app, members["Brume"]))
+    data = run_outside_gui_thread(lambda: load_member_editor_data(app, None))
     assert flat(format_dues_hint(data, COMPANIES, 60)).endswith("1 300,00 €")
+
+
+def test_the_form_of_a_called_member_says_for_which_year_a_headcount_counts(
+    app: Application, members: dict[str, int]
+) -> None:
+    data = run_outside_gui_thread(lambda: load_member_editor_data(app, members["Brume"]))
+    rule = "La cotisation 2027 dépend de l’effectif au 04/01/2027."
+    assert format_dues_hint(data, COMPANIES, 60, date(2027, 1, 4)) == rule
+    assert format_dues_hint(data, COMPANIES, 60, date(2027, 1, 5)) == f"Compte pour l’an prochain. {rule}"
 
 
 def open_enrolment(screen: Screen, user: SimulatedUser, party_id: int) -> EnrolmentDialog:
@@ -69,6 +78,7 @@ def test_the_enrolment_form_shows_the_headcount_of_the_call_and_correcting_it_re
     user.press("Ctrl+A")
     user.type("25")
     user.wait(300)
+    assert dialog.cause.value() == ChangeCause.MISTAKE
     assert (dialog.fields.quote.before, dialog.fields.quote.after) == (300, 600)
     user.click(dialog.record)
     user.wait(300)

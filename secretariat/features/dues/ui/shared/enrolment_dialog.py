@@ -82,6 +82,7 @@ class EnrolmentDialog(FormDialog):
         self._may_set_dues = not page.context.find_refusal(Permission.MONEY)
         self._shows_more = False
         self.fields = EnrolmentFields(form, draft)
+        self._has_invoices = "invoices" in page.context.features
         self._add_fields(form, get_category_title(page.context.member_kind))
 
         members = (*draft.names, *sorted(draft.renewed_ids or ()))
@@ -103,6 +104,7 @@ class EnrolmentDialog(FormDialog):
         self.fields.offer_changed.connect(self.members.show_offer)
         self.fields.offer_changed.connect(self._fill_headcount)
         self.fields.quoted.connect(self._show_what_applies)
+        form.changed.connect(self._propose_cause)
         form.changed.connect(self._show_what_applies)
 
     def _add_fields(self, form: FormWidget, rate_title: str) -> None:
@@ -118,7 +120,7 @@ class EnrolmentDialog(FormDialog):
         form.add("headcount", _("Headcount"), self.headcount, help=headcount_help)
         self._fill_headcount()
 
-        self.fields.add_amount(4)
+        self.fields.add_amount(4, help=_("Tax included, if any.") if self._has_invoices else "")
         reason_help = _("Printed on the invoice, if you issue one.")
         form.add_text("reason", pgettext("dues", "Reason"), span=8, help=reason_help)
         self.give_up = button("", "link", compact=True, on=self._give_up_rest)
@@ -200,6 +202,11 @@ class EnrolmentDialog(FormDialog):
         headcount = self.fields.offer.headcount
         if headcount is not None:
             self.headcount.set_value(headcount.count)
+
+    def _propose_cause(self, key: str) -> None:
+        """Propose a mistake when the headcount is edited, since a later change of it would count for next year."""
+        if key == "headcount" and self._read_corrected_headcount() is not None:
+            self.cause.set_value(ChangeCause.MISTAKE)
 
     def _show_headcount(self) -> None:
         """Show the headcount of the call, if the member's rate has brackets."""

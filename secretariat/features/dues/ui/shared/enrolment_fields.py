@@ -56,9 +56,9 @@ class EnrolmentFields(QObject):
         if len(self._draft.seasons) == 1:
             field.hide()
 
-    def add_amount(self, span: int) -> None:
+    def add_amount(self, span: int, help: str = "") -> None:
         """Add, hidden, the field for another amount than the proposed one."""
-        self._form.add("amount", _("Other amount"), self.amount, span).hide()
+        self._form.add("amount", _("Other amount"), self.amount, span, help=help).hide()
 
     def start(self, context: UiContext, build_command: Callable[[int], QuotedCommand]) -> None:
         """Follow the user's input. ``build_command`` takes a season's starting year, and says what saving would do."""
