@@ -29,6 +29,7 @@ from secretariat.features.dues.rules.reminder_schedule import SEASON_TOPIC
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.rules.kinds import AdjustmentKind
+from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members.models import Party
 from tests.helpers.services.dues_letters_sample import addressee, create_debtors, read_letter_texts, record_sent_letter
@@ -97,7 +98,7 @@ def test_hiring_after_the_call_counts_for_next_year_without_a_notice(app: Applic
 
 
 def accept_amount(question: ActionQuestion) -> bool:
-    return question.title.startswith("Modifier le montant")
+    return question.highlights_alternative
 
 
 def move_to_january(app: Application, day: int) -> None:
@@ -170,6 +171,23 @@ def test_an_imported_headcount_without_a_date_counts_for_a_recent_call(
         app.imports.import_file(path)
     assert list_headcounts(app, members["Caillou"])[0][1] == 14
     assert list_amounts(app, members["Caillou"]) == [amount]
+
+
+@pytest.mark.parametrize("changes_protected_dues", [False, True])
+def test_a_list_that_gives_a_new_headcount_with_its_price_raises_the_due_once(
+    app: Application, members: dict[str, int], tmp_path: Path, changes_protected_dues: bool
+) -> None:
+    move_to_january(app, 21)
+    path = tmp_path / "liste.csv"
+    name = app.members.member(members["Caillou"]).name
+    path.write_text(f"Raison sociale;Effectif;Montant dû;Montant payé\n{name};14;600;600", encoding="utf-8")
+
+    with answering(accept_amount):
+        app.imports.import_file(
+            path, answers=ImportAnswers(changes_protected_dues=changes_protected_dues), records_dues=True
+        )
+    (due,) = app.dues.member_dues(members["Caillou"])
+    assert (due.called, due.balance, due.headcount) == (600, 0, 14)
 
 
 def test_just_after_a_call_the_letter_and_the_record_use_its_date(app: Application) -> None:

@@ -51,13 +51,16 @@ def keep_protected(_changes: Sequence[DuesChange]) -> bool:
     return False
 
 
-def ask_to_change_amounts(unit: WriteUnit, season: str, changes: Sequence[DuesChange]) -> bool:
-    """Ask whether protected dues follow a change of their members' records. By default they stay."""
+def ask_to_change_amounts(
+    unit: WriteUnit, season: str, changes: Sequence[DuesChange], *, is_likely: bool = False
+) -> bool:
+    """Ask whether protected dues follow their members' records; ``is_likely`` puts yes forward. Unasked, they stay."""
     question = ActionQuestion(
         title=_("Change the amount?"),
         text=format_changes(changes, season),
         proposed=_("Keep the amount"),
         alternative=_("Change the amount"),
+        highlights_alternative=is_likely,
     )
     is_accepted = chooses_alternative(question)
     if is_accepted:

@@ -16,7 +16,6 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.queries.enrolment_form import load_season_offer
-from secretariat.features.dues.queries.record_changes import load_record_changes
 from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote, SeasonOffer
@@ -25,7 +24,6 @@ from secretariat.features.dues.service.change_approval import accept_changes, ke
 from secretariat.features.dues.service.collection import change_due_amount
 from secretariat.features.dues.service.enrolling import check_can_enrol
 from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quote_unenrolled
-from secretariat.features.dues.service.headcount_following import follow_headcounts
 from secretariat.features.dues.service.later_seasons import offer_added_activities
 from secretariat.features.dues.service.record_following import list_open_years, mark_followed
 from secretariat.features.dues.service.renewal_choices import save_renewal_choices
@@ -74,9 +72,6 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment, *, needs_date: bool 
         _refund(unit, snapshot.load_excess(), command.refunded_on or load_today(unit), command.refund_method)
 
     _pass_on_choices(unit, command, offer, waiting_ids)
-    if command.headcount is not None:  # another year's call may have used the same one
-        unit.session.flush()
-        follow_headcounts(unit, load_record_changes(unit.session, unit.row_changes).headcount_dates)
     mark_followed(unit)
 
     if waiting_ids == offer.choices.keys():

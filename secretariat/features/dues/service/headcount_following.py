@@ -1,6 +1,5 @@
 """Let dues follow a headcount that is entered after their call but dated on or before it (decision 044)."""
 
-from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -9,17 +8,23 @@ from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Campaign, Due, Enrolment
+from secretariat.features.dues.queries.record_changes import load_headcount_dates
 from secretariat.features.dues.service.change_approval import ask_to_change_amounts, format_kept_amounts
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.members.models import Headcount
 from secretariat.features.members.queries.season_members import narrow_to_parties
 
+_FOLLOWED_COUNT = "dues.followed_headcounts"
 
-def follow_headcounts(unit: WriteUnit, entered_dates: Mapping[int, Collection[date]]) -> None:
-    """Reprice the dues whose call would have used a headcount that was just entered; its dates are by party id.
+
+def follow_headcounts(unit: WriteUnit) -> None:
+    """Reprice the dues whose call would have used a headcount that the action has entered. None is handled twice.
 
     The user is asked about protected dues. Those of a closed year stay, with a notice.
     """
+    unit.session.flush()
+    entered_dates = load_headcount_dates(unit.session, unit.row_changes[unit.session.info.get(_FOLLOWED_COUNT, 0) :])
+    unit.session.info[_FOLLOWED_COUNT] = len(unit.row_changes)
     if not entered_dates:
         return
 
@@ -36,7 +41,7 @@ def follow_headcounts(unit: WriteUnit, entered_dates: Mapping[int, Collection[da
 
         season = repricing.terms.label
         if campaign.closed_on is None:
-            repricing.apply(partial(ask_to_change_amounts, unit, season), needs_treasurer=True)
+            repricing.apply(partial(ask_to_change_amounts, unit, season, is_likely=True), needs_treasurer=True)
         elif kept := [change for change in repricing.list_changes() if change.before != change.after]:
             unit.notices.append(format_kept_amounts(kept, season))
 

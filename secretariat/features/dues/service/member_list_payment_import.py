@@ -28,6 +28,7 @@ from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.listed_family_discounts import infer_family_discount
 from secretariat.features.dues.service.change_approval import keep_protected
 from secretariat.features.dues.service.enrolling import enrol
+from secretariat.features.dues.service.headcount_following import follow_headcounts
 from secretariat.features.dues.service.member_list_amounts import ListedAmounts
 from secretariat.features.dues.service.member_list_choices import MissingChoices
 from secretariat.features.dues.service.member_list_claims import (
@@ -854,6 +855,7 @@ class DuesPaymentImporter:
         """Create and correct the dues; return why some payers get none, by party id."""
         year = self.context.year
         enrolments = self._enrolments
+        follow_headcounts(unit)  # first, or the list's amount would be raised again by its bracket
         if enrolments is not None:
             if refs := enrolments.fixed_refs:
                 fix_family_reductions(unit, year, {resolve_ref(ref, new_ids) for ref in refs}, enrolments.first_date)

@@ -98,7 +98,7 @@ def format_dues_hint(
         called_on = season.headcount.counted_on
         values = {"year": season.period.label, "date": format_short_date(called_on)}
         if (counted_on or data.setting.today) > called_on:
-            return _("For next year. The {year} due uses the headcount of {date}.", **values)
+            return _("No effect on the {year} due, which uses the headcount of {date}.", **values)
         return _("The {year} due uses the headcount of {date}.", **values)
 
     category = next((candidate for candidate in data.setting.categories if candidate.id == category_id), None)

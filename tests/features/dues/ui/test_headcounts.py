@@ -52,9 +52,9 @@ def test_the_form_of_a_called_member_says_for_which_year_a_headcount_counts(
     app: Application, members: dict[str, int]
 ) -> None:
     data = run_outside_gui_thread(lambda: load_member_editor_data(app, members["Brume"]))
-    rule = "La cotisation 2027 dépend de l’effectif au 04/01/2027."
-    assert format_dues_hint(data, COMPANIES, 60, date(2027, 1, 4)) == rule
-    assert format_dues_hint(data, COMPANIES, 60, date(2027, 1, 5)) == f"Compte pour l’an prochain. {rule}"
+    rule = "dépend de l’effectif au 04/01/2027."
+    assert format_dues_hint(data, COMPANIES, 60, date(2027, 1, 4)) == f"La cotisation 2027 {rule}"
+    assert format_dues_hint(data, COMPANIES, 60, date(2027, 1, 5)) == f"Sans effet sur la cotisation 2027, qui {rule}"
 
 
 def open_enrolment(screen: Screen, user: SimulatedUser, party_id: int) -> EnrolmentDialog:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -13,6 +14,7 @@ from PySide6.QtWidgets import QApplication, QPushButton
 from secretariat.application import Application
 from secretariat.core.field_copying import UNCHANGED
 from secretariat.core.i18n import _
+from secretariat.features.dues.models import Campaign
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules.field_definitions import MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
@@ -390,6 +392,19 @@ def test_a_headcount_entered_in_its_dialog_shows_on_the_record_and_in_the_list(
     settle(page, qtbot)
     assert app.members.member(row.id).headcounts[0].count == 77
     assert page.view.current_row().headcount == 77
+
+
+def test_the_record_proposes_the_date_of_a_recent_call_for_a_new_headcount(
+    page: MembersPage, app: Application, qtbot: Any
+) -> None:
+    called_on = app.today - timedelta(days=14)
+    with app.store.write("Sample") as unit:
+        unit.session.query(Campaign).order_by(Campaign.year).all()[-1].called_on = called_on
+    page.editing.open_edit(page.view.current_row().id)
+    settle(page, qtbot)
+
+    type_in(page, "headcount", "77", qtbot)
+    assert page.editing.editor.form.value("headcount_on") == called_on
 
 
 def test_undo_removes_the_new_member_from_the_list(new_form_page: MembersPage, qtbot: Any) -> None:
