@@ -184,7 +184,7 @@ def test_a_list_that_gives_a_new_headcount_with_its_price_raises_the_due_once(
 
     with answering(accept_amount):
         app.imports.import_file(
-            path, answers=ImportAnswers(changes_protected_dues=changes_protected_dues), records_dues=True
+            path, answers=ImportAnswers(year=2027, changes_protected_dues=changes_protected_dues), records_dues=True
         )
     (due,) = app.dues.member_dues(members["Caillou"])
     assert (due.called, due.balance, due.headcount) == (600, 0, 14)

@@ -607,7 +607,7 @@ def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
 
     for text in read_letter_texts(letters, members["Écume"]):
         assert "Formation IA – Luc Roy, 10 juin 2027" in text
-        assert "375,00 €" in text  # the guest price without VAT: 450 / 1.2
+        assert "250,00 €" in text  # the member price without VAT: 300 / 1.2
         assert "cotisation" not in text.lower()
     assert b"20270610" in letters.build_factur_x(letters.addressees[0])
 
