@@ -129,6 +129,7 @@ def test_new_address_asks_whether_the_household_moves(
     assert readers[families.jean_pierre].address.street == housemate_street
     home_keys = {reader.family.home_key for reader in readers.values() if reader.family}
     assert len(home_keys) == home_count
+    assert len(app.members.member(families.monique).household) == 1
 
 
 def remove_contact(app: Application, contact_id: int) -> None:

@@ -165,6 +165,9 @@ class ImportRateQuestions(QuestionRowsPanel):
             if rate_row.answer() is None:
                 rate_row.amount.setFocus()
                 if rate_row.is_activity:
-                    return _("Enter the price of “{name}”, or choose one of your activities.", name=rate_row.name)
+                    return _(
+                        "Enter the price of “{name}” (0 if it is free), or choose one of your activities.",
+                        name=rate_row.name,
+                    )
                 return _("Enter the amount of the rate “{name}”, or choose one of your rates.", name=rate_row.name)
         return ""

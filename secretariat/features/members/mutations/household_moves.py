@@ -1,62 +1,83 @@
-"""Ask whether a household follows the person whose postal address changes (decision 068)."""
+"""Ask whether those who live with a person follow her when her postal address changes (decision 068)."""
 
 from __future__ import annotations
 
 from datetime import date
+from typing import NamedTuple
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_list, join_texts
+from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.edit_member import set_departement
-from secretariat.features.members.mutations.households import remove_from_household
-from secretariat.features.members.queries.households import load_housemates
+from secretariat.features.members.queries.family_directory import FamilyDirectory
+from secretariat.features.members.queries.households import load_household_id, load_housemates, load_wards
+from secretariat.features.members.rows import RelativeRow
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS
 
 _HOME_FIELDS = tuple(name for name in ADDRESS_FACTS if name not in ("name", "attention"))
 
 
-def get_home_address(party: Party) -> dict[str, str]:
+class Home(NamedTuple):
+    """Hold the address on a person's record, and the ids of the relatives who live with her."""
+
+    address: dict[str, str]
+    housemate_ids: set[int]
+
+
+def load_home(unit: WriteUnit, party_id: int, today: date) -> Home:
+    """Load a person's home, before her record is changed."""
+    housemate_ids: set[int] = set()
+    if load_household_id(unit.session, party_id) is not None:
+        housemate_ids = FamilyDirectory(unit.session, today, party_id).find_housemate_ids(party_id)
+    return Home(_get_address(unit.get(Party, party_id)), housemate_ids)
+
+
+def move_household(unit: WriteUnit, party: Party, old: Home, today: date) -> None:
+    """Give a person's new address to those of her household who lived with her, unless the user says she moves alone.
+
+    Nobody leaves the household, which may have several homes.
+    """
+    new = _get_address(party)
+    if not new or new == old.address:
+        return
+
+    rows = [row for row in load_housemates(unit.session, party.id, today) if row.party_id in old.housemate_ids]
+    others = {row: unit.get(Party, row.party_id) for row in rows}
+    others = {row: person for row, person in others.items() if _get_address(person) != new}
+    # A parent who is no member and has no address of her own is written to at her child's, so she follows by herself.
+    addressed = [person for row, person in others.items() if row.is_member or _get_address(person)]
+    if not addressed:
+        return
+    # Nobody moves when the first address of a household is entered.
+    if not old.address and not any(map(_get_address, addressed)):
+        return
+
+    if _ask_if_moving_alone([row.name for row in others]):
+        # Those who stay may have been written to at this person's address.
+        former = old.address or next(filter(None, map(_get_address, addressed)))
+        staying = [person for row, person in others.items() if not _is_only_guardian_of(unit, row, party, today)]
+        _set_address([person for person in staying if not _get_address(person)], former)
+    else:
+        _set_address(addressed, new)
+
+
+def _is_only_guardian_of(unit: WriteUnit, relative: RelativeRow, child: Party, today: date) -> bool:
+    """Return whether a relative is on record only as this child's guardian."""
+    ward_ids = [ward.party_id for ward in load_wards(unit.session, relative.party_id, today)]
+    return not relative.is_member and ward_ids == [child.id]
+
+
+def _get_address(party: Party) -> dict[str, str]:
     """Return the fields of a party's main address; empty if it has none."""
     return {name: getattr(party, name) for name in _HOME_FIELDS} if party.street or party.city else {}
 
 
-def move_household(unit: WriteUnit, party: Party, old: dict[str, str], today: date) -> None:
-    """Give a person's new address to those who lived with them, unless the user says that the person moves alone.
-
-    ``old`` is the result of :func:`get_home_address` before the change.
-    """
-    new = get_home_address(party)
-    if not new or new == old:
-        return
-
-    housemates = [(row, unit.get(Party, row.party_id)) for row in load_housemates(unit.session, party.id, today)]
-    # A parent who is no member and has no address of her own is written to at her child's.
-    others = [person for row, person in housemates if row.is_member or get_home_address(person)]
-    others = [person for person in others if get_home_address(person) != new]
-    if not others:
-        return
-    # Nobody moves when the first address of a household is entered.
-    if not old and not any(get_home_address(person) for person in others):
-        return
-
-    if not _ask_if_moving_alone(party, others):
-        _set_address(others, new)
-        return
-
-    remove_from_household(unit, party.id)
-    # Those who stay may have been written to at this person's address.
-    _set_address([person for person in others if not get_home_address(person)], old)
-
-
-def _ask_if_moving_alone(party: Party, others: list[Party]) -> bool:
+def _ask_if_moving_alone(names: list[str]) -> bool:
     question = ActionQuestion(
-        title=_("Is the whole household moving?"),
-        text=join_texts(
-            _("The new address can also be saved for {names}.", names=format_list([person.name for person in others])),
-            _("Otherwise, {name} leaves the household.", name=party.name),
-        ),
+        title=_("Who is moving?"),
+        text=_("The new address can also be saved for {names}.", names=format_list(names)),
         proposed=_("Change for everybody"),
         alternative=_("Change for this person only"),
     )

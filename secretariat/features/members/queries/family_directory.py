@@ -33,6 +33,7 @@ from secretariat.features.members.queries.postal_addresses import build_postal_a
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_adult, is_minor
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
+from secretariat.features.members.rules.families import Place, build_place
 from secretariat.features.members.rules.family_mail import (
     NO_FAMILY_CONTACT,
     FamilyContact,
@@ -104,6 +105,10 @@ class _Relative:
             return ()
         return format_address_lines(replace(self.address, name=""), self.home_country)
 
+    @cached_property
+    def place(self) -> Place:
+        return build_place(self.party.street or self.party.locality, self.party.city)
+
     @property
     def second_email(self) -> str:
         return find_first_usable_email((str(self.party.extra.get(SECOND_EMAIL.name) or ""),))
@@ -124,6 +129,7 @@ class FamilyDirectory:
         self._home_country = load_home_country(session)
         self._household_ids = load_household_ids(session)
         self._guardian_ids = load_guardian_ids(session)
+        self._ids_of_guardians = set(self._guardian_ids.values())
         self._living = self._load_living(session, only_id)
 
         self._by_household: defaultdict[int, list[_Relative]] = defaultdict(list)
@@ -178,7 +184,7 @@ class FamilyDirectory:
         mailbox = _find_mailbox(address_owners)
         home = next((relative for relative in (*address_owners, subject) if relative.street_lines), subject)
         family = FamilyMail(
-            home_key=self._find_home_key(subject, readers),
+            home_key=self._find_home_key(subject, readers, self._find_place(home)),
             members=(subject.person,),
             adults=sort_persons(reader.person for reader in readers),
             street_lines=home.street_lines,
@@ -205,13 +211,20 @@ class FamilyDirectory:
             address_problem=(error.message, dict(error.values)) if error else None,
         )
 
-    def _find_home_key(self, subject: _Relative, readers: list[_Relative]) -> HomeKey:
+    def _find_home_key(self, subject: _Relative, readers: list[_Relative], place: Place) -> HomeKey:
         """Return the key of the home of the first reader, else of a housemate's guardian, else of the person."""
         head, *_others = readers or self._list_guardians_with(subject) or [subject]
         head_id = head.person.party_id
         if head_id in self._household_ids:
-            return HomeKey(household_id=self._household_ids[head_id])
-        return HomeKey(party_id=head_id)
+            return HomeKey(household_id=self._household_ids[head_id], place=place)
+        return HomeKey(party_id=head_id, place=place)
+
+    def find_housemate_ids(self, party_id: int) -> set[int]:
+        """Return the ids of the relatives who live with a person, be they in her household or not."""
+        subject = self._living.get(party_id)
+        if subject is None:
+            return set()
+        return {id_ for id_, other in self._living.items() if id_ != party_id and self._live_together(subject, other)}
 
     def find_mailbox_borrowers(self, owner_ids: Collection[int]) -> set[int]:
         """Return the ids of the persons whose e-mails go to the address of one of these parties."""
@@ -268,7 +281,10 @@ class FamilyDirectory:
         children = [housemate for housemate in self._list_housemates(subject) if self._is_child(housemate)]
         if guardian is not None:
             wards = self._wards.get(guardian.person.party_id, ())
-            address_owners = [guardian, subject, *self._list_adults_with(guardian), *adults, *wards, *children]
+            # The child may live with her other parent, who must not get the guardian's mail.
+            others = [housemate for housemate in (*adults, *children) if self._live_together(guardian, housemate)]
+            other_adults = [housemate for housemate in others if housemate in adults]
+            address_owners = [guardian, subject, *self._list_adults_with(guardian), *other_adults, *wards, *others]
             return _Readers([guardian], address_owners)
 
         parents = [adult for adult in adults if _may_be_parent(adult.born_on, subject.born_on)] or adults
@@ -283,19 +299,55 @@ class FamilyDirectory:
         guardian_id = self._guardian_ids.get(relative.person.party_id)
         return None if guardian_id is None else self._living.get(guardian_id)
 
-    def _list_housemates(self, relative: _Relative) -> list[_Relative]:
+    def _list_household(self, relative: _Relative) -> list[_Relative]:
+        """List the other persons of a person's household, wherever they live."""
         household_id = self._household_ids.get(relative.person.party_id)
         if household_id is None:
             return []
         household = self._by_household.get(household_id, ())
-        return [housemate for housemate in household if housemate.person != relative.person]
+        return [other for other in household if other.person != relative.person]
+
+    def _list_housemates(self, relative: _Relative) -> list[_Relative]:
+        """List the other persons of a person's household who live with her."""
+        return [other for other in self._list_household(relative) if self._live_together(relative, other)]
+
+    def _live_together(self, first: _Relative, second: _Relative) -> bool:
+        """Return whether two relatives have one home. Two guardians do only if their addresses say so."""
+        place, other_place = self._find_place(first), self._find_place(second)
+        if place.street != other_place.street or not place.may_be_in_town_of(other_place):
+            return False
+        return bool(place.street) or not self._have_different_guardians(first, second)
+
+    def _find_place(self, relative: _Relative) -> Place:
+        """Return where a person lives. Without a street of her own, that is with her nearest relatives if they agree."""
+        if relative.place.street:
+            return relative.place
+
+        guardian = self._find_guardian(relative)
+        wards = self._wards.get((guardian or relative).person.party_id, ())
+        household = self._list_household(relative)
+        other_homes = {other.place for other in household if self._have_different_guardians(relative, other)}
+        housemates = [other for other in household if other.place not in other_homes]
+
+        for group in ([guardian] if guardian else [], wards, housemates):
+            places = {other.place for other in group if other.place.street}
+            places = set(filter(relative.place.may_be_in_town_of, places))
+            if places:
+                return places.pop() if len(places) == 1 else relative.place
+        return relative.place
+
+    def _have_different_guardians(self, *relatives: _Relative) -> bool:
+        """Return whether persons have, or are, different guardians."""
+        party_ids = [relative.person.party_id for relative in relatives]
+        guardian_ids = {self._guardian_ids.get(party_id, party_id) for party_id in party_ids}
+        return len(guardian_ids & self._ids_of_guardians) > 1
 
     def _list_adults_with(self, relative: _Relative) -> list[_Relative]:
-        """List the other adults of a person's household."""
+        """List the other adults of a person's home."""
         return [housemate for housemate in self._list_housemates(relative) if not self._is_child(housemate)]
 
     def _list_guardians_with(self, relative: _Relative) -> list[_Relative]:
-        """List the guardians of the other children of a person's household."""
+        """List the guardians of the other children of a person's home."""
         children = filter(self._is_child, self._list_housemates(relative))
         return [guardian for guardian in map(self._find_guardian, children) if guardian is not None]
 

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 from secretariat.core.date_arithmetic import add_months
 from secretariat.core.text_normalization import name_key, split_words
@@ -32,6 +33,20 @@ _ABBREVIATIONS = {
     "res": "residence",
 }
 _ARTICLES = frozenset(("d", "de", "des", "du", "l", "la", "le", "les"))
+
+
+class Place(NamedTuple):
+    """Hold the words of a street and of a town, the same for two spellings of an address. Each is empty if unknown."""
+
+    street: tuple[str, ...] = ()
+    town: tuple[str, ...] = ()
+
+    def may_be_in_town_of(self, other: Place) -> bool:
+        return not self.town or not other.town or self.town == other.town
+
+
+def build_place(street: str, city: str) -> Place:
+    return Place(tuple(_split_street(street)), tuple(_split_street(city)))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

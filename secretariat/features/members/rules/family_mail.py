@@ -9,6 +9,7 @@ from typing import NamedTuple
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import normalize
+from secretariat.features.members.rules.families import Place
 
 
 class NamedPerson(NamedTuple):
@@ -19,10 +20,11 @@ class NamedPerson(NamedTuple):
 
 
 class HomeKey(NamedTuple):
-    """Identify a home by its household or, without one, by the person who heads it."""
+    """Identify a home by its household or, without one, by the person who heads it. A household may have two places."""
 
     household_id: int | None = None
     party_id: int | None = None
+    place: Place = Place()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

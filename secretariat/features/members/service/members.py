@@ -40,7 +40,7 @@ from secretariat.features.members.mutations.edit_member import (
 )
 from secretariat.features.members.mutations.family_ties import link_relatives
 from secretariat.features.members.mutations.guardians import find_joining_guardian
-from secretariat.features.members.mutations.household_moves import get_home_address, move_household
+from secretariat.features.members.mutations.household_moves import load_home, move_household
 from secretariat.features.members.mutations.party_names import tidy_person_name
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.categories import load_categories, load_colleges, load_domains
@@ -190,12 +190,12 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
         Raises ``NumberTakenError``, or ``UserError`` if the record changed meanwhile.
         """
         with self._store.write(N_("Member {name} changed"), name="") as unit:
-            old_address = get_home_address(unit.get(Party, command.party_id))
+            old_home = load_home(unit, command.party_id, self._today(unit))
             party = edit_party(unit, command)
 
             link_relatives(unit, party.id, command)
             if party.kind is PartyKind.PERSON:
-                move_household(unit, party, old_address, self._today(unit))
+                move_household(unit, party, old_home, self._today(unit))
 
             if headcount is not None:
                 set_headcount(unit, party.id, headcount.count, headcount.counted_on)

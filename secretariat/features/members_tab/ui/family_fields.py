@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from PySide6.QtCore import QObject
-from PySide6.QtWidgets import QCheckBox
+from PySide6.QtWidgets import QCheckBox, QSizePolicy
 
 from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import _
@@ -73,6 +73,8 @@ class FamilyFields(QObject):
 
         self._joins_box = QCheckBox(_("Same family as the legal guardian"))
         self._second_parent_box = QCheckBox()
+        # Its text holds an address and a name, whose length must not set the width of the form.
+        self._second_parent_box.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self._second_parent_box.toggled.connect(self._on_second_parent_toggled)
         self._guardian.textChanged.connect(self._show_guardian_details)
         self._guardian.textChanged.connect(self.refresh)
@@ -86,7 +88,7 @@ class FamilyFields(QObject):
         joins = form.add(_JOINS_KEY, self._joins_box.text(), self._joins_box, 5)
         joins.title.hide()
         joins.hide()
-        form.add_widget(self._second_parent_box, 7)
+        form.add_widget(self._second_parent_box)
         self._second_parent_box.hide()
 
     def add_housemate_field(self) -> None:
@@ -223,10 +225,11 @@ class FamilyFields(QObject):
         return any(person.party_id == self._guardian.known_value() for person in household)
 
     def _find_relative(self) -> MemberRow | None:
-        """Return a member of the family that the person joins, if one is named."""
-        if housemate := self._persons.get(self._form.value("housemate_id")):
-            return housemate
+        """Return a member of the family with whom the person probably lives: a half-brother may live elsewhere."""
         guardian_id = self._guardian.known_value()
+        if housemate := self._persons.get(self._form.value("housemate_id")):
+            if self._guardian.value() is None or housemate.guardian_id in (None, guardian_id):
+                return housemate
         if guardian_id is None or not self._joins_box.isChecked():
             return None
         return self._persons.get(guardian_id) or next(iter(self._list_wards(guardian_id)), None)

@@ -10,9 +10,17 @@ from PySide6.QtCore import QSize
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import join_texts
+from secretariat.core.locale_formatting import format_money, join_texts
 from secretariat.features.members.commands import ChangeState, CorrectDeparture, Readmit
-from secretariat.features.members.rules.members import STATE_LABELS, State, get_category_title, list_next_states
+from secretariat.features.members.rules.members import (
+    AWAITING_ADMISSION,
+    DECIDED,
+    ENDED,
+    STATE_LABELS,
+    State,
+    get_category_title,
+    list_next_states,
+)
 from secretariat.features.members_tab.member_display_status import is_state_offered
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
@@ -31,33 +39,45 @@ def open_state_change_dialog(
 ) -> FormDialog:
     """Open the dialog that archives members, or changes their state as of a date, which may be in the future.
 
-    ``state`` is chosen at first. Former members, and those who have the chosen state already, keep theirs.
+    ``state`` is chosen at first; by default, the departure if all are active. Former members, and those who have the
+    chosen state already, keep theirs.
     """
     members = page.app.members
     current_rows = [row for row in rows if not row.has_left]
+    if state is None and all(row.state is State.ACTIVE for row in current_rows):
+        state = State.RESIGNED
     choices = ComboField([(None, _("To choose")), *_list_choices(page, current_rows), (_ARCHIVE, _("Archive"))])
 
     form = FormWidget(page.context)
     form.add("state", _("New status"), choices, 8, value=state if current_rows else _ARCHIVE, required=True)
     form.add_date("since", _("From"), page.setting.today, tense=DateTense.EITHER, span=4, required=True)
-    form.add_text(
-        "decided_by", _("Decided by"), help=_("Required to strike off or exclude a member. For example: the board.")
-    )
+    form.add_text("decided_by", _("Decided by"), help=_("For example: the board."))
     form.add_text("reason", _("Reason"))
     archive_hint = label(
         _("The record is hidden from the lists. The filter “Archived records” shows it again."), "small", wrap=True
     )
     form.add_widget(archive_hint)
+    refund_hint = label(_format_refund_hint(current_rows, page.setting.currency), wrap=True)
+    form.add_widget(refund_hint)
+
+    def needs_decision() -> bool:
+        is_admission = choices.value() == State.ACTIVE and any(row.state in AWAITING_ADMISSION for row in rows)
+        return is_admission or choices.value() in DECIDED
 
     def show_fields() -> None:
         is_archiving = choices.value() == _ARCHIVE
         archive_hint.setVisible(is_archiving)
-        for key, field in form.fields.items():
-            field.setVisible(key == "state" or not is_archiving)
+        refund_hint.setVisible(bool(refund_hint.text()) and choices.value() in ENDED)
+        form.fields["since"].setVisible(not is_archiving)
+        form.fields["decided_by"].setVisible(needs_decision())
+        form.fields["reason"].setVisible(not is_archiving)
 
     def build_action(values: dict[str, Any]) -> Callable[[], None]:
         if values["state"] == _ARCHIVE:
             return partial(members.archive_members, [row.id for row in rows])
+        if not needs_decision():
+            values = values | {"decided_by": ""}
+
         # For one member, asking for the current state cancels the planned change.
         changed_rows = [row for row in current_rows if len(current_rows) == 1 or row.state != values["state"]]
         return partial(members.change_state, *(ChangeState(party_id=row.id, **values) for row in changed_rows))
@@ -85,6 +105,17 @@ def open_state_change_dialog(
     show_fields()
     dialog.begin()
     return dialog
+
+
+def _format_refund_hint(rows: Sequence[MemberRow], currency: str) -> str:
+    """Say what a single member has paid and how to refund part of it; empty if there is nothing to say."""
+    if len(rows) != 1 or rows[0].paid <= 0:
+        return ""
+    return _(
+        "Dues paid: {amount}. To refund part of them, first click “Change the enrolment” on the record, and enter the "
+        "amount to keep in “Other amount”.",
+        amount=format_money(rows[0].paid, currency),
+    )
 
 
 def _list_choices(page: BaseMembersPage, rows: Sequence[MemberRow]) -> list[tuple[State, str]]:

@@ -847,6 +847,7 @@ def test_a_list_in_june_asks_its_season_the_price_of_an_activity_and_about_a_pai
     questions.season.answer.set_value(year)
     wizard.next.click()
     assert "Piano" in wizard.problem.text.text()
+    assert "0 si c’est gratuit" in wizard.problem.text.text()
 
     wizard.review_step.rates.rows[0].amount.setText("150")
     context.runner.wait_idle()

@@ -361,6 +361,16 @@ def test_a_known_guardian_brings_the_household_but_not_the_second_parent(club: M
     )
 
 
+def test_the_offer_of_a_second_parent_does_not_widen_the_form(club: MembersPage) -> None:
+    editor = fill_in_hugos_brother(club)
+    width = editor.form.minimumSizeHint().width()
+
+    find_second_parent_box(editor).hide()
+    wait(club)
+
+    assert editor.form.minimumSizeHint().width() == width
+
+
 def test_a_siblings_second_parent_is_saved_once_ticked(club: MembersPage) -> None:
     editor = fill_in_hugos_brother(club)
     box = find_second_parent_box(editor)
@@ -419,6 +429,16 @@ def test_naming_another_guardian_takes_back_the_proposed_address(club: MembersPa
     fill(editor, guardian="Paul Roux")
 
     assert [editor.form.value(key) for key in ("street", "postcode", "city")] == ["", "", ""]
+
+
+def test_a_half_sister_with_another_guardian_is_not_given_her_brothers_address(club: MembersPage) -> None:
+    editor = fill_in_a_child_at_hugos_address(club)
+    fill(editor, housemate_id="Hugo Chevalier")
+    assert editor.form.value("housemate_id") == find_row(club, "Hugo").id
+
+    fill(editor, guardian="Paul Roux")
+
+    assert editor.form.value("street") == ""
 
 
 def test_naming_another_guardian_keeps_an_address_that_was_typed(club: MembersPage) -> None:

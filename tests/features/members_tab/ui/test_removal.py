@@ -5,8 +5,9 @@ from __future__ import annotations
 from unittest.mock import Mock
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QLabel
 
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.routes import MemberRoute, MembersRoute
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.members import State
@@ -41,7 +42,6 @@ def test_one_dialog_records_a_departure_then_archives_the_former_member(
     click_record_entry(demo_window, user, member.id, "Départ ou changement d’état…")
     assert list_choices(QApplication.activeModalWidget())[1:] == ["Suspendu", "Radié", "Exclu", "Dissous", "Archiver"]
 
-    user.press("Down")
     user.press("Ctrl+Return")
     settle(demo_window)
     assert app.members.member(member.id).membership.state is State.RESIGNED
@@ -51,6 +51,38 @@ def test_one_dialog_records_a_departure_then_archives_the_former_member(
     user.press("Ctrl+Return")
     settle(demo_window)
     assert app.members.member(member.id).is_archived
+
+
+def test_only_a_sanction_or_an_admission_asks_who_decided(demo_window: MainWindow) -> None:
+    demo_window.go_to(MembersRoute())
+    settle(demo_window)
+    page = demo_window.current_page()
+
+    def asks(current: State, chosen: State) -> bool:
+        row = next(row for row in page.model.rows if row.state is current)
+        dialog = open_state_change_dialog(page, [row], state=chosen)
+        is_asked = dialog.form.fields["decided_by"].isVisible()
+        dialog.reject()
+        return is_asked
+
+    states = (State.RESIGNED, State.SUSPENDED, State.STRUCK_OFF, State.EXCLUDED)
+    assert [asks(State.ACTIVE, state) for state in states] == [False, False, True, True]
+    assert asks(State.CANDIDATE, State.ACTIVE)
+
+
+@pytest.mark.parametrize("has_paid", [True, False])
+def test_a_departure_says_what_was_paid_and_how_to_refund(demo_window: MainWindow, has_paid: bool) -> None:
+    demo_window.go_to(MembersRoute())
+    settle(demo_window)
+    page = demo_window.current_page()
+    row = next(row for row in page.model.rows if row.state is State.ACTIVE and bool(row.paid) is has_paid)
+
+    dialog = open_state_change_dialog(page, [row], state=State.RESIGNED)
+
+    text = " ".join(label.text() for label in dialog.findChildren(QLabel) if label.isVisible())
+    assert (format_money(row.paid, "EUR") in text) is has_paid
+    assert ("Modifier l’inscription" in text) is has_paid
+    dialog.reject()
 
 
 def test_ticked_members_are_suspended_and_reinstated_in_one_step(demo_window: MainWindow) -> None:
