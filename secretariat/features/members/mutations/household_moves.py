@@ -57,16 +57,16 @@ def move_household(unit: WriteUnit, party: Party, old: Home, today: date) -> Non
     if _ask_if_moving_alone([row.name for row in others]):
         # Those who stay may have been written to at this person's address.
         former = old.address or next(filter(None, map(_get_address, addressed)))
-        staying = [person for row, person in others.items() if not _is_only_guardian_of(unit, row, party, today)]
+        staying = [person for row, person in others.items() if _needs_own_address(unit, row, party, today)]
         _set_address([person for person in staying if not _get_address(person)], former)
     else:
         _set_address(addressed, new)
 
 
-def _is_only_guardian_of(unit: WriteUnit, relative: RelativeRow, child: Party, today: date) -> bool:
-    """Return whether a relative is on record only as this child's guardian."""
+def _needs_own_address(unit: WriteUnit, relative: RelativeRow, mover: Party, today: date) -> bool:
+    """Return whether a relative who stays is a member, or the guardian of both the mover and another child."""
     ward_ids = [ward.party_id for ward in load_wards(unit.session, relative.party_id, today)]
-    return not relative.is_member and ward_ids == [child.id]
+    return relative.is_member or (mover.id in ward_ids and len(ward_ids) > 1)
 
 
 def _get_address(party: Party) -> dict[str, str]:

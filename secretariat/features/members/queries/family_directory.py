@@ -319,7 +319,7 @@ class FamilyDirectory:
         return bool(place.street) or not self._have_different_guardians(first, second)
 
     def _find_place(self, relative: _Relative) -> Place:
-        """Return where a person lives. Without a street of her own, that is with her nearest relatives if they agree."""
+        """Return where a person lives. Without a street, that is at the single address of her nearest relatives."""
         if relative.place.street:
             return relative.place
 

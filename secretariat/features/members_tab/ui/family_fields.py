@@ -227,9 +227,9 @@ class FamilyFields(QObject):
     def _find_relative(self) -> MemberRow | None:
         """Return a member of the family with whom the person probably lives: a half-brother may live elsewhere."""
         guardian_id = self._guardian.known_value()
-        if housemate := self._persons.get(self._form.value("housemate_id")):
-            if self._guardian.value() is None or housemate.guardian_id in (None, guardian_id):
-                return housemate
+        housemate = self._persons.get(self._form.value("housemate_id"))
+        if housemate and (self._guardian.value() is None or housemate.guardian_id in (None, guardian_id)):
+            return housemate
         if guardian_id is None or not self._joins_box.isChecked():
             return None
         return self._persons.get(guardian_id) or next(iter(self._list_wards(guardian_id)), None)
