@@ -179,6 +179,22 @@ def test_one_payment_renews_siblings_with_their_discount(run: Run, tmp_path: Pat
     assert re.search(r"2027.*330,00", paid.out)
 
 
+@pytest.mark.parametrize("child", ["1", "2"])
+def test_a_familys_total_paid_for_one_child_renews_both_after_a_question(run: Run, tmp_path: Path, child: str) -> None:
+    file = tmp_path / "club.secretariat"
+    source = tmp_path / "liste.csv"
+    source.write_text(SIBLINGS, encoding="utf-8")
+    rates = ("--rate", "Jeune=150", "--rate", "Compétition=200", "--family-discount", "20")
+    run("new", file, "--name", "Club", "--members", "persons", *rates)
+    run("--db", file, "members", "import", source)
+    command = ("--db", file, "dues", "pay", child, "330", "--year", "2027")
+
+    asked = run(*command)
+    assert asked.code
+    assert "Arthur MOREL et Lucie MOREL".casefold() in asked.err.casefold()
+    assert re.search(r"2027.*330,00", run("--yes", *command).out)
+
+
 @pytest.mark.parametrize(
     ("members", "discount"), [("persons", "150%"), ("persons", "5,10,15"), ("persons", "20,"), ("organisations", "20")]
 )

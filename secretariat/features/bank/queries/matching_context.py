@@ -76,6 +76,7 @@ from secretariat.features.ledger.rules.kinds import (
 from secretariat.features.members.models import Contact, Guardianship, Membership, Party
 from secretariat.features.members.queries.company_groups import load_company_groups
 from secretariat.features.members.queries.former_identities import load_former_identities
+from secretariat.features.members.queries.households import load_relative_ids
 from secretariat.features.members.queries.merges import select_absorbed_ids
 
 _HISTORY_PERIOD = timedelta(days=3 * 366)
@@ -174,6 +175,7 @@ def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:
             emails[person_id].append(email)
 
     children = PayingAdults(session).group_children(since)
+    relative_ids = load_relative_ids(session)
     group_ids = {party_id: group.id for party_id, group in load_company_groups(session).items()}
     payers = _select_possible_payers(since, set(group_ids.values()))
     for party_id, name, short_name, is_member, iban, email in session.execute(payers):
@@ -187,6 +189,7 @@ def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:
             is_member=bool(is_member),
             former_names=former.names.get(party_id, ()),
             child_ids=tuple(children.get(party_id, ())),
+            housemate_ids=tuple(sorted(relative_ids.get(party_id, ()))),
         )
 
 

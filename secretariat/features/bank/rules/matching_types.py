@@ -79,6 +79,7 @@ class MatchableMember(NamedTuple):
     is_member: bool = True
     former_names: tuple[str, ...] = ()
     child_ids: tuple[int, ...] = ()  # of the minors whose guardian this is
+    housemate_ids: tuple[int, ...] = ()
 
 
 class MatchableDue(NamedTuple):

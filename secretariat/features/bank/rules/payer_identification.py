@@ -52,6 +52,7 @@ class MemberCandidate:
     paid_on: date | None = None
     is_chosen: bool = False
     relative: str = ""
+    housemate: str = ""  # set if the line only names this relative of hers
     guardian: str = ""  # set if the line comes from this member's guardian
     score: int = 0
 
@@ -81,6 +82,8 @@ class MemberCandidate:
             clues.append(Clue(ClueTopic.PAYER, "for", N_("{name}, legal guardian"), {"name": self.guardian}))
         elif self.relative:
             clues.append(Clue(ClueTopic.PAYER, "open", N_("of the same group as {name}"), {"name": self.relative}))
+        elif self.housemate:
+            clues.append(Clue(ClueTopic.PAYER, "open", N_("of the same family as {name}"), {"name": self.housemate}))
 
         if (match := self.name_match) is not None:
             message = _NAME_MESSAGES[match.score]

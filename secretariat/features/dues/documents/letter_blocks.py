@@ -93,6 +93,11 @@ def build_shares_table(
     )
 
 
+def drop_free_activities(shares: Iterable[NamedShare]) -> list[NamedShare]:
+    """Return the lines of a due without the activities that cost nothing."""
+    return [share for share in shares if share.amount or share.activity_id is None]
+
+
 def build_owed_shares_table(
     dues: Sequence[DueRow], shares: Mapping[int, Sequence[NamedShare]], currency: str
 ) -> LetterTable:
@@ -100,7 +105,7 @@ def build_owed_shares_table(
     has_several_years = len({due.year for due in dues}) > 1
     lines = []
     for due in dues:
-        for share in shares[due.id]:
+        for share in drop_free_activities(shares[due.id]):
             label = f"{share.label}, {due.label}" if has_several_years else share.label
             if due.invoice:
                 label += f" ({_format_reference(due)})"

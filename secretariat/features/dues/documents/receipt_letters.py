@@ -12,7 +12,7 @@ from secretariat.features.dues.documents.letter_blocks import (
     build_payments_table,
 )
 from secretariat.features.dues.rows.payments import Payer
-from secretariat.features.dues.text.dues_phrases import format_dues_phrase
+from secretariat.features.dues.text.dues_phrases import format_dues_phrase, format_family_dues_phrase
 from secretariat.features.dues.text.letter_template_types import (
     PAYMENTS,
 )
@@ -45,7 +45,7 @@ class ReceiptLetters(LetterCorrespondence):
         credit = sum((payment.credit for payment in payer.payments), ZERO)
         return {
             "payments": format_payments_total(payer.payments, self._currency),
-            "dues": format_dues_phrase(payer.dues, payer.reader),
+            "dues": _format_paid_debts(payer),
             "credit": self._format_money(credit) if self.is_member(addressee) else "",  # others have no next dues
             "gift": self._format_money(sum((payment.gift for payment in payer.payments), ZERO)),
             "owed": self._format_money(sum((due.unpaid for due in payer.dues), ZERO)),
@@ -58,3 +58,10 @@ class ReceiptLetters(LetterCorrespondence):
     def _format_money(self, amount: Decimal) -> str:
         """Format an amount; empty for zero."""
         return format_money(amount, self._currency) if amount else ""
+
+
+def _format_paid_debts(payer: Payer) -> str:
+    family = payer.reader.family
+    if family and len(family.children) > 1 and payer.dues and all(debt.is_due for debt in payer.dues):
+        return format_family_dues_phrase(payer.dues)
+    return format_dues_phrase(payer.dues, payer.reader)

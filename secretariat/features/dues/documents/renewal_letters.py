@@ -14,6 +14,7 @@ from secretariat.features.dues.documents.letter_blocks import (
     build_enrolment_link,
     build_payment_instructions,
     build_shares_table,
+    drop_free_activities,
 )
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rows.shares import NamedShare
@@ -27,7 +28,7 @@ from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_conditions import describe_condition_results, evaluate_condition
-from secretariat.features.mail.text.template_types import Placeholder
+from secretariat.features.mail.text.template_types import Placeholder, may_use_field
 from secretariat.pdf.letter_content import LetterPart
 
 
@@ -35,7 +36,7 @@ from secretariat.pdf.letter_content import LetterPart
 class RenewalLetters(LetterCorrespondence):
     """Render the invitations to renew; ``renewals`` and their members' ``credits`` are by the reader's party id.
 
-    So are the ``shares``, which come before the family discount.
+    So are the ``shares``, which come before the family discount and end with her own.
     """
 
     renewals: Mapping[int, PlannedDue]
@@ -68,16 +69,20 @@ class RenewalLetters(LetterCorrespondence):
         dues = self._list_dues(addressee)
         credit = self._sum_credit(dues)
 
-        shares = [share for due in dues for share in self.shares[due.party_id]]
+        # A text that does not give the total may ask the reader to add the arrears herself.
+        arrears = self._sum_arrears(dues) if may_use_field(self.body, "total_to_pay") else ZERO
+
+        shares = [share for due in dues for share in drop_free_activities(self.shares[due.party_id])]
         if family_discount := self._sum_family_discount(dues):
             shares.append(_build_family_discount_line(dues, family_discount))
-        if placeholder == SHARES_TABLE and len(shares) > 1:
-            return build_shares_table(shares, association.currency, [(_("Amount paid in advance"), credit)])
+        if placeholder == SHARES_TABLE and (len(shares) > 1 or arrears):
+            deductions = [(_("Amount paid in advance"), credit), (_("Previous dues"), -arrears)]
+            return build_shares_table(shares, association.currency, deductions)
 
         if placeholder != PAYMENT_INSTRUCTIONS:
             return None
 
-        to_pay = sum((due.owed for due in dues), ZERO) - credit
+        to_pay = sum((due.owed for due in dues), ZERO) - credit + arrears
         if to_pay <= 0:
             return build_enrolment_link(association)
 
@@ -94,8 +99,8 @@ class RenewalLetters(LetterCorrespondence):
         first = dues[0]
         currency = self.stationery.association.currency
         credit = self._sum_credit(dues)
-        debts = {due_id: amount for due in dues for due_id, amount in self.earlier_debts[due.party_id].items()}
-        debt = sum(debts.values(), ZERO)
+        debt = self._sum_arrears(dues)
+        expected = sum((due.owed for due in dues), ZERO)
 
         members = [member for due in dues for member in due.enrollees]
         membership = _("your membership")
@@ -109,7 +114,8 @@ class RenewalLetters(LetterCorrespondence):
             "period": _("from {start} to {end}", start=format_date(first.starts_on), end=format_date(first.ends_on)),
             "membership": membership,
             "enrolment_link": self.stationery.association.enrolment_url,
-            "expected": format_money(sum((due.owed for due in dues), ZERO), currency),
+            "expected": format_money(expected, currency),
+            "total_to_pay": format_money(expected - credit + debt, currency),
             "earlier_debt": format_money(debt, currency) if debt else "",
             "credit": format_money(credit, currency) if credit else "",
             "activities": format_activities_phrase(members, self.activity_names),
@@ -119,6 +125,10 @@ class RenewalLetters(LetterCorrespondence):
 
     def _list_dues(self, addressee: Addressee) -> list[PlannedDue]:
         return [self.renewals[party_id] for party_id in addressee.joint_ids or (addressee.party_id,)]
+
+    def _sum_arrears(self, dues: Sequence[PlannedDue]) -> Decimal:
+        debts = {due_id: amount for due in dues for due_id, amount in self.earlier_debts[due.party_id].items()}
+        return sum(debts.values(), ZERO)
 
     def _sum_family_discount(self, dues: Sequence[PlannedDue]) -> Decimal:
         return sum((sum_shares(self.shares[due.party_id]) - due.owed for due in dues), ZERO)

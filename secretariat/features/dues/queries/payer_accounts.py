@@ -154,6 +154,7 @@ class _PayerAccountBuilder:
             search_key=search_key(*references, *paid_by, *invoice_numbers.values(), guardian_name),
             invoice_numbers=invoice_numbers,
             housemate_ids=tuple(sorted(self._households.get(key, ()))),
+            renewals=tuple(self._renewals.get(key, ())),
             guardian=guardian_name,
         )
 

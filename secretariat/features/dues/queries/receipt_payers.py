@@ -12,7 +12,11 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.dues.queries.due_balances import load_dues_paid_by
-from secretariat.features.dues.queries.letter_recipients import get_recipient_sort_key, load_letter_readers
+from secretariat.features.dues.queries.letter_recipients import (
+    get_recipient_sort_key,
+    load_due_readers,
+    load_letter_readers,
+)
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.payments import load_attested_payment_rows
 from secretariat.features.dues.rows.dues import OutsiderId
@@ -82,13 +86,24 @@ def load_payers(session: Session, on: date, payment_ids: Collection[int]) -> tup
         party_id: (names[min(ids)], [dues[id_] for id_ in due_ids_by_payer[party_id]])
         for party_id, ids in payment_ids_by_payer.items()
     }
+    readers = load_letter_readers(session, on, people)
+
+    # The receipt of a child's payment also concerns the other children for whom it pays.
+    paid_ids = {
+        party_id: {debt.party_id for debt in people[party_id][1] if debt.is_due}
+        for party_id, reader in readers.items()
+        if reader.family and reader.family.children
+    }
+    if paid_ids:
+        readers |= load_due_readers(session, on, paid_ids)
+
     payers = (
         Payer(
             reader=_fall_back_to_paper(reader),
             payments=tuple(payment for id_, payment in payments.items() if id_ in payment_ids_by_payer[party_id]),
             dues=tuple(due for id_, due in dues.items() if id_ in due_ids_by_payer[party_id]),
         )
-        for party_id, reader in load_letter_readers(session, on, people).items()
+        for party_id, reader in readers.items()
     )
     return tuple(sorted(payers, key=get_recipient_sort_key))
 

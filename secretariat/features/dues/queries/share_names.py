@@ -17,7 +17,8 @@ from secretariat.features.dues.queries.season_prices import SeasonPrices
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rows.shares import NamedShare
-from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, list_priced_amounts
+from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, list_priced_amounts, sum_shares
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.dues_options import load_activity_names
@@ -41,23 +42,38 @@ def load_named_shares(session: Session, dues: Collection[DueRow]) -> dict[int, t
 def name_planned_shares(
     session: Session, prices: SeasonPrices, dues: Collection[PlannedDue]
 ) -> dict[int, tuple[NamedShare, ...]]:
-    """Name the lines of planned dues before the family discount, by the party id of their first enrollee."""
+    """Name the lines of planned dues by the party id of their first enrollee: full prices, then their own discounts.
+
+    The family discount is not deducted.
+    """
     namer = _ShareNamer(session, {share.party_id for due in dues for share in due.shares})
     named = {}
     for due in dues:
         is_shared = len(due.enrollees) > 1 or due.due_id is not None
-        named[due.party_id] = namer.name(_list_full_shares(prices, due), due.category, is_shared=is_shared)
+        full = _list_shares_without(prices, due, due.enrollees)
+        named[due.party_id] = namer.name(full, due.category, is_shared=is_shared)
+
+        # The family discount replaces a smaller one of her own.
+        family_reduced = [member for member in due.enrollees if member.family_reduction]
+        if own_discount := sum_shares(full) - sum_shares(_list_shares_without(prices, due, family_reduced)):
+            line = NamedShare(
+                party_id=due.party_id,
+                kind=ShareKind.ADJUSTMENT,
+                amount=-own_discount,
+                person=format_list([member.name for member in due.enrollees if member.discount]),
+                label=_("Discount"),
+            )
+            named[due.party_id] += (line,)
     return named
 
 
-def _list_full_shares(prices: SeasonPrices, due: PlannedDue) -> Sequence[DueShare]:
-    """Return the lines of a due, with the full prices of those who get the family discount."""
-    if not due.family_reduction:
+def _list_shares_without(prices: SeasonPrices, due: PlannedDue, members: Sequence[Enrollee]) -> Sequence[DueShare]:
+    """Return the lines of a due without the discounts, their own or the family's, of some of its members."""
+    if not any(member.family_reduction or member.discount for member in members):
         return due.shares
 
-    # The family discount replaces a smaller one of her own.
     unreduced = [
-        replace(member, family_reduction=ZERO, discount=None) if member.family_reduction else member
+        replace(member, family_reduction=ZERO, discount=None) if member in members else member
         for member in due.enrollees
     ]
     full = dict(list_priced_amounts(prices.plan_due(unreduced).shares))

@@ -45,6 +45,7 @@ class PayerAccount:
     search_key: str = ""
     invoice_numbers: Mapping[int, str] = field(default_factory=dict)  # by receivable id
     housemate_ids: tuple[int, ...] = ()
+    renewals: tuple[Charge, ...] = ()  # of every season that can be paid, whereas ``dues`` has those of one
     guardian: str = ""  # the name of the adult who pays for a child
 
     @property

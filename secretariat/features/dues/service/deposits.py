@@ -32,9 +32,8 @@ from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatch
 from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.service.advances import take_back_lent_surpluses
-from secretariat.features.dues.service.family_dues import offer_excess_to_family
+from secretariat.features.dues.service.family_dues import save_typed_payment
 from secretariat.features.dues.service.payment_checks import NoFundsAvailableError, check_payment_editable
-from secretariat.features.dues.service.payment_saving import save_payment
 from secretariat.features.dues.service.payments import PaymentActions
 from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
 from secretariat.features.ledger.commands import SplitDraft
@@ -137,9 +136,7 @@ class DepositSlipActions(PaymentActions):
             check_not_refunded(unit.session, [payment.id])
             delete_reallocations(unit, payment)
             set_booking_date(unit, payment, None)  # its dues are open again
-            save_payment(unit, command.payment, self._today(unit), payment)
-            if command.payment.keep_credit and payment.party_id is not None:
-                offer_excess_to_family(unit, payment.party_id, [payment.id], payment.paid_on)
+            save_typed_payment(unit, command.payment, payment)
             name_payer(unit, payment, command.payment.payer_name)
             unit.touch(payment)
             unit.label(PAYMENT_CORRECTED, name=get_payer_name(unit, payment))

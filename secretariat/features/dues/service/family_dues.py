@@ -13,13 +13,19 @@ from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_today
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
+from secretariat.features.dues.queries.expected_dues import (
+    load_expected_charges,
+    load_expected_dues,
+    load_payment_season,
+)
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.other_debts import build_charge, load_other_debts
 from secretariat.features.dues.rows.enrolment_plans import ExpectedDue
 from secretariat.features.dues.rules.family_offers import compute_savings
+from secretariat.features.dues.rules.family_totals import split_family_total
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
 from secretariat.features.dues.service.payer_debts import load_payer_dues
@@ -29,12 +35,72 @@ from secretariat.features.dues.service.payment_resplitting import (
     load_original_splits,
     spend_excess,
 )
+from secretariat.features.dues.service.payment_saving import save_payment
 from secretariat.features.ledger.models import Payment, Receivable, Split
 from secretariat.features.ledger.queries.allocations import load_held_amounts
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.company_groups import load_company_groups
 from secretariat.features.members.queries.households import load_relative_ids
+
+
+def save_typed_payment(unit: WriteUnit, command: RecordPayment, corrected: Payment | None = None) -> list[int]:
+    """Call ``save_payment``, and ask at most once whether the money also pays for the payer's relatives."""
+    today = load_today(unit)
+    if command.party_id is None:
+        return save_payment(unit, command, today, corrected)
+
+    # This comes before anybody is enrolled: alone, the payer would be charged the price of a first enrolment.
+    parts, paid_ids = _find_family_total(unit, command, command.party_id)
+    if parts and _confirm_family_total(unit, command.amount, command.party_id, paid_ids):
+        # Those whom the form renews with nothing to pay are in no part.
+        renewals = {year: tuple(set(ids) - paid_ids) for year, ids in (command.renewals or {}).items()}
+        renewals = {year: ids for year, ids in renewals.items() if ids}
+        command = replace(command, allocation=parts, is_allocation_proposed=False, renewals=renewals)
+
+    ids = save_payment(unit, command, today, corrected)
+    if not parts and command.keep_credit and command.party_id is not None:
+        offer_excess_to_family(unit, command.party_id, ids, command.paid_on)
+    return ids
+
+
+def _find_family_total(unit: WriteUnit, command: RecordPayment, party_id: int) -> tuple[dict[int, Decimal], set[int]]:
+    """Return the parts by due id of a family's total, and the ids of those it pays for; both empty if it is not one.
+
+    A payment to all of which the user has given a use is left alone.
+    """
+    is_chosen = command.allocation is not None and not command.is_allocation_proposed
+    if command.rest_category or (is_chosen and sum((command.allocation or {}).values()) == command.amount):
+        return {}, set()
+
+    session = unit.session
+    relative_ids = load_relative_ids(session).get(party_id)
+    if not relative_ids:
+        return {}, set()
+
+    party_ids = [party_id, *sorted(relative_ids)]
+    season = load_payment_season(session, load_today(unit), command.year, command.paid_on)
+    stored = load_open_charges(session, party_ids, with_covered=True, season=season)
+    expected = load_expected_charges(session, season, party_ids, with_next=True)
+    charges = {id_: (*_deduct_held(session, stored.get(id_, ())), *expected.get(id_, ())) for id_ in party_ids}
+
+    parts = split_family_total(command.amount, party_id, charges)
+    return parts, {id_ for id_, dues in charges.items() if any(due.id in parts for due in dues)}
+
+
+def _confirm_family_total(unit: WriteUnit, amount: Decimal, payer_id: int, paid_ids: Collection[int]) -> bool:
+    question = ActionQuestion(
+        title=_("Is this money for the family’s dues?"),
+        text=_(
+            "{amount} is the total to pay for {names}. Those who are to renew will be enrolled.",
+            amount=format_money(amount, load_currency(unit.session)),
+            names=format_list(sorted(unit.get(Party, party_id).name for party_id in paid_ids)),
+        ),
+        proposed=_("Pay these dues"),
+        alternative=_("Only for {name}", name=unit.get(Party, payer_id).name),
+        needs_consent=True,
+    )
+    return not chooses_alternative(question)
 
 
 def ask_family_dues(

@@ -154,6 +154,7 @@ RENEWAL = TemplateType(
                 is_personal=True,
             ),
             "expected": MergeField(label=N_("Amount expected"), is_personal=True),
+            "total_to_pay": MergeField(label=N_("Total to pay"), is_personal=True),
             "enrolment_link": MergeField(
                 label=N_("Enrolment or payment link"),
                 if_so=N_("the association has an enrolment link"),

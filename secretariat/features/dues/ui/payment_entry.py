@@ -15,6 +15,7 @@ from secretariat.features.dues.rows.deposits import PaymentBatchLine
 from secretariat.features.dues.rows.payment_entry import PayerAccount
 from secretariat.features.dues.rows.payments import OpenDue
 from secretariat.features.dues.rules.family_offers import compute_savings
+from secretariat.features.dues.rules.family_totals import split_family_total
 from secretariat.features.dues.rules.settlement import Charge, PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.ui.payer_cache import PayerCache, PayerChoice
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
@@ -146,13 +147,23 @@ class PaymentEntry:
         is_known = self.party_id is not None or self.get_account(cache).dues
         return self.split_own_amount(cache).rest if is_known and self.category_id is None else ZERO
 
+    def is_family_total(self, cache: PayerCache) -> bool:
+        """Return whether the amount renews relatives who are not paid for yet, which saving will offer to do."""
+        accounts = cache.accounts or {}
+        if self.party_id is None or self.party_id not in accounts or not self.compute_excess(cache):
+            return False
+
+        family_ids = [id_ for id_ in (self.party_id, *accounts[self.party_id].housemate_ids) if id_ in accounts]
+        charges = {id_: tuple(dict.fromkeys((*accounts[id_].dues, *accounts[id_].renewals))) for id_ in family_ids}
+        return bool(split_family_total(self.amount or ZERO, self.party_id, charges))
+
     def is_excess_kept(self, cache: PayerCache) -> bool:
         """Return whether the excess becomes a credit.
 
         The user must choose this if the excess may be a typo, a gift or another member's dues.
         """
         excess = self.compute_excess(cache)
-        if self.keeps_credit:
+        if self.keeps_credit or self.is_family_total(cache):
             return True
         if not excess or self.list_owing_housemates(cache) or _is_likely_typo(self.own_amount, excess):
             return False

@@ -38,6 +38,8 @@ def get_amount_hint(entry: PaymentEntry, cache: PayerCache) -> FieldHint:
     if not entry.amount or not has_debtor or is_income_only:
         return _NO_HINT
 
+    if entry.is_family_total(cache):
+        return FieldHint(state="ok", text=_("Family’s total"))
     if excess := entry.compute_excess(cache):
         amount = format_money(excess, cache.currency)
         if entry.is_excess_kept(cache):

@@ -143,7 +143,7 @@ class DuesMatcher:
                     proposed.add(proposal.shares)
                     yield proposal
 
-        yield from self._propose_several_members(parsed, candidates)
+        yield from self._propose_several_members(parsed, self._add_housemates(candidates))
         if is_anonymous_line(parsed, candidates):
             yield from self._propose_by_amount(parsed.line.amount)
 
@@ -461,6 +461,18 @@ class DuesMatcher:
             return share._replace(kind=MatchKind.CLASSED, counterpart=self._categories[hint.category])
         return share._replace(is_credit=True)
 
+    def _add_housemates(self, candidates: Sequence[MemberCandidate]) -> list[MemberCandidate]:
+        """Add the payers' relatives, since a family's total may name only one of its children."""
+        found = {candidate.party_id: candidate for candidate in candidates}
+        for payer in (candidate for candidate in candidates if candidate.is_payer):
+            member = self._members[payer.party_id]
+            score = min(payer.score, PROBABLE_SCORE) - 1
+            for party_id in member.housemate_ids:
+                known = found.get(party_id)
+                if party_id in self._members and not (known and (known.is_payer or known.quoted)):
+                    found[party_id] = MemberCandidate(party_id, housemate=member.name, score=score)
+        return list(found.values())
+
     def _propose_several_members(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> Iterator[BankMatchProposal]:
@@ -484,12 +496,18 @@ class DuesMatcher:
 
             first = chosen[0]
             mean_score = sum(candidate.score for candidate in chosen) // len(chosen)
+            score = max(mean_score, min(first.score, PROBABLE_SCORE) - 1)
+            family_ids = {first.party_id, *self._members[first.party_id].housemate_ids}
+            if any(share.is_called for share in group) and all(member.party_id in family_ids for member in chosen):
+                # The total of a renewal letter comes before one child's renewal with an excess.
+                score = max(member.score for member in chosen) - 1
+
             clues = (
                 *chosen[-1].clues[:1],
                 build_sum_clue(shares),
                 build_reference_clue(parsed, first, next(iter(first.quoted), None)),
             )
-            yield BankMatchProposal(shares, max(mean_score, min(first.score, PROBABLE_SCORE) - 1), clues)
+            yield BankMatchProposal(shares, score, clues)
 
     def _find_family_offer(self, share: BankLineShare) -> FamilyOffer | None:
         if not share.is_called or share.party_id is None:
