@@ -171,7 +171,9 @@ def offer_amount_to_family(
     together = [replace(due, charge=due.charge.lower(savings.get(due.charge.id, ZERO))) for due in renewals]
     overpaid = _find_overpaid_parts(unit, payments, savings)
     with_overpaid = amount + sum((part for _payment, _due_id, part in overpaid), ZERO)
-    is_family_total = with_overpaid == sum(due.charge.balance for due in together)
+    relative_ids = load_relative_ids(unit.session).get(party_id, ())
+    arrears = sum(due.balance for due in _lock_family_dues(unit.session, party_id, relative_ids, paid_on))
+    is_family_total = with_overpaid - sum(due.charge.balance for due in together) in (0, arrears)
     if is_family_total:
         renewals = together
         amount = with_overpaid

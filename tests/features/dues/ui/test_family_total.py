@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.core.routes import NewPaymentRoute
-from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.commands import EditPayment, RecordPayment
 from secretariat.features.dues.routes import CampaignYearRoute
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.ui.page import DuesPage
@@ -149,6 +149,22 @@ def test_the_total_of_two_children_out_of_three_renews_these_two(family: Family)
         family.record(2, 200 + 135)
 
     assert family.club.list_asked(*family.ids, year=2027) == [200, None, 135]
+
+
+@pytest.mark.parametrize(("payer", "price"), [(0, 200), (2, 150)])
+@pytest.mark.parametrize("unpaid", [(), (0, 1)])
+def test_an_amount_that_is_corrected_to_the_total_renews_all(
+    family: Family, payer: int, price: int, unpaid: tuple[int, ...]
+) -> None:
+    arrears = family.pay_last_season(unpaid=unpaid)
+    family.record(payer, price)
+    payment = family.app.dues.payments()[0]
+    with answering(family.accept):
+        family.app.dues.edit_payment(
+            EditPayment(id=payment.id, version=payment.version, amount=Decimal(TOTAL + arrears))
+        )
+
+    family.assert_renewed()
 
 
 def test_no_relative_is_renewed_after_a_no(family: Family) -> None:
