@@ -182,7 +182,11 @@ def test_a_list_that_gives_a_new_headcount_with_its_price_raises_the_due_once(
     name = app.members.member(members["Caillou"]).name
     path.write_text(f"Raison sociale;Effectif;Montant dû;Montant payé\n{name};14;600;600", encoding="utf-8")
 
-    with answering(accept_amount):
+    def accept_single_rise(question: ActionQuestion) -> bool:
+        assert "900,00" not in question.text
+        return accept_amount(question)
+
+    with answering(accept_single_rise):
         app.imports.import_file(
             path, answers=ImportAnswers(year=2027, changes_protected_dues=changes_protected_dues), records_dues=True
         )
