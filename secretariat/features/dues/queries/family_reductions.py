@@ -17,7 +17,7 @@ from secretariat.features.dues.rules.family_discount import FamilyReduction
 from secretariat.features.dues.rules.family_offers import CountedEnrolment, FamilyOffer
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.queries.season_members import MAX_FILTERED_PARTIES, narrow_to_parties
+from secretariat.features.members.queries.season_members import MAX_FILTERED_PARTIES
 
 
 class Companions(enum.Enum):
@@ -121,9 +121,7 @@ class FamilyPlanner:
         )
 
 
-def load_family_reductions(session: Session, year: int, party_ids: Collection[int] | None = None) -> dict[int, Decimal]:
+def load_family_reductions(session: Session, year: int) -> dict[int, Decimal]:
     """Load by party id the family reductions of a season's enrolments, before late joining; none is zero."""
-    query = select(Enrolment.party_id, Enrolment.family_reduction).where(
-        Enrolment.year == year, narrow_to_parties(Enrolment.party_id, party_ids)
-    )
+    query = select(Enrolment.party_id, Enrolment.family_reduction).where(Enrolment.year == year)
     return dict(session.execute(query.where(Enrolment.family_reduction > ZERO)).all())

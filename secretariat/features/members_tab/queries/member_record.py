@@ -12,7 +12,6 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.models import Association
 from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.queries import load_dues_statuses, load_member_dues
-from secretariat.features.dues.queries.family_reductions import load_family_reductions
 from secretariat.features.dues.queries.season_periods import load_period, load_season
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -26,6 +25,7 @@ from secretariat.features.members.queries.season_members import load_members_on,
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT
 from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members_tab.member_display_status import compute_member_status
 from secretariat.features.members_tab.queries.listed_season import load_listed_day
 from secretariat.features.members_tab.queries.member_attendance import load_party_attendance
@@ -53,20 +53,31 @@ def load_member_overview(session: Session, party_id: int, on: date, year: int | 
     members = load_members_on(session, day, [party_id], with_coming=True)
     member = members.get(party_id)
     dues_status = load_dues_statuses(session, day, [party_id], known_members=members)[party_id]
-    family_reductions = load_family_reductions(session, load_period(session, day).year, [party_id])
+    dues = load_member_dues(session, party_id, on)
+
+    # By starting year, for each season in which she is enrolled.
+    family_reductions = dict(
+        session.execute(select(Enrolment.year, Enrolment.family_reduction).filter_by(party_id=party_id)).all()
+    )
+    family_reduction = ZERO
+    next_enrolment = None
+    if family_reductions:
+        listed_year = load_period(session, day).year
+        family_reduction = family_reductions.get(listed_year, ZERO)
+        if listed_year + 1 in family_reductions:
+            next_enrolment = _load_next_enrolment(session, party_id, listed_year + 1, dues)
 
     membership = detail.membership
     headcount = next((row for row in detail.headcounts if row.counted_on <= on), None)
     is_person = detail.kind is PartyKind.PERSON
-    dues = load_member_dues(session, party_id, on)
     return MemberOverview(
         detail=detail,
         rate=load_rate_names(session)[member.category_id] if member else "",
-        activities=tuple(member.name_activities(load_activity_names(session)).values()) if member else (),
+        activities=_name_activities(session, member),
         discount=member.discount if member else None,
-        family_reduction=family_reductions.get(party_id, ZERO),
+        family_reduction=family_reduction,
         is_enrolled=member is not None and member.is_enrolled,
-        next_enrolment=_load_next_enrolment(session, party_id, day, dues),
+        next_enrolment=next_enrolment,
         family_contact=load_family_contact(session, party_id, on) if is_person else NO_FAMILY_CONTACT,
         missing_papers=load_missing_papers(session, on, [party_id], listed_on=day).get(party_id, ()),
         dues_status=dues_status,
@@ -80,19 +91,21 @@ def load_member_overview(session: Session, party_id: int, on: date, year: int | 
     )
 
 
-def _load_next_enrolment(session: Session, party_id: int, day: date, dues: Sequence[DueRow]) -> NextEnrolment | None:
-    """Load a member's enrolment for the season after that of a day, if she has one. ``dues`` are all hers."""
-    year = load_period(session, day).year + 1
-    if session.scalar(select(Enrolment.id).filter_by(party_id=party_id, year=year)) is None:
-        return None
+def _name_activities(session: Session, member: SeasonMember | None) -> tuple[str, ...]:
+    if member is None or not member.activity_ids:
+        return ()
+    return tuple(member.name_activities(load_activity_names(session)).values())
 
+
+def _load_next_enrolment(session: Session, party_id: int, year: int, dues: Sequence[DueRow]) -> NextEnrolment | None:
+    """Load a member's enrolment for the season that starts in ``year``, unless cancelled. ``dues`` are all hers."""
     member = load_season_members(session, year, [party_id]).get(party_id)
     if member is None or not member.is_enrolled:
         return None
     return NextEnrolment(
         season=load_season(session, year).label,
         rate=load_rate_names(session)[member.category_id],
-        activities=tuple(member.name_activities(load_activity_names(session)).values()),
+        activities=_name_activities(session, member),
         unpaid=sum((due.unpaid for due in dues if due.year == year and not due.is_cancelled), ZERO),
     )
 
