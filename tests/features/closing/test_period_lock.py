@@ -69,6 +69,7 @@ TABLES_OUTSIDE_THE_ACCOUNTS = {
     "member_discount",
     "order_item",
     "order_refund",
+    "scale",
     "scale_line",
     "scale_reduction",
     "bank_statement",
