@@ -185,8 +185,9 @@ def _load_timelines(session: Session, due_ids: Collection[int], today: date) -> 
 
     first_days: dict[int, date] = {}
     enrolments = select(Enrolment.due_id, Enrolment.party_id, Enrolment.enrolled_on).order_by(Enrolment.enrolled_on)
-    enrolments = enrolments.where(Enrolment.due_id.in_(due_ids), Enrolment.enrolled_on.is_not(None))
-    for due_id, party_id, enrolled_on in session.execute(enrolments):
+    for due_id, party_id, enrolled_on in session.execute(enrolments.where(Enrolment.due_id.in_(due_ids))):
+        if due_id is None or enrolled_on is None:
+            continue
         if enrolled_on > first_days.setdefault(due_id, enrolled_on):
             timelines[due_id].shared_since[party_id] = enrolled_on
     return timelines
