@@ -313,7 +313,8 @@ class FamilyDirectory:
 
     def _live_together(self, first: _Relative, second: _Relative) -> bool:
         """Return whether two relatives have one home. Two guardians do only if their addresses say so."""
-        place, other_place = self._find_place(first), self._find_place(second)
+        place = self._find_place(first)
+        other_place = self._find_place(second)
         if place.street != other_place.street or not place.may_be_in_town_of(other_place):
             return False
         return bool(place.street) or not self._have_different_guardians(first, second)

@@ -32,7 +32,8 @@ def demo_window(window: MainWindow, home: Path) -> MainWindow:
     child = add_person(app, "Tom Barbier", born_on=date(app.today.year - 9, 1, 1))
     app.members.group_into_household([child, families.monique])
     app.members.delete_members([families.hugo, families.lea])
-    app.members.group_into_household([add_person(app, "Patrick Lemoine"), add_person(app, "Brigitte Morel")])
+    couple = [add_person(app, name, street="2 rue Haute") for name in ("Patrick Lemoine", "Brigitte Morel")]
+    app.members.group_into_household(couple)
     app.association.save_signatory(SaveSignatory(name="Françoise Allain", title="La présidente"))
     app.mail_accounts.choose_sender("drafts")
     app.store.close()
