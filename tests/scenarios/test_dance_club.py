@@ -247,7 +247,7 @@ def test_class_lists_follow_the_running_season(scenario: Scenario) -> None:
 def test_a_renewal_letter_drops_the_stopped_class_and_keeps_the_discount(app: Application, scenario: Scenario) -> None:
     text = read_letter_texts(app.dues_letters.prepare_renewals(2027), scenario.bea)[0]
 
-    for line in ("18,00 €", "Licence 50,00 €", "68,00 €"):
+    for line in ("20,00 €", "Licence 50,00 €", "Réduction −2,00 €", "68,00 €"):
         assert line in text
     assert "Jazz" not in text
 
