@@ -78,6 +78,7 @@ from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
 from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
+from secretariat.features.members.commands import SaveCustomField
 from secretariat.features.members.rules.members import Channel, State
 from secretariat.features.members.ui.shared.consent_dialog import open_consent_dialog
 from secretariat.features.members_tab.rows import MemberRow
@@ -288,8 +289,12 @@ def admission(window: MainWindow) -> None:
 
 def of_many(window: MainWindow) -> None:
     page = get_members_page(window)
+    if "Licence" not in [field.name for field in page.setting.custom_fields]:
+        page.app.members.save_custom_field(SaveCustomField(name="Licence"))  # the only value that is typed here
+        settle(window)
+
     dialog = BulkEditDialog(page, page.view.shown_rows()[:4], "add_domains").begin()
-    dialog.form.set_values({"add_domains": ("Apiculture",)})
+    dialog.form.set_values({"add_domains": ("Apiculture",), "custom_field": "Licence"})
     dialog.refresh_preview()
 
 
