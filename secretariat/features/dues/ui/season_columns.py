@@ -113,7 +113,7 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
             sort=attrgetter("sort_key"),
             kind="strong",
             width=184,
-            min_width=130 if has_calls else 150,
+            min_width=150,
             stretch=1,
         ),
         *call_columns,
@@ -176,7 +176,7 @@ def _build_call_columns(*, has_invoices: bool) -> list[TableColumn]:
 
     columns = [
         replace(number, is_hidden=True),
-        replace(reference, min_width=76, max_width=128, stretch=1),
+        replace(reference, min_width=56, max_width=128, stretch=1),
         replace(bracket, sort=get_headcount),
         replace(headcount, value=get_headcount, align="right", is_hidden=True),
         replace(due_on, value=get_due_date, is_hidden=True),
