@@ -44,7 +44,10 @@ ALLOWED = {
         "dues/queries/seasons.py",
         "dues/queries/stale_letters.py",
         "dues/service/activities.py",
+        "dues/service/enrolment_merging.py",
         "dues/service/enrolment_saving.py",
+        "dues/service/later_seasons.py",
+        "dues/service/letters.py",  # who would be called on a rate with brackets
         "dues/service/member_list_enrolments.py",
         "dues/service/member_list_family_discount.py",
         "dues/service/rate_saving.py",
