@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.name_comparison import is_named_in
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries.households import load_relative_ids
+from secretariat.features.members.queries.households import load_own_relative_ids
 
 
 class FamilyPayer(NamedTuple):
@@ -25,7 +25,7 @@ def find_family_payer(session: Session, member_ids: Sequence[int], payer_text: s
     Returns None for members who are not related: the advance of one must not go to a stranger.
     """
     first_id, *other_ids = member_ids
-    if not load_relative_ids(session).get(first_id, set()).issuperset(other_ids):
+    if not load_own_relative_ids(session, first_id).issuperset(other_ids):
         return None
 
     # A bank adds words to the name, as in « MME SOPHIE DURAND BASKET ».

@@ -41,7 +41,7 @@ from secretariat.features.ledger.queries.allocations import load_held_amounts
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.company_groups import load_company_groups
-from secretariat.features.members.queries.households import load_relative_ids
+from secretariat.features.members.queries.households import load_own_relative_ids
 
 
 def save_typed_payment(unit: WriteUnit, command: RecordPayment, corrected: Payment | None = None) -> list[int]:
@@ -74,7 +74,7 @@ def _find_family_total(unit: WriteUnit, command: RecordPayment, party_id: int) -
         return {}, set()
 
     session = unit.session
-    relative_ids = load_relative_ids(session).get(party_id)
+    relative_ids = load_own_relative_ids(session, party_id)
     if not relative_ids:
         return {}, set()
 
@@ -115,7 +115,7 @@ def ask_family_dues(
 
     session = unit.session
     group_ids = _load_group_company_ids(session, party_id)
-    relative_ids = group_ids or load_relative_ids(session).get(party_id)
+    relative_ids = group_ids or load_own_relative_ids(session, party_id)
     if not relative_ids:
         return []
 
@@ -171,7 +171,7 @@ def offer_amount_to_family(
     together = [replace(due, charge=due.charge.lower(savings.get(due.charge.id, ZERO))) for due in renewals]
     overpaid = _find_overpaid_parts(unit, payments, savings)
     with_overpaid = amount + sum((part for _payment, _due_id, part in overpaid), ZERO)
-    relative_ids = load_relative_ids(unit.session).get(party_id, ())
+    relative_ids = load_own_relative_ids(unit.session, party_id)
     arrears = sum(due.balance for due in _lock_family_dues(unit.session, party_id, relative_ids, paid_on))
     is_family_total = with_overpaid - sum(due.charge.balance for due in together) in (0, arrears)
     if is_family_total:
@@ -216,7 +216,7 @@ def _find_overpaid_parts(
 
 def _load_family_renewals(unit: WriteUnit, party_id: int, on: date) -> list[ExpectedDue]:
     """Load the relatives' renewals up to a date's season, except in a season that the payer has yet to renew."""
-    relative_ids = _load_group_company_ids(unit.session, party_id) or load_relative_ids(unit.session).get(party_id)
+    relative_ids = _load_group_company_ids(unit.session, party_id) or load_own_relative_ids(unit.session, party_id)
     if not relative_ids:
         return []
 

@@ -30,7 +30,7 @@ from secretariat.features.ledger.queries.allocations import load_held_amounts
 from secretariat.features.ledger.receiving import convert_to_payment
 from secretariat.features.ledger.rules.kinds import LATEST, CategoryKey, CategoryKind, ReceivableKind
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries.households import load_relative_ids
+from secretariat.features.members.queries.households import load_own_relative_ids
 
 
 def offer_to_pay_debts(unit: WriteUnit, income_id: int) -> None:
@@ -138,7 +138,7 @@ def _find_debts_to_pay(unit: WriteUnit, income: Transaction, split: Split) -> li
     session = unit.session
     family_ids = set[int]()
     if income.party_id is not None:
-        family_ids = {income.party_id, *load_relative_ids(session).get(income.party_id, ())}
+        family_ids = {income.party_id, *load_own_relative_ids(session, income.party_id)}
 
     is_alike = Receivable.finance_category_id == split.category_id
     if split.event_id is not None:

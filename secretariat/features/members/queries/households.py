@@ -48,6 +48,20 @@ def load_relative_ids(session: Session) -> dict[int, set[int]]:
     return {party_id: living_ids[household_id] - {party_id} for party_id, household_id in household_ids.items()}
 
 
+def load_own_relative_ids(session: Session, party_id: int) -> set[int]:
+    """Load the ids of the other living persons of one person's household, without reading the other households."""
+    return set(session.scalars(_select_own_relative_ids(party_id)))
+
+
+def _select_own_relative_ids(party_id: int) -> Select[Any]:
+    household = select(HouseholdMember.household_id).where(HouseholdMember.party_id == party_id)
+    return select(HouseholdMember.party_id).where(
+        HouseholdMember.household_id.in_(household),
+        HouseholdMember.party_id != party_id,
+        ~exists().where(Membership.party_id == HouseholdMember.party_id, Membership.state == State.DECEASED),
+    )
+
+
 def select_deceased_ids() -> Select[Any]:
     """Build a SELECT of the members who have died. They stay in their household, whose dues they may have paid."""
     return select(Membership.party_id).where(Membership.state == State.DECEASED).correlate(None)
@@ -55,12 +69,7 @@ def select_deceased_ids() -> Select[Any]:
 
 def load_housemates(session: Session, party_id: int, on: date) -> tuple[RelativeRow, ...]:
     """Load the other living persons of a person's household, those who are adults on a date first."""
-    household = select(HouseholdMember.household_id).where(HouseholdMember.party_id == party_id)
-    others = select(HouseholdMember.party_id).where(
-        HouseholdMember.household_id.in_(household),
-        HouseholdMember.party_id != party_id,
-        ~exists().where(Membership.party_id == HouseholdMember.party_id, Membership.state == State.DECEASED),
-    )
+    others = _select_own_relative_ids(party_id)
     return tuple(sorted(_load_relatives(session, others, on), key=lambda row: row.is_minor))
 
 
