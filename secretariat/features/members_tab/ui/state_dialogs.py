@@ -39,13 +39,10 @@ def open_state_change_dialog(
 ) -> FormDialog:
     """Open the dialog that archives members, or changes their state as of a date, which may be in the future.
 
-    ``state`` is chosen at first; by default, the departure if all are active. Former members, and those who have the
-    chosen state already, keep theirs.
+    ``state`` is chosen at first. Former members, and those who have the chosen state already, keep theirs.
     """
     members = page.app.members
     current_rows = [row for row in rows if not row.has_left]
-    if state is None and all(row.state is State.ACTIVE for row in current_rows):
-        state = State.RESIGNED
     choices = ComboField([(None, _("To choose")), *_list_choices(page, current_rows), (_ARCHIVE, _("Archive"))])
 
     form = FormWidget(page.context)

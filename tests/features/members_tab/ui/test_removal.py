@@ -42,6 +42,7 @@ def test_one_dialog_records_a_departure_then_archives_the_former_member(
     click_record_entry(demo_window, user, member.id, "Départ ou changement d’état…")
     assert list_choices(QApplication.activeModalWidget())[1:] == ["Suspendu", "Radié", "Exclu", "Dissous", "Archiver"]
 
+    user.press("Down")
     user.press("Ctrl+Return")
     settle(demo_window)
     assert app.members.member(member.id).membership.state is State.RESIGNED
