@@ -182,7 +182,7 @@ def test_an_excess_renews_a_relative_until_the_payment_is_cancelled(
     whole = RecordPayment(
         party_id=club.anne, paid_on=app.today, amount=Decimal(80), method=PaymentMethod.CHEQUE, keep_credit=True
     )
-    with answering(lambda question: "Paul Fabre" in question.text):
+    with answering(lambda question: "Paul Fabre" in question.text and question.highlights_alternative):
         payment_id = app.dues.record_payment(whole if door == "payment" else replace(whole, amount=Decimal(40)))
         if door == "edit":
             app.dues.edit_payment(EditPayment(id=payment_id, amount=whole.amount))
@@ -209,11 +209,11 @@ def test_the_excess_of_an_income_in_the_category_of_dues_renews_a_relative(
     assert club.balances(club.anne) == club.balances(club.paul) == {2026: 0, 2027: 0}
 
 
-@pytest.mark.parametrize(("amount", "answer"), [(80, False), (50, True)])
+@pytest.mark.parametrize(("amount", "takes_main_button"), [(80, False), (90, False), (50, True)])
 def test_an_excess_that_is_kept_or_too_small_renews_nobody(
-    app: Application, club: RenewingClub, amount: int, answer: bool
+    app: Application, club: RenewingClub, amount: int, takes_main_button: bool
 ) -> None:
-    with answering(lambda _question: answer):
+    with answering(lambda question: question.highlights_alternative == takes_main_button):
         pay(app, club.anne, amount, keep_credit=True)
 
     assert (club.balances(club.paul), app.dues.payment_draft(club.anne).credit) == ({2026: 0}, amount - 40)
