@@ -71,7 +71,7 @@ def load_related_ids(session: Session, year: int, party_ids: Collection[int]) ->
             Enrolment.year == year, Enrolment.former_household_id.in_(households)
         )
         sharers = select(Enrolment.party_id).where(Enrolment.due_id.in_(dues.correlate(None)))
-        found = set(session.scalars(housemates.union(leavers, sharers)))
-        if found <= related_ids:
+        linked_ids = set(session.scalars(housemates.union(leavers, sharers)))
+        if linked_ids <= related_ids:
             return related_ids
-        related_ids |= found
+        related_ids |= linked_ids

@@ -463,15 +463,15 @@ class DuesMatcher:
 
     def _add_housemates(self, candidates: Sequence[MemberCandidate]) -> list[MemberCandidate]:
         """Add the payers' relatives, since a family's total may name only one of its children."""
-        found = {candidate.party_id: candidate for candidate in candidates}
+        candidates_by_party = {candidate.party_id: candidate for candidate in candidates}
         for payer in (candidate for candidate in candidates if candidate.is_payer):
             member = self._members[payer.party_id]
             score = min(payer.score, PROBABLE_SCORE) - 1
             for party_id in member.housemate_ids:
-                known = found.get(party_id)
+                known = candidates_by_party.get(party_id)
                 if party_id in self._members and not (known and (known.is_payer or known.quoted)):
-                    found[party_id] = MemberCandidate(party_id, housemate=member.name, score=score)
-        return list(found.values())
+                    candidates_by_party[party_id] = MemberCandidate(party_id, housemate=member.name, score=score)
+        return list(candidates_by_party.values())
 
     def _propose_several_members(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
