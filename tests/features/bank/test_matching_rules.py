@@ -393,3 +393,12 @@ def test_the_reason_quotes_the_invoice_number_that_was_read() -> None:
 def test_dues_and_a_ticket_paid_together_settle_both() -> None:
     proposal = get_best_proposal(build_line("VIR ORME", 635), receivables=[build_ticket_due(2, 35)])
     assert [share.receivable_id for share in proposal.shares] == [12, 70]
+
+
+@pytest.mark.parametrize(("text", "receivable_ids"), [("VIR ORME", [70, 71]), ("VIR ORME COTISATION 2027", [12])])
+def test_tickets_that_add_up_to_a_line_come_first_unless_it_is_for_a_year_of_dues(
+    text: str, receivable_ids: list[int]
+) -> None:
+    tickets = [build_ticket_due(2, 35), build_ticket_due(2, 25)._replace(id=71)]
+    proposal = get_best_proposal(build_line(text, 60), receivables=tickets)
+    assert [share.receivable_id for share in proposal.shares] == receivable_ids

@@ -182,6 +182,22 @@ def test_a_summer_payment_of_a_newcomer_is_for_the_running_season(app: Applicati
     assert read_season(app, 2027) == {"Anne Petit": ("Adulte", 130, 130)}
 
 
+def test_an_old_line_that_names_a_member_does_not_enrol_her_relative_who_joined_later(app: Application) -> None:
+    create_file(app)
+    price_past_season(app)
+    anne = add_person(app, "Anne Petit", joined_on=SEPTEMBER, season_year=2026)
+    pay(app, anne, 120)
+    app.dues.enrol([anne])
+    add_person(app, "Mia Petit", joined_on=date(2027, 9, 5), housemate_id=anne)
+    app.association.set_feature_enabled("bank", True)
+    accept_first_proposals(app, *import_bank_lines(app, "20/07/2027;VIR ANNE PETIT COTISATION 2027-2028;;260,00"))
+
+    accept_first_proposals(app, *import_bank_lines(app, "14/08/2027;VIR ANNE PETIT COTISATION 2026-2027;;45,00"))
+
+    assert read_season(app, 2027) == {"Anne Petit": ("Adulte", 130, 130), "Mia Petit": ("Adulte", 130, 130)}
+    assert set(read_season(app, 2026)) == {"Anne Petit"}
+
+
 def test_a_households_past_payment_does_not_enrol_a_member_known_to_have_joined_later(app: Application) -> None:
     rate_id = create_file(app)["Foyer"]
     anne = add_person(app, "Anne Petit", joined_on=SEPTEMBER, category_id=rate_id)

@@ -146,7 +146,7 @@ class PaymentTwice(Mistake):
         # A held cheque renews nobody whose advance covers the season, and no correction makes it do so afterwards.
         if isinstance(fact, Pay) and fact.held_until and fact.year == SEASONS[1]:
             return fact.name == self.fact.name
-        return _accepts_a_season(fact, self.fact.name)
+        return _accepts_a_season(fact, self.fact.name) or _shares_a_relatives_transfer(fact, self.fact.name)
 
     @property
     def _duplicate_number(self) -> int:
@@ -490,6 +490,15 @@ def _accepts_a_season(fact: Fact, name: str = "") -> bool:
     """
     lines = fact.lines if isinstance(fact, Reconcile) else ()
     return any(f"{name.upper()} COTISATION REF" in line.text and line.day >= RENEWAL_DAY for line in lines)
+
+
+def _shares_a_relatives_transfer(fact: Fact, name: str) -> bool:
+    """Return whether the treasurer says how much of a relative's transfer pays what a member seems to owe.
+
+    That choice stays too: the rest is the relative's advance, which no correction spends for another (decision 043).
+    """
+    texts = [line.text for line in fact.lines if not line.confirms] if isinstance(fact, Reconcile) else []
+    return any(get_last_name(name).upper() in text and name.upper() not in text for text in texts)
 
 
 def _accepts_correction(question: ActionQuestion) -> bool:

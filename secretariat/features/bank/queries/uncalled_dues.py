@@ -76,4 +76,5 @@ def _build_uncalled_due(expected: ExpectedDue, last_on: date = date.max) -> Unca
         covered_ids=tuple(covered_ids),
         last_on=last_on,
         family_offer=due.family_offer,
+        precedes_joining=last_on < due.ends_on,
     )

@@ -140,10 +140,18 @@ class DuesMatcher:
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> Iterator[BankMatchProposal]:
         proposed = set()  # a household's due is proposed once, however many of its members the line names
+        named_ids = {item.party_id for item in candidates if item.name_match and item.name_match.is_sure}
         for candidate in candidates:
-            if not self._members[candidate.party_id].is_member:
+            member = self._members[candidate.party_id]
+            if not member.is_member:
                 continue
-            proposals = self._put_family_first(parsed, candidate, self._propose_for_member(parsed, candidate))
+
+            renewals = self._list_uncalled(parsed, member.id, parsed.line.amount)
+            if member.id not in named_ids and not named_ids.isdisjoint(member.housemate_ids):
+                # A relative's payment is no evidence that she joined earlier than her record says.
+                renewals = [due for due in renewals if not due.precedes_joining]
+
+            proposals = self._put_family_first(parsed, candidate, self._propose_for_member(parsed, candidate, renewals))
             for proposal in sorted(proposals, key=lambda item: -item.score):
                 if proposal.shares not in proposed:
                     proposed.add(proposal.shares)
@@ -331,11 +339,12 @@ class DuesMatcher:
         day = parsed.line.booked_on
         return any(due.starts_on - day <= EARLIEST_RENEWAL for due in self._list_uncalled(parsed, party_id))
 
-    def _propose_for_member(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
+    def _propose_for_member(
+        self, parsed: ParsedBankLine, candidate: MemberCandidate, renewals: Sequence[UncalledDue]
+    ) -> Iterator[BankMatchProposal]:
         """Propose to enrol a member, or to pay what she owes. For the same amount, the line's season comes first."""
         line = parsed.line
         debts = self._list_debts(parsed, candidate)
-        renewals = self._list_uncalled(parsed, candidate.party_id, line.amount)
         if renewals:
             yield from self._propose_renewals(parsed, candidate, renewals, debts)
 

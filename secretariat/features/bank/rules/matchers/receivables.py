@@ -148,7 +148,9 @@ class ReceivableMatcher:
         smaller = [owed for owed in (*dues, *pool) if abs(owed.left) < abs(amount)]
         for chosen in iter_groups(smaller[:MAX_COMBINED_DUES]):
             # The dues come first, so a group that ends with one has nothing else.
-            if sum(owed.left for owed in chosen) == amount and chosen[-1] not in dues:
+            if sum(owed.left for owed in chosen) != amount or chosen[-1] in dues:
+                continue
+            if chosen[0] in dues or parsed.dues_year is None:  # a line for a year's dues must pay some
                 yield self._propose_in_full(chosen, candidate.score, candidate.clues)
 
     def _propose_each(
