@@ -164,6 +164,7 @@ def test_user_error_goes_to_the_callback_or_else_to_a_notice(context: UiContext)
     ]
 
 
+@pytest.mark.expects_warnings  # a system failure is logged
 def test_infrastructure_error_shows_a_notice_that_retries_the_action(context: UiContext) -> None:
     notices_listener = Listener()
     done = Listener()

@@ -167,6 +167,7 @@ def test_query_is_interrupted_when_its_view_is_hidden(context: UiContext, settle
     assert len(view.results) == 1
 
 
+@pytest.mark.expects_warnings  # a system failure is logged
 def test_failed_incremental_query_is_followed_by_a_full_query(
     app: Application, context: UiContext, settle: Settle
 ) -> None:

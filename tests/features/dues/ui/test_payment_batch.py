@@ -213,6 +213,7 @@ def test_the_same_amount_again_is_recorded_by_one_more_key_but_not_by_a_doubled_
     assert batch.row.method.value() == PaymentMethod.CASH
 
 
+@pytest.mark.expects_warnings  # a system failure is logged
 def test_a_payment_that_could_not_be_saved_returns_to_the_entry_row(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:

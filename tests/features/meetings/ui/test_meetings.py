@@ -337,7 +337,7 @@ def test_editing_minutes_keeps_their_markdown_formatting(
         text.document().find(word, body_start).insertText(f"{word}s")
     assert text.body() == (
         "# Titres\n\nUn **mot** et uns *autre*.\n\n- un\n\n- deuxs\n\n| A | Bs |\n|---|---|\n| 1 | 2 |\n"
-        "\n{{vote 1}}\n\n{{vote 2}}\n"  # those that the agenda announces
+        "\n{{vote 1}}\n\n{{vote 2}}\n\n{{election 1}}\n"  # those that the agenda announces
     )
 
 

@@ -482,6 +482,7 @@ def test_a_colleagues_change_keeps_the_typed_text_until_the_user_chooses(
     assert "Un ici ici" in QApplication.clipboard().text()
 
 
+@pytest.mark.expects_warnings  # a system failure is logged
 def test_text_is_kept_as_a_local_draft_while_saving_fails(
     club: MainWindow, view: MinutesView, user: SimulatedUser
 ) -> None:
