@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
+from collections.abc import Callable
 from contextlib import suppress
 from multiprocessing import get_context
 from multiprocessing.connection import Connection
@@ -19,6 +20,24 @@ from secretariat.features.members.commands import AddMember
 PROCESSES = get_context("spawn" if sys.platform == "win32" else "forkserver")
 if sys.platform != "win32":
     PROCESSES.set_forkserver_preload([__name__, "tests.helpers.ui.windows"])
+
+
+def run_then_kill(work: Callable[..., None], *arguments: object, seconds: float) -> float:
+    """Run a function in a process that is killed after ``seconds`` at most, and return how long it ran.
+
+    ``work`` receives a pipe after its arguments, on which it sends ``"begun"``, then ``"done"``.
+    """
+    parent_end, child_end = PROCESSES.Pipe()
+    process = PROCESSES.Process(target=work, args=(*arguments, child_end), daemon=True)
+    process.start()
+    assert parent_end.recv() == "begun"
+
+    begun = monotonic()
+    parent_end.poll(seconds)
+    duration = monotonic() - begun
+    process.kill()
+    process.join()
+    return duration
 
 
 class WriterProcess:

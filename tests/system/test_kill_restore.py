@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import random
 from datetime import datetime
+from multiprocessing.connection import Connection
 from pathlib import Path
-from time import monotonic
 
 import pytest
 
@@ -17,7 +17,7 @@ from secretariat.db.store import Store
 from secretariat.features.association.commands import SetTemplate
 from tests.helpers.encrypted_files import FILE_KINDS, copy_as
 from tests.helpers.stress_rounds import long_timeout, rounds
-from tests.helpers.writer_process import PROCESSES
+from tests.helpers.writer_process import run_then_kill
 
 INTERRUPTION_COUNT = rounds(8, 100)
 pytestmark = [pytest.mark.release, long_timeout]
@@ -41,25 +41,15 @@ def _read_template(file: Path) -> str:
 def _restore(backup: Path, file: Path, seconds: float) -> float:
     """Restore in a child process that is killed after ``seconds`` at most, and return how long it ran."""
     keys = [key for key in map(read_file_key, (backup, file)) if key is not None]
-    parent_end, child_end = PROCESSES.Pipe()
-    process = PROCESSES.Process(target=_restore_in_child, args=(backup, file, keys, child_end), daemon=True)
-    process.start()
-    assert parent_end.recv() == "begun"
-
-    begun = monotonic()
-    parent_end.poll(seconds)
-    duration = monotonic() - begun
-    process.kill()
-    process.join()
-    return duration
+    return run_then_kill(_restore_in_child, backup, file, keys, seconds=seconds)
 
 
-def _restore_in_child(backup: Path, file: Path, keys: list[EncryptionKey], pipe: object) -> None:
+def _restore_in_child(backup: Path, file: Path, keys: list[EncryptionKey], pipe: Connection) -> None:
     for key in keys:
         register_key(key)
-    pipe.send("begun")  # type: ignore[attr-defined]
+    pipe.send("begun")
     restore_backup(backup, file, now=datetime(2027, 6, 1))
-    pipe.send("done")  # type: ignore[attr-defined]
+    pipe.send("done")
 
 
 @pytest.mark.parametrize("kind", FILE_KINDS)

@@ -8,7 +8,6 @@ from collections import Counter
 from contextlib import closing
 from multiprocessing.connection import Connection
 from pathlib import Path
-from time import monotonic
 
 import pytest
 
@@ -16,7 +15,7 @@ from tests.helpers.random_kills import open_with_fixed_clock
 from tests.helpers.stress_rounds import long_timeout
 from tests.helpers.tables import dump_tables
 from tests.helpers.version_1_2_0 import unpack_file
-from tests.helpers.writer_process import PROCESSES
+from tests.helpers.writer_process import run_then_kill
 
 INTERRUPTION_COUNT = 30
 pytestmark = [pytest.mark.release, long_timeout]
@@ -27,21 +26,6 @@ def _upgrade_in_child(file: Path, pipe: Connection) -> None:
     app = open_with_fixed_clock(file)
     pipe.send("done")
     app.store.close()
-
-
-def _upgrade(file: Path, seconds: float) -> float:
-    """Upgrade in a child process that is killed after ``seconds`` at most, and return how long it ran."""
-    parent_end, child_end = PROCESSES.Pipe()
-    process = PROCESSES.Process(target=_upgrade_in_child, args=(file, child_end), daemon=True)
-    process.start()
-    assert parent_end.recv() == "begun"
-
-    begun = monotonic()
-    parent_end.poll(seconds)
-    duration = monotonic() - begun
-    process.kill()
-    process.join()
-    return duration
 
 
 def _read_layout(file: Path, scratch: Path) -> dict[str, tuple[set[str], int]]:
@@ -76,7 +60,7 @@ def _unpack(folder: Path) -> Path:
 def test_interrupted_upgrade_leaves_the_old_file_or_the_new_one(tmp_path: Path) -> None:
     reference = _unpack(tmp_path / "reference")
     old_layout = _read_layout(reference, tmp_path / "old")
-    full_duration = _upgrade(reference, 600)
+    full_duration = run_then_kill(_upgrade_in_child, reference, seconds=600)
     new_layout = _read_layout(reference, tmp_path / "new")
     upgraded_rows = _open_and_dump(reference)
     assert old_layout != new_layout
@@ -84,7 +68,7 @@ def test_interrupted_upgrade_leaves_the_old_file_or_the_new_one(tmp_path: Path) 
     outcomes: Counter[str] = Counter()
     for number in range(1, INTERRUPTION_COUNT + 1):
         file = _unpack(tmp_path / str(number))
-        _upgrade(file, full_duration * 1.1 * number / INTERRUPTION_COUNT)
+        run_then_kill(_upgrade_in_child, file, seconds=full_duration * 1.1 * number / INTERRUPTION_COUNT)
 
         layout = _read_layout(file, file.parent / "copy")
         assert layout in (old_layout, new_layout), f"interruption {number}"

@@ -14,8 +14,6 @@ ALLOWED_FILES = {
     "helpers/writer_process.py": "lets a program live for a while before it is killed",
     "helpers/random_kills.py": "measures each stage of a task, in order to interrupt it",
     "helpers/random_tester/player.py": "stops waiting for a job or for a control that does not come",
-    "system/test_kill_restore.py": "measures a restore, in order to interrupt it",
-    "system/test_kill_upgrade.py": "measures an upgrade, in order to interrupt it",
     "core/test_sandbox.py": "distinguishes a reader that was stopped from one that reached its two-minute limit",
     "application/test_damaged_files.py": "treats a minute spent on one small file as a hang",
 }
