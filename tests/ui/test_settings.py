@@ -12,7 +12,7 @@ import pytest
 from PySide6.QtCore import QCoreApplication, Qt
 from PySide6.QtGui import QColor, QImage
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QComboBox, QLineEdit, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QCheckBox, QComboBox, QLineEdit, QPushButton, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.db.errors import UndoConflictError
@@ -295,7 +295,7 @@ def test_small_logo_is_saved_with_a_warning(demo_window: MainWindow, settings: S
     assert "40 × 20 pixels" in section.small_logo_warning.text()
 
 
-def test_a_director_is_added_and_does_not_become_a_usual_signer(
+def test_a_director_is_added_and_is_a_usual_signer_only_once_ticked(
     demo_window: MainWindow, settings: SettingsDialog
 ) -> None:
     section: SignaturesSection = _open_section(settings, demo_window, "signatories")
@@ -308,6 +308,23 @@ def test_a_director_is_added_and_does_not_become_a_usual_signer(
 
     director = demo_window.context.opened.association.signers()[-1]
     assert (director.name, director.title, director.is_usual) == ("Zoé Quillec", "Directrice", False)
+
+    *_others, usual = section.findChildren(QCheckBox)
+    usual.click()
+    settle(demo_window)
+    assert demo_window.context.opened.association.signers()[-1].is_usual
+
+
+def test_the_offices_that_usually_sign_follow_their_boxes(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: SignaturesSection = _open_section(settings, demo_window, "signatories")
+    ticked = {office for office, box in section.office_boxes.items() if box.isChecked()}
+    assert ticked
+
+    for box in section.office_boxes.values():
+        box.click()
+        settle(demo_window)
+
+    assert set(demo_window.context.opened.association.signing_offices()) == set(section.office_boxes) - ticked
 
 
 def test_saving_a_card_keeps_what_is_typed_in_another(demo_window: MainWindow, settings: SettingsDialog) -> None:

@@ -50,7 +50,7 @@ class SignaturesSection(SettingsSection):
 
         self.office_boxes = {office: QCheckBox(_(office.label)) for office in SigningOffice}
         for office, box in self.office_boxes.items():
-            box.clicked.connect(partial(self._set_usual, office))
+            box.clicked.connect(lambda is_checked, office=office: self._set_usual(office, is_checked))
         self.body.add(
             8,
             label(_("Who usually signs"), "sub"),
@@ -101,7 +101,7 @@ class SignaturesSection(SettingsSection):
         if not signer.offices:
             usual = QCheckBox(_("Default signatory"))
             usual.setChecked(signer.is_usual)
-            usual.clicked.connect(partial(self._set_usual, person_id))
+            usual.clicked.connect(lambda is_checked: self._set_usual(person_id, is_checked))
             header.addWidget(usual)
         if not signer.is_officer:
             remove = partial(self.run_change, lambda app: app.committees.remove_signer(person_id))
