@@ -390,6 +390,11 @@ def test_the_reason_quotes_the_invoice_number_that_was_read() -> None:
     assert format_match_clue(proposal.clues[-1], "EUR") == "FAC-2027-0009 figure dans le libellé"
 
 
+def test_a_season_after_the_word_for_dues_is_not_read_as_a_reference() -> None:
+    proposal = get_best_proposal(build_line("VIR ORME COTISATION 2027-2028"))
+    assert "against" not in [clue.verdict for clue in proposal.clues]
+
+
 def test_dues_and_a_ticket_paid_together_settle_both() -> None:
     proposal = get_best_proposal(build_line("VIR ORME", 635), receivables=[build_ticket_due(2, 35)])
     assert [share.receivable_id for share in proposal.shares] == [12, 70]

@@ -83,15 +83,24 @@ def is_cheque_line(folded: str) -> bool:
 
 def extract_references(folded: str) -> list[str]:
     """Extract due, invoice and deposit slip references from normalised text, in the form ``cot20270042``."""
-    return ["".join(groups) for groups in _REFERENCE.findall(folded)]
+    return [
+        prefix + year + number for prefix, year, number in _REFERENCE.findall(folded) if not _is_season(year, number)
+    ]
+
+
+def _is_season(year: str, number: str) -> bool:
+    """Return whether what looks like a reference is a season, as in « COTISATION 2026-2027 »."""
+    return int(number) == int(year) + 1
 
 
 def extract_damaged_references(folded: str) -> list[str]:
     """Extract the references that lack a zero, were cut by the bank, or follow another one without their prefix."""
     references = []
     for prefix, year, first, others in _DAMAGED_REFERENCE.findall(folded):
+        digits = year.replace(" ", "")
         for number in (first.replace(" ", ""), *re.findall(r"\d+", others)):
-            references.append(f"{prefix}{year.replace(' ', '')}{int(number):04d}")
+            if not _is_season(digits, number):
+                references.append(f"{prefix}{digits}{int(number):04d}")
     return references
 
 
