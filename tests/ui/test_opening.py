@@ -378,6 +378,7 @@ def test_notice_closes_when_its_association_is_left(demo_window: MainWindow, oth
         assert not notice.isVisible()
 
 
+@pytest.mark.expects_warnings  # a system failure is logged
 def test_action_that_fails_after_its_association_was_left_offers_no_retry(
     demo_window: MainWindow, other_file: Path
 ) -> None:
@@ -392,6 +393,7 @@ def test_action_that_fails_after_its_association_was_left_offers_no_retry(
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody move a file that is open")
+@pytest.mark.expects_warnings  # a system failure is logged
 def test_replaced_file_is_reported_once_and_can_be_reopened(
     demo_window: MainWindow, other_file: Path, home: Path
 ) -> None:
