@@ -179,6 +179,14 @@ def test_drafts_for_the_same_recipient_are_listed_with_their_first_words(driver:
     assert [line.rpartition(" · ")[2] for line in lines[:2]] == ["Le devis du traiteur", "La salle de jeudi"]
 
 
+def test_the_draft_of_another_form_is_not_taken_for_a_letter(driver: ComposerDriver) -> None:
+    driver.window.context.drafts.save("association", {"members": "people"})
+
+    driver.go(MailRoute())
+
+    assert not driver.window.current_page().drafts_menu.button.isVisible()
+
+
 def test_leaving_a_letter_shows_a_notice_that_reopens_its_draft(driver: ComposerDriver) -> None:
     driver.write("Premier")
     driver.composer.leave()

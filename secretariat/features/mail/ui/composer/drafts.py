@@ -19,6 +19,7 @@ from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, W
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
 
+_LETTER_PREFIX = "writing:"
 _SENT_PREFIX = "writing-sent:"
 _MAX_SENT_DRAFTS = 10
 
@@ -27,7 +28,7 @@ def build_draft_key(route: ComposerRoute | None, text: Correspondence) -> str:
     """Build the storage key of a draft; it depends on the recipients, so that drafts are never mixed up."""
     if isinstance(route, EditTemplateRoute):
         return build_template_draft_key(route.name, is_copy=route.is_copy)
-    name = f"writing:{text.kind}:{text.about_table}:{text.about_id or ''}"
+    name = f"{_LETTER_PREFIX}{text.kind}:{text.about_table}:{text.about_id or ''}"
     ids = sorted(route.record_ids if route else ())
     if ids:
         return f"{name}:{sha256(repr(ids).encode()).hexdigest()[:12]}"
@@ -65,7 +66,7 @@ def notify_draft_saved(context: UiContext, name: str) -> None:
     if not has_draft_text(context.drafts, name):
         return
     draft = context.drafts.get(name)
-    if draft and is_letter_to_members(draft):
+    if draft and is_letter_to_members(name, draft):
         context.notify(
             _("Your letter is kept in the Mail tab, with the unfinished letters."),
             action=_("Continue writing"),
@@ -73,9 +74,9 @@ def notify_draft_saved(context: UiContext, name: str) -> None:
         )
 
 
-def is_letter_to_members(draft: Draft) -> bool:
-    """Return whether a draft holds the route that reopens it."""
-    return "members" in draft
+def is_letter_to_members(name: str, draft: Draft) -> bool:
+    """Return whether a draft is a letter that holds the route that reopens it."""
+    return name.startswith(_LETTER_PREFIX) and "members" in draft
 
 
 def build_draft_route(draft: Draft) -> Route:

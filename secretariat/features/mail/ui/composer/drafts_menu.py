@@ -51,7 +51,7 @@ class LetterDraftsMenu:
         letters = {}
         for name in drafts.names():
             draft = drafts.get(name) or {}
-            if is_letter_to_members(draft) and (draft["added"] or has_draft_text(drafts, name)):
+            if is_letter_to_members(name, draft) and (draft["added"] or has_draft_text(drafts, name)):
                 letters[name] = draft
 
         self._menu.clear()
