@@ -10,7 +10,7 @@ sys.path[:0] = [SPECPATH, str(Path(SPECPATH, "packaging"))]
 import bundled
 from icon import write_icon
 from PyInstaller.config import CONF
-from PyInstaller.utils.hooks import collect_data_files, collect_submodules
+from PyInstaller.utils.hooks import collect_data_files, collect_delvewheel_libs_directory, collect_submodules
 
 from secretariat import __version__
 from secretariat.core.catalogues import compile_beside
@@ -42,12 +42,15 @@ datas += collect_data_files("odfdo", includes=["templates/*"])
 datas += collect_data_files("docx", includes=["templates/*.*"])
 if is_windows:
     datas += collect_data_files("tzdata", excludes=["**/*.py"])
+# rapidfuzz ships the same C++ library as Hunspell. PyInstaller would keep only that copy, which Hunspell cannot find.
+datas, binaries = collect_delvewheel_libs_directory("hunspell", "chunspell.libs", datas=datas)
 
 # Keep LGPL libraries in separate files so that users can replace them.
 replaceable = ["PySide6", "shiboken6", "shibokensupport", "psycopg", "pycountry", "stdnum"]
 analysis = Analysis(
     [str(root / "secretariat" / "__main__.py")],
     pathex=[str(root)],
+    binaries=binaries,
     datas=datas,
     hiddenimports=[
         *collect_submodules("secretariat"),
