@@ -50,7 +50,7 @@ COLUMNS = (
         second=lambda line: line.changes,
         tip=lambda line: line.changes,
         width=260,
-        min_width=190,
+        min_width=160,
         stretch=4,
     ),
     TableColumn(
