@@ -57,6 +57,7 @@ def connect(window: MainWindow, office: OfficeServer, user: str, password: str =
     return dialog
 
 
+@pytest.mark.expects_warnings  # a system failure is logged
 def test_wrong_password_is_reported_in_the_dialog_and_not_saved(window: MainWindow, office: OfficeServer) -> None:
     dialog = connect(window, office, "gestion", "wrong")
     assert "mot de passe" in dialog.strip.text.text()
