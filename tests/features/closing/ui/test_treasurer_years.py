@@ -267,7 +267,7 @@ def record_resignation_of_estive(treasurer: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
-            "8 adhérents · 81 emplois représentés · 4050 demandés · 1850 dus",
+            "8 adhérents · 81 emplois représentés · 4050 demandés · 1850 dus, dont 600 par d’anciens adhérents",
         ],
         debts=[
             "5 adhérents doivent 1850",
@@ -305,7 +305,7 @@ def call_2027_in_december(treasurer: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
-            "8 adhérents · 81 emplois représentés · 4050 demandés · 1850 dus",
+            "8 adhérents · 81 emplois représentés · 4050 demandés · 1850 dus, dont 600 par d’anciens adhérents",
         ],
         debts=[
             "8 adhérents doivent 5230",
@@ -342,7 +342,7 @@ def deposit_two_december_cheques(treasurer: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | 300 | 600 | reste 150 | rien à payer",
-            "8 adhérents · 81 emplois représentés · 4050 demandés · 1550 dus",
+            "8 adhérents · 81 emplois représentés · 4050 demandés · 1550 dus, dont 600 par d’anciens adhérents",
         ],
         debts=[
             "7 adhérents doivent 4610",
