@@ -354,8 +354,8 @@ def needs_own_call() -> ColumnElement[bool]:
     That is so if it was added to its campaign, or if the program wrote the calls and so knows who had one.
     """
     calls = exists().where(Mailing.kind == CALL, Mailing.about_id == Campaign.id, Message.mailing_id == Mailing.id)
-    # A later letter says nothing of the calls that were marked as sent by hand.
-    has_calls = calls.where(Campaign.sent_on.is_(None) | (Message.sent_on <= Campaign.sent_on)).correlate(Campaign)
+    # A later letter says nothing of calls that were sent by hand, whether or not they were marked as sent.
+    has_calls = calls.where(Message.sent_on <= func.coalesce(Campaign.sent_on, Campaign.due_on)).correlate(Campaign)
     is_called_apart = (Due.origin == DuesOrigin.CALL) & ((Due.called_on > Campaign.called_on) | has_calls)
     return (Due.origin == DuesOrigin.UNCALLED) | is_called_apart
 
