@@ -21,6 +21,7 @@ _SCENARIOS = Path(__file__).with_name("role_scenarios.txt")
 _TRIED_OTHERWISE = {
     "db/undo:undo": "tried after each action",
     "db/undo:redo": "tried after each action",
+    "association/export_service:write_archive": "changes no table; test_full_export.py checks who is refused",
     "dues/demo:leave_to_renew": "builds a demonstration, which has no users",
     "ledger/demo:create_demo_book": "builds a demonstration, which has no users",
     "members/demo:save_demo_members": "builds a demonstration, which has no users",
