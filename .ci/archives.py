@@ -53,17 +53,22 @@ def write_demo_documents(folder: Path) -> list[Path]:
         _write_report_with_photo(app, folder)
         for meeting in app.meetings.meetings():
             numbers = [resolution.number for resolution in app.voting.resolutions(meeting.id) if resolution.figures]
-            if numbers and app.minute_book.approval(meeting.id).state in (MinutesState.NONE, MinutesState.DRAFT):
+            if not numbers:
+                continue
+
+            # Before the annex is added: a copy that is followed by the pages of other files cannot conform.
+            app.print_minutes(meeting.reference, folder / f"minutes-{meeting.reference}.pdf")
+            if app.minute_book.approval(meeting.id).state in (MinutesState.NONE, MinutesState.DRAFT):
                 annex = AddAnnex(meeting_id=meeting.id, title="Budget", file_name="budget.csv", content=b"Poste;Euros")
                 app.minutes.add_annex(annex)
                 (folder / "signed-annexed.pdf").write_bytes(
                     app.minute_book.signed_document_pdf(app.minute_book.finish(meeting.id))
                 )
-            if numbers:
-                app.print_minutes(meeting.reference, folder / f"minutes-{meeting.reference}.pdf")
-                app.print_attendance_sheet(meeting.reference, folder / f"attendance-{meeting.reference}.pdf")
-                extract = ["extract", meeting.reference, "--resolutions", ",".join(map(str, numbers))]
-                secretariat(["--db", str(file), *extract, str(folder / f"extract-{meeting.reference}.pdf")])
+
+            app.print_attendance_sheet(meeting.reference, folder / f"attendance-{meeting.reference}.pdf")
+            extract = ["extract", meeting.reference, "--resolutions", ",".join(map(str, numbers))]
+            secretariat(["--db", str(file), *extract, str(folder / f"extract-{meeting.reference}.pdf")])
+
         notes_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BUREAU, held_on=app.today))
         party_ids = [row.party_id for row in app.meetings.attendance(notes_id)]
         present = RecordPresence(meeting_id=notes_id, presence=AttendanceStatus.PRESENT, party_id=party_ids[0])
