@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtWidgets import QPushButton
+from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
@@ -42,6 +43,21 @@ def test_the_other_demonstration_is_built_and_the_first_is_reopened_where_it_was
     settle(demo_window)
     assert demo_window.windowTitle() == title
     assert demo_window.settings.last_file == str(home / "demo.secretariat")
+
+
+@pytest.mark.gate
+def test_the_club_is_built_in_the_window_without_any_question(
+    demo_window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch, qtbot: QtBot
+) -> None:
+    monkeypatch.setattr(unsafe_database_location_banner, "get_default_database_folder", lambda: home)
+    questions: list[str] = []
+    demo_window.context.choose = lambda _parent, question: questions.append(question.title)
+
+    find_links(demo_window)["Essayer avec un club"].click()
+    qtbot.waitUntil(lambda: bool(questions) or "Marcheurs" in demo_window.windowTitle(), timeout=300_000)
+    settle(demo_window)
+
+    assert questions == []
 
 
 def test_real_association_has_no_link_to_a_demonstration(demo_window: MainWindow, home: Path) -> None:

@@ -16,6 +16,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
+from secretariat.core.questions import answering, answering_choices
 from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, PROFILES, DemoProfile
 from secretariat.demo.context import DemoContext
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -126,12 +127,15 @@ def build_demo(
     """
     progress = progress or Progress()
     progress.update(0, 1, _("Preparing the demonstration"))
-    if profile == CLUB_PROFILE:
-        from secretariat.shell.demo.club import build_club_demo
 
-        build_club_demo(app, Random(SEED), progress)
-    else:
-        _build_cluster_demo(app, PROFILES[profile], members, progress)
+    # The services' questions are about invented facts, so the user is not asked: each takes its proposed answer.
+    with answering(lambda _question: False), answering_choices(lambda _question: None):
+        if profile == CLUB_PROFILE:
+            from secretariat.shell.demo.club import build_club_demo
+
+            build_club_demo(app, Random(SEED), progress)
+        else:
+            _build_cluster_demo(app, PROFILES[profile], members, progress)
     app.store.make_history_permanent()
 
 
