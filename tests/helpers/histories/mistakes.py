@@ -271,7 +271,7 @@ class ForgottenActivities(Mistake):
         # Family reductions follow as of one date. Across a later change they end right, but may fall in another year.
         if self.has_family_discount and isinstance(fact, Enrol) and (fact.starts or fact.stops):
             return get_last_name(fact.name) == get_last_name(self.fact.name)
-        return _may_end_due(fact, self.fact.name)
+        return _may_end_due(fact, self.fact.name) or _shares_a_relatives_transfer(fact, self.fact.name)
 
     def make(self, treasurer: Treasurer) -> None:
         self.has_family_discount = treasurer.has_family_discount
