@@ -96,6 +96,9 @@ class WrongPayment(Mistake):
         # The wrong member's form may show no renewal to tick, and a payment with nothing ticked names no season.
         if isinstance(fact, Pay) and fact.is_ticked and fact.year == SEASONS[1]:
             return fact.name == self.value and fact.name in self.unrenewed
+        # A later cheque of the wrong member may equal her family's false total. Accepting that split fixes its season.
+        if isinstance(fact, Pay) and fact.year is None and self.fact.day < RENEWAL_DAY <= fact.day:
+            return fact.name == self.value and get_last_name(fact.name) == get_last_name(self.fact.name)
         return any(_depends_on_renewal(fact, name) for name in self.unrenewed)
 
     def make(self, treasurer: Treasurer) -> None:
