@@ -69,6 +69,16 @@ def careless_treasurer(empty_file: Path, tmp_path: Path, seed: int) -> Iterator[
         app.close_without_backup()
 
 
+@pytest.fixture
+def unshared_payments(careful_treasurer: Treasurer, careless_treasurer: Treasurer) -> None:
+    """Keep each payment and bank line for the member whom it names.
+
+    Sharing it among relatives is a choice made on what they seem to owe, and no correction changes it (decision 043).
+    """
+    careful_treasurer.shares_payments = False
+    careless_treasurer.shares_payments = False
+
+
 def check_same_figures(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, read: Callable[[Treasurer], Figures] = read_figures
 ) -> None:
@@ -93,6 +103,7 @@ def test_facts_entered_late_give_the_same_accounts_as_facts_entered_on_time(
 
 
 @parametrize_seeds(gate=(1, 2))
+@pytest.mark.usefixtures("unshared_payments")
 def test_corrected_mistakes_give_the_same_accounts_as_correct_entries(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -118,6 +129,7 @@ def test_family_discounts_entered_late_give_the_same_accounts_as_on_time(
 
 
 @parametrize_seeds(gate=(1, 2))
+@pytest.mark.usefixtures("unshared_payments")
 def test_corrected_mistakes_give_the_same_family_discounts_as_correct_entries(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -131,6 +143,7 @@ def test_corrected_mistakes_give_the_same_family_discounts_as_correct_entries(
 
 
 @parametrize_seeds(gate=(0, 3))
+@pytest.mark.usefixtures("unshared_payments")
 def test_corrections_after_a_lock_leave_the_locked_years_and_give_the_same_final_accounts(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int, request: pytest.FixtureRequest
 ) -> None:
@@ -172,6 +185,7 @@ def test_invoices_issued_late_give_the_same_final_accounts(
 
 
 @parametrize_seeds(gate=(1, 2))
+@pytest.mark.usefixtures("unshared_payments")
 def test_invoices_corrected_by_credit_notes_after_a_lock_give_the_same_final_accounts(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:

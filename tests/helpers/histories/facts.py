@@ -6,6 +6,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Self
 
+from secretariat.core.questions import answering
 from secretariat.features.dues.commands import (
     CancelPayment,
     RecordPayment,
@@ -225,7 +226,8 @@ class Pay(Fact):
             parts = ticked.split(self.amount).parts
             command = replace(command, year=None, allocation=parts, renewals=ticked.compute_renewals(parts))
 
-        treasurer.transaction_ids[self.number] = treasurer.app.dues.record_payment(command)
+        with answering(treasurer.answer_about_payment):
+            treasurer.transaction_ids[self.number] = treasurer.app.dues.record_payment(command)
 
 
 @dataclass(frozen=True)

@@ -96,9 +96,6 @@ class WrongPayment(Mistake):
         # The wrong member's form may show no renewal to tick, and a payment with nothing ticked names no season.
         if isinstance(fact, Pay) and fact.is_ticked and fact.year == SEASONS[1]:
             return fact.name == self.value and fact.name in self.unrenewed
-        # A later cheque of the wrong member may equal her family's false total. Accepting that split fixes its season.
-        if isinstance(fact, Pay) and fact.year is None and self.fact.day < RENEWAL_DAY <= fact.day:
-            return fact.name == self.value and get_last_name(fact.name) == get_last_name(self.fact.name)
         return any(_depends_on_renewal(fact, name) for name in self.unrenewed)
 
     def make(self, treasurer: Treasurer) -> None:
@@ -149,7 +146,7 @@ class PaymentTwice(Mistake):
         # A held cheque renews nobody whose advance covers the season, and no correction makes it do so afterwards.
         if isinstance(fact, Pay) and fact.held_until and fact.year == SEASONS[1]:
             return fact.name == self.fact.name
-        return _accepts_a_season(fact, self.fact.name) or _shares_a_relatives_transfer(fact, self.fact.name)
+        return _accepts_a_season(fact, self.fact.name)
 
     @property
     def _duplicate_number(self) -> int:
@@ -274,7 +271,7 @@ class ForgottenActivities(Mistake):
         # Family reductions follow as of one date. Across a later change they end right, but may fall in another year.
         if self.has_family_discount and isinstance(fact, Enrol) and (fact.starts or fact.stops):
             return get_last_name(fact.name) == get_last_name(self.fact.name)
-        return _may_end_due(fact, self.fact.name) or _shares_a_relatives_transfer(fact, self.fact.name)
+        return _may_end_due(fact, self.fact.name)
 
     def make(self, treasurer: Treasurer) -> None:
         self.has_family_discount = treasurer.has_family_discount
@@ -493,15 +490,6 @@ def _accepts_a_season(fact: Fact, name: str = "") -> bool:
     """
     lines = fact.lines if isinstance(fact, Reconcile) else ()
     return any(f"{name.upper()} COTISATION REF" in line.text and line.day >= RENEWAL_DAY for line in lines)
-
-
-def _shares_a_relatives_transfer(fact: Fact, name: str) -> bool:
-    """Return whether the treasurer says how much of a relative's transfer pays what a member seems to owe.
-
-    That choice stays too: the rest is the relative's advance, which no correction spends for another (decision 043).
-    """
-    texts = [line.text for line in fact.lines if not line.confirms] if isinstance(fact, Reconcile) else []
-    return any(get_last_name(name).upper() in text and name.upper() not in text for text in texts)
 
 
 def _accepts_correction(question: ActionQuestion) -> bool:

@@ -85,6 +85,7 @@ class Treasurer:
         self.rate_ids = {rate.name: rate.category_id or 0 for rate in app.dues.rates()}
         self.activity_ids = {activity.name: activity.activity_id or 0 for activity in app.dues.activities()}
         self.has_family_discount = False
+        self.shares_payments = True  # whether she agrees that a member's money pays the dues of relatives
         self.member_ids: dict[str, int] = {}
         self.event_ids: dict[str, int] = {}
         self.transaction_ids: dict[int, int] = {}  # by the number of the fact
@@ -93,6 +94,12 @@ class Treasurer:
         self.billed_debts: list[Debt] = []
         self.typed_days: dict[date, date] = {}  # by true date, where that was refused
         self.locked_figures: dict[FinancialYear, dict[str, Decimal | int]] = {}
+
+    def answer_about_payment(self, question: ActionQuestion) -> bool:
+        """Return whether she takes the alternative of a question that the payment form asks."""
+        if question.alternative.startswith("Seulement pour"):
+            return not self.shares_payments
+        return follows_family_discount(question)
 
     def go_to(self, day: date) -> None:
         self.app.store.clock = FixedClock(datetime(day.year, day.month, day.day, 10, tzinfo=UTC))
