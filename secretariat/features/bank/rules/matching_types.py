@@ -130,7 +130,7 @@ class UncalledDue(NamedTuple):
     covered_ids: tuple[int, ...] = ()  # the rest of the household
     last_on: date = date.max  # a later line pays it only by naming its season
     family_offer: FamilyOffer | None = None
-    precedes_joining: bool = False  # the member is only known to have joined for a later season
+    precedes_joining: bool = False  # the season is earlier than the member's first enrolment
 
 
 class MatchablePayment(NamedTuple):

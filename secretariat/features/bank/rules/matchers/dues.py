@@ -148,7 +148,7 @@ class DuesMatcher:
 
             renewals = self._list_uncalled(parsed, member.id, parsed.line.amount)
             if member.id not in named_ids and not named_ids.isdisjoint(member.housemate_ids):
-                # A relative's payment is no evidence that she joined earlier than her record says.
+                # The line names only this member's relative, so it cannot enrol her for a season before she joined.
                 renewals = [due for due in renewals if not due.precedes_joining]
 
             proposals = self._put_family_first(parsed, candidate, self._propose_for_member(parsed, candidate, renewals))

@@ -150,7 +150,8 @@ class ReceivableMatcher:
             # The dues come first, so a group that ends with one has nothing else.
             if sum(owed.left for owed in chosen) != amount or chosen[-1] in dues:
                 continue
-            if chosen[0] in dues or parsed.dues_year is None:  # a line for a year's dues must pay some
+            # A line that reads « COTISATION 2027 » is not for places or sales alone.
+            if chosen[0] in dues or parsed.dues_year is None:
                 yield self._propose_in_full(chosen, candidate.score, candidate.clues)
 
     def _propose_each(
