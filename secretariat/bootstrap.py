@@ -17,7 +17,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.backups.backup import find_other_database_files, is_backup
 from secretariat.db.engines import is_server
 from secretariat.db.errors import ReadOnlyError
-from secretariat.db.file_checks import check_file_not_earlier, read_file_revision
+from secretariat.db.file_checks import read_file_revision
 from secretariat.db.file_encryption import confirm_file_protection
 from secretariat.db.key_history import remember_file_key
 from secretariat.db.migrate import list_revisions
@@ -150,7 +150,6 @@ def _prepare_file(file: Path, settings: Settings, clock: Clock | None, takes_ove
     """Check that a file has kept its protection; if it is shared, bring it up to date and return its folder."""
     now = (clock or SystemClock()).now
     if (link := resolve_link(file)) is None:
-        check_file_not_earlier(file)
         confirm_file_protection(file, now=now(), actor=get_actor_name(settings), workstation=settings.seat)
         return None
 
@@ -161,7 +160,6 @@ def _prepare_file(file: Path, settings: Settings, clock: Clock | None, takes_ove
 
 def _find_older_file_refusal(file: Path) -> ReadOnlyError | None:
     """Return a refusal for a file with an older schema, so that it is read through an upgraded private copy."""
-    check_file_not_earlier(file)
     return ReadOnlyError() if read_file_revision(file) in list_revisions()[:-1] else None
 
 

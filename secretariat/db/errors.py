@@ -13,10 +13,6 @@ class WrongFileError(UserError):
     """Raised when a file is not an association's database, is damaged, or comes from another version."""
 
 
-class EarlierVersionError(WrongFileError):
-    """Raised when an association is older than version 1.2.0, or holds data that only earlier versions wrote."""
-
-
 class WrongPasswordError(InfrastructureError):
     """Raised when the database server rejects the user name or password."""
 

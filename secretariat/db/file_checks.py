@@ -11,7 +11,6 @@ from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
-from secretariat.db.earlier_versions import check_not_earlier
 from secretariat.db.engines import APPLICATION_ID, URL_PATTERN
 from secretariat.db.error_translation import translate_access_error
 from secretariat.db.errors import DamagedFileError, WrongFileError
@@ -51,19 +50,8 @@ def check_database_file(file: Path) -> None:
             N_("“{name}” belongs to another program. Choose the file of an association."), name=file.name
         )
 
-    check_file_not_earlier(file)
     _roll_back_hot_journal(file)
     _check_no_triggers_or_views(file)
-
-
-def check_file_not_earlier(file: Path, name: str = "") -> None:
-    """Raise ``EarlierVersionError`` for a file that only version 1.2.0 can open, without writing in it or beside it.
-
-    A file that cannot be read passes, for other checks to report. ``name`` replaces the file's own in the message.
-    """
-    with suppress(sqlite3.Error, KeyRequiredError), read_without_trace(file) as connection:
-        revision = _read_revision(connection)
-        check_not_earlier(revision, name or file.name, lambda query: connection.execute(query).fetchone())
 
 
 def read_file_revision(file: Path) -> str:

@@ -25,7 +25,7 @@ from secretariat.db.backups.verified_copy import (
     move_database_into_place,
 )
 from secretariat.db.errors import DamagedFileError, WrongFileError
-from secretariat.db.file_checks import check_database_file, check_file_not_earlier, check_file_not_open
+from secretariat.db.file_checks import check_database_file, check_file_not_open
 from secretariat.db.file_lineage_check import are_different_associations
 from secretariat.db.legal_numbers import SkippedNumbers, skip_issued_numbers
 from secretariat.db.private_copy import readable_file
@@ -49,12 +49,11 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> RestoreResul
 
     An interruption leaves either the old file or the restored one. A protected file keeps its key.
 
-    Raises ``WrongFileError`` if the backup is damaged, too old or the target itself, or if the target holds another
+    Raises ``WrongFileError`` if the backup is damaged or the target itself, or if the target holds another
     association; ``InfrastructureError`` if the target is open or cannot be written; and ``KeyRequiredError``.
     """
     check_different_files(source, target)
     check_no_other_writer(target)
-    check_file_not_earlier(source)
     # A file too damaged to identify may be replaced.
     with suppress_and_log("the file to replace cannot be identified", sqlite3.Error), readable_file(source) as readable:
         if target.exists() and are_different_associations(readable, target):

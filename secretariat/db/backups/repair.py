@@ -23,8 +23,8 @@ from secretariat.db.backups.verified_copy import copy_database_under_key, read_s
 from secretariat.db.change_journal import counter, journal_change, journal_entry
 from secretariat.db.checksum import compute_database_checksum, has_checksum
 from secretariat.db.engines import APPLICATION_ID, create_private_file
-from secretariat.db.errors import DamagedFileError, EarlierVersionError, WrongFileError
-from secretariat.db.file_checks import check_database_file, check_file_not_earlier
+from secretariat.db.errors import DamagedFileError, WrongFileError
+from secretariat.db.file_checks import check_database_file
 from secretariat.db.file_lineage_check import has_journal_entry, read_last_entry_key
 from secretariat.db.legal_numbers import SkippedNumbers, skip_issued_numbers
 from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, is_encrypted, raw_connection, read_file_key
@@ -96,16 +96,12 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
         salvager = _Salvager(backup.path if backup is not None else None)
         try:
             salvager.salvage(file, repaired_path)
-            check_file_not_earlier(repaired_path, file.name)  # the damage may have hidden its revision
             Store.open(repaired_path, read_only=True).close()  # the repair counts only if the file opens
-        except EarlierVersionError:
-            raise
         except (sqlite3.DatabaseError, SecretariatError) as error:
             if backup is None:
                 raise WrongFileError(UNRECOVERABLE_MESSAGE, name=file.name) from error
 
             # Salvaging failed: fall back on the whole backup.
-            check_file_not_earlier(backup.path)
             repaired_path.unlink()
             copy_database_under_key(backup.path, repaired_path, read_file_key(file) or read_file_key(backup.path))
             salvager.count_as_restored(repaired_path)

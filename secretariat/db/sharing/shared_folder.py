@@ -26,7 +26,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.backups.verified_copy import move_database_into_place
 from secretariat.db.error_translation import DAMAGED_FILE_MESSAGE
 from secretariat.db.errors import DamagedFileError, ReadOnlyError
-from secretariat.db.file_checks import check_file_not_earlier, check_file_not_open
+from secretariat.db.file_checks import check_file_not_open
 from secretariat.db.file_encryption import (
     KEY_MESSAGES,
     confirm_file_protection,
@@ -194,7 +194,6 @@ class SharedFolder:
 
             if not self.local_file.exists():
                 raise InfrastructureError(NOT_ARRIVED_MESSAGE)
-            check_file_not_earlier(self.local_file)
             with suppress(sqlite3.Error):  # the store reports a damaged file
                 reencrypt_kept_versions(self.local_file)
 
@@ -477,7 +476,6 @@ class SharedFolder:
             self.is_outdated = True
             return
 
-        check_file_not_earlier(copy, self.shared_file.name)
         logger.info("taking the shared copy: %s", relation)
         if self.local_file.exists():
             check_file_not_open(self.local_file)

@@ -25,7 +25,7 @@ from secretariat.core.user_dirs import shared_root
 from secretariat.db.backups.verified_copy import copy_database
 from secretariat.db.engines import SUFFIX
 from secretariat.db.errors import WrongFileError
-from secretariat.db.file_checks import check_file_not_earlier, check_file_not_open
+from secretariat.db.file_checks import check_file_not_open
 from secretariat.db.file_lineage_check import read_association_identity
 from secretariat.db.key_history import read_expected_identifier
 from secretariat.db.sharing.kept_versions import keep_version, list_conflicted_copies
@@ -115,10 +115,7 @@ def _join_shared_copy(file: Path) -> SharingLink:
     known = next((link for link in list_links() if _is_same_path(link.shared_file, file)), None)
     try:
         with download_copy(file) as copy:
-            identity = None
-            if copy is not None:
-                check_file_not_earlier(copy, file.name)
-                identity = read_association_identity(copy)
+            identity = read_association_identity(copy) if copy else None
     except OSError:
         identity = None
 

@@ -5,8 +5,6 @@ The database modules are imported inside functions, so that the window shows bef
 
 from __future__ import annotations
 
-import sqlite3
-from contextlib import suppress
 from datetime import date
 from pathlib import Path
 from random import Random
@@ -14,7 +12,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, document_language
-from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.core.questions import answering, answering_choices
 from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, PROFILES, DemoProfile
@@ -81,28 +78,14 @@ def is_demo_reusable(file: Path, today: date) -> bool:
     return facts.is_replaceable and is_current and facts.last_meeting_day >= today.isoformat()
 
 
-def find_demo_profile(file: Path) -> str | None:
-    """Return the profile that builds a demonstration of any version again; None if the file holds none."""
-    from secretariat.db.file_checks import read_without_trace
-
-    with suppress(sqlite3.Error), read_without_trace(file) as connection:
-        rows = connection.execute("SELECT * FROM association WHERE is_demonstration")
-        for values in rows.fetchall():
-            association = dict(zip((column[0] for column in rows.description), values, strict=True))
-            return CLUB_PROFILE if association.get("member_kind") == MemberKind.PERSONS else CLUSTER_PROFILE
-    return None
-
-
 def _inspect_file(file: Path) -> _FileFacts:
     """Read whether the file may be replaced, as a demonstration may, and the day of its last meeting.
 
     A file without an association is the remnant of an interrupted build, and may be replaced.
     """
-    from secretariat.db.errors import EarlierVersionError
     from secretariat.db.file_checks import check_database_file, read_without_trace
 
-    with suppress(EarlierVersionError):  # every version has the columns that are read here
-        check_database_file(file)
+    check_database_file(file)
     with read_without_trace(file) as connection:
         if connection.execute("SELECT 1 FROM sqlite_schema WHERE name = 'association'").fetchone() is None:
             return _FileFacts(is_replaceable=True, last_meeting_day="")

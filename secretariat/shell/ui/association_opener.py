@@ -29,7 +29,6 @@ from secretariat.shell.ui.association_summary_loader import OpenedAssociation, l
 from secretariat.shell.ui.missing_actions import hide_missing_actions, show_missing_actions
 from secretariat.shell.ui.opening_refusals import (
     FileIsCopyError,
-    OldDemonstrationError,
     PasswordRequiredError,
     RepairableFileError,
     SharedFileAlreadyOpenError,
@@ -147,11 +146,6 @@ class AssociationOpener(QObject):
             from secretariat.shell.ui.database_recovery import offer_repair
 
             offer_repair(self._window, Path(target))
-        elif isinstance(error, OldDemonstrationError):
-            from secretariat.shell.demo.build import build_demo
-
-            job = self._create_demonstration(Path(target), partial(build_demo, profile=error.profile))
-            job.ended.connect(lambda: self._show_welcome_if_failed())
         elif isinstance(error, SharedFileAlreadyOpenError):
             self.reopen()
         elif isinstance(error, StrayCopyError):

@@ -22,14 +22,6 @@ class RepairableFileError(UserError):
     """Raised for a damaged file that can be repaired."""
 
 
-class OldDemonstrationError(UserError):
-    """Raised for a demonstration that is too old to open, which is built again with its ``profile``."""
-
-    def __init__(self, profile: str) -> None:
-        self.profile = profile
-        super().__init__(profile)
-
-
 class FileIsCopyError(UserError):
     """Raised for a backup or copy of an association used on this computer, which opens read-only."""
 
@@ -62,18 +54,12 @@ def check_not_a_copy(file: Path, settings: Settings) -> None:
 
 def open_explaining_errors(open_with: Callable[..., Application], target: str, settings: Settings) -> OpenedAssociation:
     """Open an association. A wrong password or a damaged file raises the ``UserError`` that says what to offer."""
-    from secretariat.db.errors import DamagedFileError, EarlierVersionError, WrongPasswordError
+    from secretariat.db.errors import DamagedFileError, WrongPasswordError
 
     try:
         return load_association_summary(open_with(target, settings))
     except WrongPasswordError as error:
         raise PasswordRequiredError(error.message) from error
-    except EarlierVersionError as error:
-        from secretariat.shell.demo.build import find_demo_profile
-
-        if profile := find_demo_profile(Path(target)):
-            raise OldDemonstrationError(profile) from error
-        raise
     except (DamagedFileError, ReopenRequiredError) as error:
         from secretariat.db.backups.repair import UNRECOVERABLE_MESSAGE, can_be_repaired
 

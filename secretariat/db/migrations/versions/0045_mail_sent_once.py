@@ -1,0 +1,57 @@
+"""Store what is needed to send each message once, to the right person."""
+
+import re
+
+import sqlalchemy as sa
+from alembic import op
+
+from secretariat.db.change_journal import unpack_row_values
+
+revision = "0045"
+down_revision = "0044"
+
+
+def upgrade() -> None:
+    _mark_parent_copies()
+    _add_message_seat()
+    _clear_emails_of_former_contacts()
+
+
+def _mark_parent_copies() -> None:
+    op.add_column("message", sa.Column("is_parent_copy", sa.Boolean(), nullable=False, server_default=sa.false()))
+
+
+def _clear_emails_of_former_contacts() -> None:
+    """Take off an organisation's record the e-mail address that an import copied from a contact who has left."""
+    general = re.compile(
+        "accueil|admin|administration|bonjour|bureau|commercial|communication|compta|comptabilite|contact|direction"
+        "|facturation|factures?|hello|infos?|mairie|presidence|presidente?|rh|secretariat"
+    )
+    execute = op.get_bind().execute
+    emails = {id_: email.lower() for id_, email in execute(sa.text("SELECT id, email FROM party"))}
+    contacts = "SELECT organisation_id, person_id, email FROM contact WHERE until IS"
+    current = execute(sa.text(f"{contacts} NULL")).all()
+    in_use = {(firm_id, email.lower() or emails[person_id]) for firm_id, person_id, email in current}
+    former = [tuple(row) for row in execute(sa.text(f"{contacts} NOT NULL"))]
+    # A contact removed on the day of the import is only in the journal. One whose addition was undone never left.
+    deleted = (
+        "SELECT c.before FROM journal_change c JOIN journal_entry e ON e.id = c.entry_id"
+        " WHERE c.table_name = 'contact' AND c.operation = 'delete' AND e.kind != 'undo' AND e.undone_by IS NULL"
+    )
+    for packed in execute(sa.text(deleted)).scalars().all():
+        if packed and (row := unpack_row_values(bytes(packed))):
+            former.append((row.get("organisation_id"), row.get("person_id"), row.get("email") or ""))
+    for firm_id, person_id, work_email in former:
+        email = emails.get(firm_id)
+        if not email or email not in (work_email.lower(), emails.get(person_id)) or (firm_id, email) in in_use:
+            continue
+        if not any(map(general.fullmatch, re.split(r"[\W_]", email.partition("@")[0]))):
+            execute(sa.text("UPDATE party SET email = '' WHERE id = :id"), {"id": firm_id})
+
+
+def _add_message_seat() -> None:
+    op.add_column("message", sa.Column("seat", sa.String(), nullable=False, server_default=""))
+    op.execute(
+        "UPDATE message SET seat = (SELECT seat FROM mailing WHERE mailing.id = message.mailing_id)"
+        " WHERE state IN ('waiting', 'later')"
+    )
