@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import getpass
+from functools import partial
 from pathlib import Path
 
 from secretariat.application import Application
@@ -110,8 +111,11 @@ def open_association(
     if is_worked_in_alone and store.file is not None and not store.file.is_relative_to(cache_folder()):
         keep_backups_of_other_computers(store.file, store.workstation)
 
-    # Catching up writes to the association, so it waits for a user who may write.
-    application.users.recognise(settings, catch_up=lambda: _catch_up(application, shared))
+    # Catching up writes to the association, so it waits for a user who may write, and for a plausible date.
+    if clock is None:
+        store.date_guard.watch()
+    catch_up = partial(store.date_guard.run_when_plausible, lambda: _catch_up(application, shared))
+    application.users.recognise(settings, catch_up=catch_up)
     if shared is not None:
         release_shared_folder_if_reader(store, shared)
     return application
@@ -191,6 +195,8 @@ def new_association(target: str | Path, settings: Settings, *, clock: Clock | No
     if settings.moved_files.pop(store.target, None):  # another association takes the old file's name
         settings.save()
 
+    if clock is None:
+        store.date_guard.watch()
     application.users.recognise(settings)
     return application
 

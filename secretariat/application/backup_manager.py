@@ -213,6 +213,7 @@ class BackupManager:
 
         Raises ``InfrastructureError`` if the backup fails; it is then due again at the next closing.
         """
+        self._store.date_guard.check()  # the date names the backup, and decides which ones are pruned
         try:
             self._store.check_file_exists()
             now = self._store.clock.now().astimezone(self._zone())
@@ -238,11 +239,11 @@ class BackupManager:
     def back_up_if_due(self) -> None:
         """Create a backup if one is due, otherwise only update the backup mirror.
 
-        Called on closing and after a long idle time. Does nothing if the association is read-only. Raises
-        ``InfrastructureError`` if the file is missing or damaged, or if the backup fails.
+        Called on closing and after a long idle time. Does nothing if the association is read-only or the computer's
+        date is doubtful. Raises ``InfrastructureError`` if the file is missing or damaged, or if the backup fails.
         """
         file = self._store.file
-        if self._store.is_read_only:
+        if not self._store.may_do_upkeep:
             return
         if file is None:
             self._back_up_server_if_due()
@@ -348,6 +349,8 @@ class BackupManager:
 
         This covers files that stay open for weeks and drives that are plugged in later.
         """
+        if self._store.date_guard.is_doubtful:
+            return
         if self._store.is_server:
             self.back_up_if_due()
             return

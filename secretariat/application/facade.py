@@ -354,6 +354,7 @@ class Application:
 
     def deliver(self, progress: Progress | None = None) -> DeliveryResult:
         """Send the e-mails that are due from this workstation; cancelling stops after the current message."""
+        self.store.date_guard.check()  # the date decides what is due
         return self.mail_sender.deliver(progress or Progress())
 
     @cached_property

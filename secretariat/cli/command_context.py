@@ -130,6 +130,12 @@ class CommandContext(Struct, kw_only=True):
                 app.users.identify(self.user, remember=False)
             if not app.store.role.allows(Permission.ADMINISTRATION):
                 raise RoleError(app.store.role, app.store.list_allowed_users(Permission.ADMINISTRATION))
+            app.store.date_guard.check()
+
+    def warn_of_doubtful_date(self) -> None:
+        """Say that the computer's date is doubtful, after a command that only read: its figures depend on that date."""
+        if self._opened and (doubt := self._opened[0].store.date_guard.describe_doubt()):
+            echo_error(doubt)
 
     def explain(self, error: SecretariatError) -> str:
         """Return an error's message, in the terms of the command line if it speaks of the window."""

@@ -79,6 +79,13 @@ def chooses_alternative(question: ActionQuestion) -> bool:
     return responder is not None and responder(question)
 
 
+@screen_language()
+def obtains_consent(question: ActionQuestion) -> bool:
+    """Ask a question, and return whether somebody chose the proposed answer; False where nobody can be asked."""
+    responder = _responder.get()
+    return responder is not None and not responder(question)
+
+
 @contextmanager
 def answering_choices(chooser: Callable[[ChoiceQuestion], Choices | None]) -> Iterator[None]:
     """Send the ``ChoiceQuestion`` objects asked in the block to a function."""

@@ -5,18 +5,17 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 from contextlib import contextmanager
-from datetime import timedelta
 
 from sqlalchemy import func, select
 
 from secretariat.core.errors import UserError
 from secretariat.db.change_journal import RowChange, journal_entry, load_row_changes
+from secretariat.db.date_guard import CLOCK_TOLERANCE
 from secretariat.db.store import Store
 from secretariat.db.undo import revert_entry
 from secretariat.db.unit_of_work import WriteUnit
 
 _VALUES = {"follows_date": True}
-_CLOCK_TOLERANCE = timedelta(days=1)  # two computers never agree exactly
 _RECENT_COUNT = 1000  # the journal has no index on its times, and every opening comes here
 
 
@@ -45,7 +44,7 @@ def revert_premature_entries(store: Store) -> list[RowChange]:
 def _load_premature_ids(store: Store) -> list[int]:
     """Return the ids of the calendar entries to undo, newest first."""
     entry = journal_entry.c
-    latest = store.clock.now() + _CLOCK_TOLERANCE
+    latest = store.clock.now() + CLOCK_TOLERANCE
     follows_date = entry.message_values == json.dumps(_VALUES)
     is_recent = entry.id > select(func.max(entry.id) - _RECENT_COUNT).scalar_subquery()
     query = select(entry.id).where(is_recent, entry.at > latest, entry.kind == "do", entry.undone_by.is_(None))

@@ -53,6 +53,10 @@ class UnknownUserError(ReadOnlyError):
         super().__init__(N_("To change anything, first say who you are: click the circle at the top right."))
 
 
+class DoubtfulDateError(UserError):
+    """Raised when something would be dated by a computer whose date is neither plausible nor confirmed."""
+
+
 class UndoConflictError(UserError):
     """Raised when the rows of an action to undo were changed afterwards."""
 

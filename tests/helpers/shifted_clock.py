@@ -8,7 +8,9 @@ from __future__ import annotations
 
 import math
 import os
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
+
+import pytest
 
 from secretariat.core.clock import OFFSET_VARIABLE
 
@@ -20,6 +22,11 @@ def shift_system_clock() -> None:
     """Shift the program's clock, here and in child processes, as if the run had begun at ``TESTS_START``."""
     # Workers share files, so they keep the offset of the process that started them.
     os.environ.setdefault(OFFSET_VARIABLE, compute_offset(TESTS_START))
+
+
+def move_system_clock(monkeypatch: pytest.MonkeyPatch, change: timedelta) -> None:
+    """Set the program's clock forward or back until the end of a test, as somebody may set a computer's."""
+    monkeypatch.setenv(OFFSET_VARIABLE, str(int(os.environ[OFFSET_VARIABLE]) + int(change.total_seconds())))
 
 
 def compute_offset(now: datetime) -> str:

@@ -239,7 +239,7 @@ class SearchService(BaseService):
 
     def _save_text(self, state: _IndexState, digest: str, pages: list[str]) -> None:
         state.unsaved_texts[digest] = pages
-        if not self._store.is_read_only:
+        if self._store.may_do_upkeep:
             try:
                 with self._store.write_upkeep("") as unit:
                     store_attachment_text(unit.session, digest, pages)

@@ -69,6 +69,7 @@ def _close_for_key_change(context: CommandContext) -> Path:
     if store.file is None:
         raise UserError(N_("Only a file can be encrypted. A server is protected by its logins."))
     store.check_permission(Permission.ADMINISTRATION)
+    store.date_guard.check()
     context.app.close_without_backup()
     return store.file
 

@@ -208,6 +208,7 @@ def _run_command(context: CommandContext, arguments: argparse.Namespace) -> None
                 raise
             unlocked.add(error.identifier)
         else:
+            context.warn_of_doubtful_date()
             if unprintable_texts:
                 echo_error(format_unprintable_warning(unprintable_texts))
             return

@@ -417,6 +417,8 @@ class AssociationOpener(QObject):
         app = window.context.app
         if app is None or app.store.file is None or not window.context.check_permission(Permission.ADMINISTRATION):
             return
+        if window.ask_about_date(then=lambda: self.restore(backup)):
+            return
 
         file = app.store.file
         from secretariat.shell.ui.unlock import unlock_file

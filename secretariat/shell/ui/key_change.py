@@ -33,6 +33,9 @@ def change_association_key(window: Any, key: EncryptionKey | None, message: str)
     """Close the association, give its file another key or none, open it again and show ``message``."""
     app = window.context.opened
     store = app.store
+    if window.ask_about_date(then=lambda: change_association_key(window, key, message)):
+        return
+
     now = window.context.to_local_time(app.clock.now())
     for viewer in list(window.backup_viewers):
         viewer.close()

@@ -78,6 +78,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.help_window: HelpWindow | None = None
         self._undo_job: Job | None = None  # an undo or a redo under way
         self._day: date | None = None
+        self._reported_doubt = ("", False)  # about the computer's date, and whether the user could only read then
         self._shown_user = ("", Role.FULL)  # the one for which the pages were built
         self._is_built = False
         self._is_closing = False
@@ -204,6 +205,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.header.show()
         self._rule.show()
         self._day = None
+        self._reported_doubt = ("", False)
         self.context.is_demonstration = opened.is_demonstration
         self.context.member_kind = opened.member_kind
         self._use_features(opened.features)
@@ -228,6 +230,31 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         elif not (app.store.person or app.store.is_read_only or opened.is_demonstration):  # a successor's computer
             text = _("Enter your name, so that the history shows who did what.")
             self.context.notify(text, kind="warning", action=_("Enter my name"), on_action=self.choose_user)
+        self._report_doubtful_date()
+
+    def _report_doubtful_date(self) -> None:
+        """Ask once whether a doubtful date is right; until it is confirmed, each change asks again."""
+        app = self.context.app
+        if app is None or QApplication.activeModalWidget() is not None:
+            return
+
+        doubt = app.store.date_guard.describe_doubt()
+        is_new = (doubt, app.store.is_read_only) != self._reported_doubt
+        self._reported_doubt = (doubt, app.store.is_read_only)
+        if not (doubt and is_new):
+            return
+        if app.store.is_read_only:
+            self.context.notify(doubt, kind="warning")
+        else:
+            self.ask_about_date()
+
+    def ask_about_date(self, then: Callable[[], object] = lambda: None) -> bool:
+        """Return whether the computer's date is doubtful. If so, ask, and call ``then`` once it is confirmed."""
+        guard = self.context.opened.store.date_guard
+        if not guard.is_doubtful:
+            return False
+        act(self.context, lambda _progress: guard.check(), on_done=lambda _none: then(), owner=self)
+        return True
 
     def _start_workers(self) -> None:
         for get_worker in BACKGROUND_WORKERS.enabled(self.context.features):
@@ -548,6 +575,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self._poll_timer.start()
         if app is not None and app.store.has_new_version:
             show_missing_actions(self)
+        self._report_doubtful_date()
 
         former_day = self._day
         self._day = today

@@ -301,6 +301,7 @@ def read_bounces(context: CommandContext, arguments: Namespace) -> None:
         raise UserError(N_("Bounce detection is off. Turn it on with “mail account ADDRESS --refusals”."))
 
     _ask_passwords(app)
+    app.store.date_guard.check()
     result = app.mail_reader.read(ConsoleProgress())
 
     if arguments.json:

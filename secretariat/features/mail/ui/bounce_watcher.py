@@ -63,7 +63,7 @@ class BounceWatcher(QObject):
         ):
             return
         self._timer.start(_POLL_INTERVAL_MS)
-        if self._job is None:
+        if self._job is None and app.store.may_do_upkeep:
             self._job = self._runner.submit(
                 app.mail_reader.read, lane="files", on_done=partial(self._on_polled, app), on_failed=self._on_failed
             )

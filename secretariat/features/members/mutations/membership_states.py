@@ -145,7 +145,7 @@ def apply_scheduled_states(store: Store) -> int:
 
     First takes back what was applied while the clock was ahead.
     """
-    if store.is_read_only:
+    if not store.may_do_upkeep:
         return 0
     remaining = revert_premature_entries(store)
     if remaining:
