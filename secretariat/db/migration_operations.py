@@ -5,7 +5,7 @@ Erasure knows only the current columns, so a value left in the journal would out
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Callable
 from typing import Any
 
 import sqlalchemy as sa
@@ -46,26 +46,37 @@ def drop_columns(table: str, *names: str) -> None:
         for name in names:
             batch.drop_column(name)
 
-    _drop_journal_values(table, names)
+    _filter_journal_values(table, lambda column: column not in names)
 
 
-def _drop_journal_values(table: str, columns: Collection[str]) -> None:
+def drop_obsolete_journal_values() -> None:
+    """Drop what the journal holds of tables and columns that are gone. The migrations before 0063 left it there."""
+    connection = op.get_bind()
+    inspector = sa.inspect(connection)
+    tables = inspector.get_table_names()
+    op.execute(sa.delete(_changes).where(_changes.c.table_name.not_in(tables)))
+
+    for table in connection.scalars(sa.select(_changes.c.table_name).distinct()).all():
+        _filter_journal_values(table, {column["name"] for column in inspector.get_columns(table)}.__contains__)
+
+
+def _filter_journal_values(table: str, is_kept: Callable[[str], bool]) -> None:
     connection = op.get_bind()
     for change in connection.execute(sa.select(_changes).where(_changes.c.table_name == table)).all():
-        before = pack_row_values(_omit_columns(unpack_row_values(change.before), change.operation, columns))
-        after = pack_row_values(_omit_columns(unpack_row_values(change.after), change.operation, columns))
+        before = pack_row_values(_filter_columns(unpack_row_values(change.before), change.operation, is_kept))
+        after = pack_row_values(_filter_columns(unpack_row_values(change.after), change.operation, is_kept))
         if (before, after) != (change.before, change.after):
             connection.execute(sa.update(_changes).where(_changes.c.id == change.id).values(before=before, after=after))
 
 
-def _omit_columns(values: Any, operation: str, columns: Collection[str]) -> Any:
-    """Return the journal's values for a row, or for a block of rows, without some columns."""
+def _filter_columns(values: Any, operation: str, is_kept: Callable[[str], bool]) -> Any:
+    """Return the journal's values for a row, or for a block of rows, with only the kept columns."""
     if values is None:
         return None
     if operation != "block":
-        return {name: value for name, value in values.items() if name not in columns}
+        return {name: value for name, value in values.items() if is_kept(name)}
 
-    kept = [index for index, name in enumerate(values["columns"]) if name not in columns]
+    kept = [index for index, name in enumerate(values["columns"]) if is_kept(name)]
     return {
         "columns": [values["columns"][index] for index in kept],
         "rows": [[row[index] for index in kept] for row in values["rows"]],

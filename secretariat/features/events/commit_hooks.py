@@ -126,10 +126,12 @@ def _find_places_with_moved_money(unit: WriteUnit) -> set[int]:
 
 def _find_receivables_with_kept_amounts(unit: WriteUnit, ids: set[int]) -> list[int]:
     """Return the places where the association keeps more than is still overpaid."""
+    from secretariat.features.events.queries.tickets import IS_MANUAL_ADJUSTMENT  # few actions come here
+
     query = select(TicketReceivable.id).join(
         ReceivableAdjustment, ReceivableAdjustment.receivable_id == TicketReceivable.id
     )
-    query = query.where(TicketReceivable.id.between(min(ids), max(ids)), ~ReceivableAdjustment.is_automatic)
+    query = query.where(TicketReceivable.id.between(min(ids), max(ids)), IS_MANUAL_ADJUSTMENT)
     kept = query.group_by(TicketReceivable.id).having(func.sum(ReceivableAdjustment.amount) > 0).subquery()
 
     balances = BalanceSql(TicketReceivable, LATEST, TicketReceivable.id.in_(select(kept.c.id)))

@@ -20,6 +20,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date, load_today
 from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.queries.tickets import IS_MANUAL_ADJUSTMENT
 from secretariat.features.events.rules.events import (
     CHARGED_STATES,
     EventKind,
@@ -419,7 +420,7 @@ class TicketLedger:
 
     def _sum_manual_adjustments(self, receivable_id: int) -> Decimal:
         query = select(func.sum(ReceivableAdjustment.amount, type_=Cents))
-        return self._session.scalar(query.filter_by(receivable_id=receivable_id, is_automatic=False)) or ZERO
+        return self._session.scalar(query.filter_by(receivable_id=receivable_id).where(IS_MANUAL_ADJUSTMENT)) or ZERO
 
     def _is_unlocked(self, receivable: TicketReceivable) -> bool:
         """Return whether neither a receivable nor any of its payments is in the locked period."""

@@ -21,8 +21,8 @@ from secretariat.features.grants.rules import compute_grant_period, format_grant
 from secretariat.features.ledger.models import GrantReceivable, ReceivableAdjustment, Split
 from secretariat.features.ledger.mutations import add_receivable
 from secretariat.features.ledger.queries.accounts import load_category_id
-from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql, load_amount_and_paid
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, AdjustmentKind, CategoryKey
 
 
 def load_grant_receivables(unit: WriteUnit, grant_id: int) -> list[GrantReceivable]:
@@ -54,7 +54,7 @@ def set_award(unit: WriteUnit, row: GrantRow, total: Decimal) -> None:
         amounts = _share_among_years(unit, row, total, receivables)
         for year, (receivable, amount) in enumerate(zip(receivables, amounts, strict=True), row.year_from):
             changes = session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=receivable.id)).all()
-            corrections = sum(change.amount for change in changes if not change.is_automatic)
+            corrections = sum(change.amount for change in changes if _is_correction(change))
             difference = amount - receivable.amount - corrections
 
             if receivable.called_on < open_on:
@@ -69,6 +69,10 @@ def set_award(unit: WriteUnit, row: GrantRow, total: Decimal) -> None:
     if is_corrected:
         day = format_short_date(open_on)
         unit.notices.append(_("The decision is in a locked period, so the change of amount is dated {date}.", date=day))
+
+
+def _is_correction(change: ReceivableAdjustment) -> bool:
+    return not change.is_automatic and change.kind is not AdjustmentKind.SETTLED
 
 
 def _count_years(row: GrantRow) -> int:
@@ -90,8 +94,10 @@ def _share_among_years(
     running = [round_half_up(total * min(index, count) / count, row.currency) for index in range(len(receivables) + 1)]
     equal_parts = [after - before for before, after in pairwise(running)]
 
-    balances = [load_amount_and_paid(unit.session, receivable.id) for receivable in receivables]
-    paid_parts = [paid for _owed, paid in balances]
+    balances = BalanceSql(GrantReceivable, LATEST, GrantReceivable.grant_id == row.id)
+    paid_parts = unit.session.scalars(
+        balances.select(balances.paid + balances.settled).order_by(GrantReceivable.id)
+    ).all()
     amounts = [max(pair) for pair in zip(equal_parts, paid_parts, strict=True)]
 
     # What a year gains in this way comes off the last years.

@@ -21,14 +21,15 @@ from secretariat.features.grants.rules import compute_grant_period, format_grant
 from secretariat.features.ledger.models import GrantReceivable, Receivable, ReceivableAdjustment, Split, Transaction
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.conditions import is_booked, select_splits
-from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey
 from secretariat.features.members.models import Party
 
 
 class _Award(Struct):
-    """The money granted, and the part of it that is no longer awaited."""
+    """The money granted, the part of it that is already settled, and the part that is no longer awaited."""
 
     granted: Decimal = ZERO
+    settled: Decimal = ZERO
     given_up: Decimal = ZERO
     given_up_on: date = date.min
 
@@ -68,6 +69,7 @@ def load_grants(session: Session) -> list[GrantRow]:
                 granted=award.granted or grant.granted_in_kind,
                 decided_on=grant.decided_on,
                 is_refused=grant.is_refused,
+                settled=award.settled,
                 given_up=award.given_up,
                 given_up_on=award.given_up_on if award.given_up else None,
                 report_due_on=grant.report_due_on,
@@ -98,7 +100,7 @@ def load_grant_deadlines(session: Session, last_on: date) -> list[tuple[GrantRow
 
 
 def _load_awards(session: Session) -> defaultdict[int | None, _Award]:
-    """Load the awards by grant id. An automatic adjustment is a part given up; any other corrects the amount."""
+    """Load the awards by grant id. An automatic adjustment is a part given up; a manual one corrects the amount."""
     awards = defaultdict[int | None, _Award](_Award)
     for grant_id, amount in session.execute(select(GrantReceivable.grant_id, GrantReceivable.amount)):
         awards[grant_id].granted += amount
@@ -106,7 +108,9 @@ def _load_awards(session: Session) -> defaultdict[int | None, _Award]:
     changes = select(GrantReceivable.grant_id, ReceivableAdjustment).join_from(ReceivableAdjustment, GrantReceivable)
     for grant_id, change in session.execute(changes):
         award = awards[grant_id]
-        if change.is_automatic:
+        if change.kind is AdjustmentKind.SETTLED:
+            award.settled -= change.amount
+        elif change.is_automatic:
             award.given_up -= change.amount
             award.given_up_on = max(award.given_up_on, change.noted_on)
         else:

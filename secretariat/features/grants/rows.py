@@ -56,8 +56,8 @@ class GrantDeadline(NamedTuple):
 class GrantRow(Struct, frozen=True, kw_only=True):
     """A grant, with what the ledger holds of it. ``period`` joins its financial years.
 
-    ``given_up`` is the part of ``granted`` that is no longer awaited, since ``given_up_on``. The other fields are those
-    of ``Grant``.
+    ``settled`` was received outside the accounts. ``given_up`` is the part of ``granted`` that is no longer awaited,
+    since ``given_up_on``. The other fields are those of ``Grant``.
     """
 
     id: int
@@ -73,6 +73,7 @@ class GrantRow(Struct, frozen=True, kw_only=True):
     granted: Decimal | None
     decided_on: date | None
     is_refused: bool
+    settled: Decimal
     given_up: Decimal
     given_up_on: date | None
     report_due_on: date | None
@@ -95,7 +96,7 @@ class GrantRow(Struct, frozen=True, kw_only=True):
 
     @property
     def received(self) -> Decimal:
-        return sum((payment.amount for payment in self.payments), ZERO)
+        return sum((payment.amount for payment in self.payments), self.settled)
 
     @property
     def awaited(self) -> Decimal:

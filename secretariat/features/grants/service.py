@@ -83,7 +83,7 @@ class GrantsService(BaseService):
         """Delete a grant with its files and what the funder owed. Raises ``UserError`` if a payment was received."""
         with self._store.write() as unit:
             row = load_grant(unit.session, grant_id)
-            if row.payments:
+            if row.received:
                 raise UserError(_HAS_PAYMENTS)
 
             unit.label(N_("Grant “{title}” deleted"), title=row.title)
@@ -225,7 +225,7 @@ def _check_years_can_change(unit: WriteUnit, row: GrantRow, command: SaveGrant) 
 
 def _check_covers_payments(row: GrantRow, command: SaveGrant) -> None:
     """Raise ``ValidationError`` if a change would leave less money granted than was received."""
-    if row.payments and command.aid is AidType.IN_KIND:
+    if row.received and command.aid is AidType.IN_KIND:
         raise ValidationError({"aid": UserError(_HAS_PAYMENTS)})
 
     if command.granted != row.granted and (command.granted or ZERO) < row.received:

@@ -145,8 +145,7 @@ class _Converter:
         for index, line in enumerate(lines):
             transaction_id = line.row.transaction_id
             self._update("split", "transaction_id", transaction_id, receivable_id=receivable_id, category_id=None)
-            twin = twins.get(index)
-            self._update("payment", "id", transaction_id, method=line.method, ticket=twin.row.ticket if twin else "")
+            self._update("payment", "id", transaction_id, method=line.method, **_merge_texts(twins[index]))
         for money in unbanked:
             is_memo = self._is_memo(money)
             transaction_id = self._insert(
@@ -160,8 +159,7 @@ class _Converter:
                 description=description,
                 party_id=party_id,
                 payer=name,
-                reference=money.row.reference,
-                ticket=money.row.ticket,
+                **_merge_texts([money]),
             )
             self._insert("split", transaction_id=transaction_id, receivable_id=receivable_id, amount=money.rest)
             self._notes["tickets_outside" if is_memo else "tickets_booked", "", None] += money.rest
@@ -199,12 +197,21 @@ class _Converter:
         self._connection.execute(statement, values | {"row_id": id_})
 
 
-def _pair(typed: list[_Money], lines: list[_Money]) -> dict[int, _Money]:
-    """Deduct from typed payments what bank lines cover, and return by line index the first payment covered.
+def _merge_texts(typed: list[_Money]) -> dict[str, str]:
+    """Return the texts of the transaction that stands for these typed payments. What has no column is in its note."""
+    ticket = typed[0].row.ticket if typed else ""
+    reference = typed[0].row.reference if typed else ""
+    others = (text for money in typed for text in (money.row.ticket, money.row.reference, money.row.payer_email))
+    note = ", ".join(text for text in dict.fromkeys(others) if text not in ("", ticket, reference))
+    return {"ticket": ticket, "reference": reference, "note": note}
+
+
+def _pair(typed: list[_Money], lines: list[_Money]) -> dict[int, list[_Money]]:
+    """Deduct from typed payments what bank lines cover, and return by line index the payments covered.
 
     A line first covers payments with its method; then transfers, unless it is a ticket site's; then unknown methods.
     """
-    twins: dict[int, _Money] = {}
+    twins: dict[int, list[_Money]] = defaultdict(list)
     ranks = ((_rank(line, money), i, j) for i, line in enumerate(lines) for j, money in enumerate(typed))
     for rank, line_index, typed_index in sorted(ranks):
         line, money = lines[line_index], typed[typed_index]
@@ -212,7 +219,7 @@ def _pair(typed: list[_Money], lines: list[_Money]) -> dict[int, _Money]:
             covered = min(line.rest, money.rest, key=abs)
             line.rest -= covered
             money.rest -= covered
-            twins.setdefault(line_index, money)
+            twins[line_index].append(money)
     return twins
 
 

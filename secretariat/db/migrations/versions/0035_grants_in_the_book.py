@@ -8,6 +8,8 @@ from typing import Any
 import sqlalchemy as sa
 from alembic import op
 
+from secretariat.db.migration_keeping import format_cents, format_fields, keep_item, read_rows
+
 revision = "0035"
 down_revision = "0034"
 branch_labels = None
@@ -255,6 +257,8 @@ class _Conversion:
             transaction_id, category_ids[expense.id] = self._convert_expense(
                 expense, twins[expense.year, expense.paid] == 1
             )
+            if transaction_id is None or any(share.planned for share in shares[expense.id]):
+                _keep_planned_expense(expense)
             files = self._get_table("subsidy_file")
             self._connection.execute(
                 files.update().where(files.c.expense_id == -expense.id).values(expense_id=transaction_id)
@@ -307,6 +311,8 @@ class _Conversion:
                 answers[key] = text
             elif category_id := category_ids.get(int(key.removeprefix("gap:"))):
                 answers[f"gap:{category_id}"] = f"{answers.get(f'gap:{category_id}', '')} {text}".strip()
+            elif text:  # its expense was deleted
+                keep_item("Subventions", "Explication d’un écart au budget", text)
         self._update("subsidy", grant.id, answers=json.dumps(answers, ensure_ascii=False))
 
     def _get_category_id(self, nature: str) -> int:
@@ -362,6 +368,23 @@ class _Conversion:
     def _delete(self, name: str, row_id: int) -> None:
         table = self._get_table(name)
         self._connection.execute(table.delete().where(table.c.id == row_id))
+
+
+def _keep_planned_expense(expense: Any) -> None:
+    """Keep the label and the shares of a line of a budget, since budgets are only totals by category."""
+    shares = read_rows(
+        "SELECT task.text AS action, percent, planned FROM expense_share JOIN task ON task.id = action_id"
+        " WHERE expense_id = :id ORDER BY expense_share.id",
+        id=-expense.id,
+    )
+    paragraphs = [format_fields(("Année", expense.year), ("Payé", format_cents(expense.paid)))]
+    paragraphs += [
+        format_fields(
+            ("Action", share.action), ("Part", f"{share.percent}\u00a0%"), ("Prévu", format_cents(share.planned))
+        )
+        for share in shares
+    ]
+    keep_item("Subventions", f"Dépense prévue\u00a0: {expense.label}", "\n\n".join(paragraphs))
 
 
 def _spread(amount: int, left: dict[int, int]) -> list[tuple[int, int]]:

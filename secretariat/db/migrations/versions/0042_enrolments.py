@@ -5,6 +5,8 @@ from typing import Any
 import sqlalchemy as sa
 from alembic import op
 
+from secretariat.db.migration_keeping import format_day, keep_item, read_rows
+
 revision = "0042"
 down_revision = "0041"
 
@@ -14,6 +16,7 @@ _ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
 def upgrade() -> None:
     _keep_locked_advances()
     _create_tables()
+    _keep_votes_on_scales()
     op.execute("ALTER TABLE scale DROP COLUMN resolution_id")
     _enrol_members_with_dues()
     _enrol_members_without_dues()
@@ -21,6 +24,16 @@ def upgrade() -> None:
     op.drop_table("due_cover")
     op.add_column("scale", sa.Column("late_percent", sa.Integer()))
     op.add_column("scale", sa.Column("late_from", sa.Date()))
+
+
+def _keep_votes_on_scales() -> None:
+    votes = (
+        "SELECT scale.name, resolution.title, held_on FROM scale JOIN resolution ON resolution.id = resolution_id"
+        " JOIN meeting ON meeting.id = meeting_id ORDER BY scale.id"
+    )
+    for vote in read_rows(votes):
+        text = f"Résolution «\u00a0{vote.title}\u00a0», réunion du {format_day(vote.held_on)}"
+        keep_item("Cotisations", f"Vote du barème\u00a0: {vote.name}", text, on=vote.held_on)
 
 
 def _enrol(candidates: str) -> None:

@@ -20,6 +20,7 @@ from secretariat.features.events.queries.tickets import (
     AmountLeft,
     load_amounts_left,
     load_registration_payments,
+    load_settled_amounts,
 )
 from secretariat.features.events.rows.events import (
     AttendeeCount,
@@ -81,6 +82,7 @@ def load_registration_rows(
     has_money = any(record.Registration.receivable_id for record in records)
     of_event = Registration.event_id == event_id
     payments = load_registration_payments(session, of_event) if has_money else {}
+    settled = load_settled_amounts(session, event_id) if has_money else {}
     amounts_left = load_amounts_left(session, of_event, now=now) if has_money else {}
     debtor_names = _load_debtor_names(session, event_id) if has_money else {}
     invoiced_ids = load_invoiced_receivable_ids(session, list(debtor_names))
@@ -118,7 +120,9 @@ def load_registration_rows(
                 options=tuple((row.options or {}).items()),
                 receivable_id=row.receivable_id,
                 payments=tuple(payments.get(row.id, ())),
-                paid=sum((payment.amount for payment in payments.get(row.id, ())), ZERO),
+                paid=sum(
+                    (payment.amount for payment in payments.get(row.id, ())), settled.get(row.receivable_id, ZERO)
+                ),
                 left=left.balance,
                 held=left.held,
             )

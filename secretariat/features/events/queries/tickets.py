@@ -31,13 +31,18 @@ from secretariat.features.ledger.models import (
     Account,
     FinanceCategory,
     Receivable,
+    ReceivableAdjustment,
     Split,
     TicketReceivable,
     Transaction,
 )
 from secretariat.features.ledger.queries.conditions import is_booked, original_payment_id, select_splits
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules.kinds import LATEST, AccountKind, CategoryKind
+from secretariat.features.ledger.rules.kinds import LATEST, AccountKind, AdjustmentKind, CategoryKind
+
+_IS_SETTLEMENT = ReceivableAdjustment.kind == AdjustmentKind.SETTLED
+IS_MANUAL_ADJUSTMENT = ~ReceivableAdjustment.is_automatic & ~_IS_SETTLEMENT
+"""The condition that a user gave up a debt or kept an overpayment. What is already settled counts as paid."""
 
 
 class AmountLeft(NamedTuple):
@@ -144,6 +149,13 @@ def load_registration_payments(
     return payments
 
 
+def load_settled_amounts(session: Session, event_id: int) -> dict[int, Decimal]:
+    """Load by receivable id what was paid outside the accounts for the places of an event."""
+    query = select(Receivable.id, func.sum(ReceivableAdjustment.amount, type_=Cents))
+    query = query.join_from(ReceivableAdjustment, Receivable).where(Receivable.event_id == event_id, _IS_SETTLEMENT)
+    return {receivable_id: -amount for receivable_id, amount in session.execute(query.group_by(Receivable.id))}
+
+
 def load_amounts_left(
     session: Session, *conditions: ColumnElement[bool], now: datetime | None = None
 ) -> dict[int, AmountLeft]:
@@ -186,7 +198,7 @@ def load_event_money(session: Session, event_id: int) -> EventMoney:
     balances = BalanceSql(Receivable, LATEST, Receivable.event_id == event_id)
     left = session.scalars(balances.select(balances.balance).where(balances.balance != ZERO)).all()
     return EventMoney(
-        received=totals.get(CategoryKind.INCOME, ZERO),
+        received=sum(load_settled_amounts(session, event_id).values(), totals.get(CategoryKind.INCOME, ZERO)),
         owed=sum((amount for amount in left if amount > 0), ZERO),
         spent=-totals.get(CategoryKind.EXPENSE, ZERO),
         payable=-sum((amount for amount in left if amount < 0), ZERO),

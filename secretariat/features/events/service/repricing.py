@@ -21,7 +21,11 @@ from secretariat.features.dues.service.later_payments import resplit_payments
 from secretariat.features.dues.service.repriced_places import complete_places
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.late_dues import AffectedPlace
-from secretariat.features.events.queries.tickets import load_event_prices, load_place_price_categories
+from secretariat.features.events.queries.tickets import (
+    IS_MANUAL_ADJUSTMENT,
+    load_event_prices,
+    load_place_price_categories,
+)
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.tickets import ZERO, EventPrices, ParticipantPriceCategory, PriceSource
 from secretariat.features.events.ticket_ledger import TicketLedger
@@ -216,7 +220,7 @@ def _load_waived_ids(session: Session, event_id: int) -> set[int]:
     query = (
         select(ReceivableAdjustment.receivable_id)
         .join(Registration, Registration.receivable_id == ReceivableAdjustment.receivable_id)
-        .where(Registration.event_id == event_id, ~ReceivableAdjustment.is_automatic)
+        .where(Registration.event_id == event_id, IS_MANUAL_ADJUSTMENT)
         .group_by(ReceivableAdjustment.receivable_id)
         .having(func.sum(ReceivableAdjustment.amount) < 0)
     )
@@ -226,7 +230,7 @@ def _load_waived_ids(session: Session, event_id: int) -> set[int]:
 def _load_protected_ids(session: Session, event_ids: Sequence[int]) -> tuple[set[int], set[int]]:
     """Load the receivable ids of the places that are paid, even in part or by held cheques, and of those invoiced."""
     balances = BalanceSql(TicketReceivable, LATEST, TicketReceivable.event_id.in_(event_ids))
-    rows = session.execute(balances.select(TicketReceivable.id, balances.paid, balances.held)).all()
+    rows = session.execute(balances.select(TicketReceivable.id, balances.paid + balances.settled, balances.held)).all()
     paid_ids = {id_ for id_, paid, held in rows if paid or held}
 
     return paid_ids, load_invoiced_receivable_ids(session, [row.id for row in rows])

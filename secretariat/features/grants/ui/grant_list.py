@@ -100,6 +100,7 @@ class GrantList(ListPage[GrantRow]):
             _("Amount requested"): _format_amount(row, row.asked),
             _("Amount granted"): _format_dated(row.decided_on, _format_amount(row, row.granted)),
             _("Grant payments"): "\n".join(payments),
+            _("Already settled"): _format_amount(row, row.settled),
             _("Still to receive"): _format_amount(row, row.awaited),
             _("Remainder given up"): _format_dated(row.given_up_on, _format_amount(row, row.given_up)),
             _("Deadlines"): "\n".join(_format_dated(deadline.due_on, deadline.task) for deadline in row.deadlines),

@@ -200,8 +200,9 @@ class ReceivableHistory(Struct):
         if tax is None:
             tax = sum((change.amount for change in self.changes if change.is_tax and change.on <= on), ZERO)
 
-        # The tax never exceeds the amount, and both are negative for a bill.
-        return max(tax, amount) if self.amount < 0 else min(tax, amount)
+        # The tax never exceeds the amount, and both are negative for a bill. A cancelled debt that was settled outside
+        # the accounts is negative too, and has no tax.
+        return max(tax, amount) if self.amount < 0 else min(tax, max(amount, ZERO))
 
     def compute_paid_tax(self, on: date, paid: Decimal, currency: Currency) -> Decimal:
         """Return the share of VAT in what is paid on a date."""

@@ -136,4 +136,4 @@ class AdjustmentKind(enum.StrEnum):
     COMPLEMENT = "complement"
     REDUCTION = "reduction"
     VAT = "vat"
-    SETTLED = "settled"  # paid before the member was imported, so in none of these accounts
+    SETTLED = "settled"  # paid before the member was imported or the book was kept, so in none of these accounts
