@@ -23,6 +23,7 @@ from secretariat.features.meetings.voting.commands import RecordElection, Record
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from tests.helpers.minute_book import sealed_pdf
+from tests.helpers.pdf.body_text import extract_body_text
 from tests.helpers.services.assembly_sample import AssemblySample, create_assembly_sample
 from tests.helpers.services.holding import (
     list_issues,
@@ -31,7 +32,6 @@ from tests.helpers.services.holding import (
     tick,
 )
 from tests.helpers.services.meetings_sample import mark_convocations_sent
-from tests.helpers.services.whole_assembly import extract_pdf_text
 
 pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
@@ -152,7 +152,7 @@ def test_an_assembly_is_prepared_held_written_approved_and_sealed(
     set_language("fr")
     try:
         meeting = hold_assembly(app, clock, sample, tmp_path)
-        text = extract_pdf_text(sealed_pdf(app, meeting), tmp_path)
+        text = extract_body_text(sealed_pdf(app, meeting))
     finally:
         set_language(former)
 

@@ -38,13 +38,13 @@ from secretariat.ui.pdf_output import PrintPreview
 from secretariat.ui.widgets.control_values import set_control_value
 from tests.helpers.meetings import read_rendered_minutes
 from tests.helpers.minute_book import sealed_pdf
+from tests.helpers.pdf.body_text import extract_body_text
 from tests.helpers.services.assembly_sample import AssemblySample, create_assembly_sample
 from tests.helpers.services.holding import (
     record_stay,
     tick,
 )
 from tests.helpers.services.meetings_sample import list_convocations
-from tests.helpers.services.whole_assembly import extract_pdf_text
 from tests.helpers.ui.mail_page import confirm_all_sent
 from tests.helpers.ui.minutes_editor_steps import click_passage, name_officers, submit_fact_dialog, write_below
 from tests.helpers.ui.signing_steps import record_as_approved, sign_minutes
@@ -398,5 +398,5 @@ def test_assembly_is_run_in_the_window_from_its_creation_to_the_minute_book(
     document = pypdfium2.PdfDocument(pdf)
     assert sealed.fingerprint[:16] in "".join(document[len(document) - 1].get_textpage().get_text_bounded().split())
     document.close()
-    text = extract_pdf_text(pdf, tmp_path)
+    text = extract_body_text(pdf)
     assert [fact for fact in FACTS if fact not in text] == [], text
