@@ -8,7 +8,7 @@ from pathlib import Path
 from time import monotonic
 
 from secretariat import __version__
-from secretariat.core.error_trace import ACTIVITY_LOG, CRASH_LOG, PrivateFormatter, format_trace
+from secretariat.core.error_trace import ACTIVITY_LOG, CRASH_LOG, PrivateFormatter, format_trace, suppress_and_log
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.user_dirs import logs_folder
@@ -65,6 +65,13 @@ class _RepeatedErrorFilter(logging.Filter):
         return True
 
 
+def _delete_former_logs(folder: Path) -> None:
+    """Delete the logs of version 1.1.0 and earlier, which may quote members."""
+    for file in (*folder.glob("secretariat.log*"), *folder.glob("errors.log*")):
+        with suppress_and_log("a former log was not deleted", OSError):
+            file.unlink()
+
+
 def start_logging() -> None:
     """Log to a rotating file and enable the crash log; without a writable folder, discard the records."""
     root = logging.getLogger("secretariat")
@@ -82,3 +89,4 @@ def start_logging() -> None:
     handler = _LazyFileHandler(folder / ACTIVITY_LOG, PrivateFormatter())
     handler.addFilter(_RepeatedErrorFilter())
     root.addHandler(handler)
+    _delete_former_logs(folder)

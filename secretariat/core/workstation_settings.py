@@ -9,6 +9,7 @@ from dataclasses import asdict, dataclass, field, fields
 from pathlib import Path
 from typing import Any
 
+from secretariat.core.credentials import extract_passwords
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.user_dirs import settings_file
 
@@ -72,7 +73,9 @@ def load_settings(file: Path | None = None) -> Settings:
     """Load the workstation's settings, using defaults for a missing file or for invalid values."""
     source = file or settings_file()
     try:
-        stored = tomllib.loads(source.read_text(encoding="utf-8"))
+        content = source.read_text(encoding="utf-8")
+        without_passwords = extract_passwords(content)  # 0.1.0 wrote them in the addresses of servers
+        stored = tomllib.loads(without_passwords)
     except PermissionError:  # another instance may be writing the file
         return Settings()
     except (OSError, ValueError):
@@ -85,4 +88,19 @@ def load_settings(file: Path | None = None) -> Settings:
         value = stored.get(setting.name)
         if value is not None and isinstance(value, type(getattr(settings, setting.name))):
             setattr(settings, setting.name, value)
+
+    _convert_sending_accounts(stored.get("accounts"), settings)
+    if without_passwords != content:
+        settings.save(source)
     return settings
+
+
+def _convert_sending_accounts(accounts: object, settings: Settings) -> None:
+    """Count the sending accounts that 0.1.0 kept for the whole computer among those already used on it."""
+    if not isinstance(accounts, list):
+        return
+
+    adopted = [address for choices in settings.mail.values() for address in choices.get("adopted", ())]
+    entries = [entry for entry in accounts if isinstance(entry, dict) and entry.get("address") not in adopted]
+    if entries:
+        settings.mail["computer"] = {"used": {str(entry.get("address")): entry for entry in entries}}

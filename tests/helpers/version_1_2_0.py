@@ -46,7 +46,7 @@ def unpack_file(
 
 
 def unpack_file_of_1_1_0(folder: Path) -> Path:
-    """Write into a folder a real association that is too old to open."""
+    """Write into a folder the choir that version 1.1.0 wrote."""
     file = folder / "choir.secretariat"
     file.write_bytes(lzma.decompress((_FOLDER.with_name("1.1.0") / "choir.secretariat.xz").read_bytes()))
     return file

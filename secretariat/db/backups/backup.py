@@ -47,6 +47,7 @@ _UPGRADE_BACKUP_LIFETIME = timedelta(days=365)
 BACKUP_TIME_FORMAT = "%Y-%m-%d_%H-%M-%S"
 BEFORE_RESTORING = "avant-restauration"
 BEFORE_REPAIR = "abîmé"
+_FOLDER_NAME = re.compile(r".+-([0-9a-f]{8}){1,2}")  # the association's identity or, in 0.1.0, a hash of the path
 _FOLDER_INFO_FILE = "about.json"  # cannot collide with a backup's name
 
 BackupSource = Path | ServerDatabase
@@ -87,7 +88,7 @@ class Backup(Struct, frozen=True, kw_only=True):
 def is_backup(file: Path) -> bool:
     """Return whether a file is in a backup folder, where it may be pruned and must not be worked in."""
     folder = file.absolute().parent
-    return re.fullmatch(r".+-[0-9a-f]{16}", folder.name) is not None and file.absolute() in _iter_backup_files(folder)
+    return _FOLDER_NAME.fullmatch(folder.name) is not None and file.absolute() in _iter_backup_files(folder)
 
 
 def find_backup_folder(file: BackupSource) -> Path:
@@ -204,6 +205,7 @@ def store_upgrade_backup(file: Path, made_at: datetime, *, is_altered: bool) -> 
 
     Unlike :func:`make_backup`, it works under the write lock, accepts a damaged file and prunes nothing.
     """
+    _move_backups_of_first_version()
     folder = ensure_folder(find_backup_folder(file))
     previous = next(iter(list_folder_backups(folder)), None)
     target = _choose_backup_path(folder, made_at, may_replace=False)
@@ -215,6 +217,22 @@ def store_upgrade_backup(file: Path, made_at: datetime, *, is_altered: bool) -> 
         _write_backup_metadata(backup, previous, connection)
     if is_altered or not is_intact(target):
         _mark_damaged(target)
+
+
+def _move_backups_of_first_version() -> None:
+    """Move the backups that 0.1.0 filed by the path of their file into the folders of their associations."""
+    home = backups_root()
+    for former in home.glob("*-" + "[0-9a-f]" * 8):
+        stem = former.name.rpartition("-")[0]
+        for backup in list(_iter_backup_files(former)):
+            with suppress_and_log("an old backup was not moved", OSError, sqlite3.Error, KeyRequiredError):
+                folder = find_association_folder(home, read_association_identity(backup), stem)
+                folder.mkdir(exist_ok=True)
+                for path in (backup.with_suffix(".json"), backup):
+                    if path.exists() and not (folder / backup.name).exists():
+                        path.replace(folder / path.name)
+        with contextlib.suppress(OSError):
+            former.rmdir()
 
 
 def _choose_backup_path(folder: Path, made_at: datetime, *, may_replace: bool) -> Path:
@@ -359,7 +377,9 @@ def read_backup(path: Path) -> Backup:
     if "at" in notes:
         created_at = datetime.fromisoformat(notes["at"])
     else:
-        created_at = datetime.strptime(path.stem, BACKUP_TIME_FORMAT).astimezone()
+        created_at = datetime.strptime(path.stem, BACKUP_TIME_FORMAT)
+    if created_at.tzinfo is None:  # the computer's own time
+        created_at = created_at.astimezone()
 
     last = JournalEntryKey.from_json(notes.get("last"))
     return Backup(
