@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import UTC
 
 from sqlalchemy import Connection, text
@@ -10,21 +11,37 @@ from secretariat.core.structs import Struct
 from secretariat.db.file_lineage_check import JournalEntryKey, hash_first_entry
 
 _ENTRIES = "SELECT id, at, seat, message, message_values FROM journal_entry ORDER BY id"
+_KEY_MARK = re.compile(r"copies under key (?P<identifier>[0-9a-f]{32})")
 _COPY_MARK = "SELECT 'copied at journal entry ' || coalesce(max(id), 0) FROM journal_entry"
 
 
 class ServerDatabase(Struct, frozen=True, kw_only=True):
-    """Name an association on a server; its ``identity`` is that of any file copied from it or to it."""
+    """Name an association on a server; its ``identity`` is that of any file copied from it or to it.
+
+    ``key_identifier`` names the key of the file that it came from, and is empty if that file was plain.
+    """
 
     url: str
     identity: str
+    key_identifier: bytes = b""
 
     def __str__(self) -> str:
         return self.url
 
 
 def identify_server(connection: Connection, url: str) -> ServerDatabase:
-    return ServerDatabase(url=url, identity=hash_first_entry(_read_entry(connection, "ASC")))
+    comment = connection.scalar(text("SELECT obj_description('alembic_version'::regclass, 'pg_class')"))
+    key_mark = _KEY_MARK.fullmatch(comment or "")
+    return ServerDatabase(
+        url=url,
+        identity=hash_first_entry(_read_entry(connection, "ASC")),
+        key_identifier=bytes.fromhex(key_mark["identifier"]) if key_mark else b"",
+    )
+
+
+def mark_server_key(connection: Connection, identifier: bytes) -> None:
+    """Note, outside the tables, which key the copies of a server must have. The identifier is no secret."""
+    connection.exec_driver_sql(f"COMMENT ON TABLE alembic_version IS 'copies under key {identifier.hex()}'")
 
 
 def read_last_server_entry(connection: Connection) -> JournalEntryKey | None:

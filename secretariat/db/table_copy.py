@@ -28,6 +28,7 @@ from secretariat.core.server_address import ServerAddress
 from secretariat.core.structs import Struct
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.db import migrate
+from secretariat.db.backups.server_key import find_server_key
 from secretariat.db.backups.verified_copy import is_intact, move_database_into_place, translate_copy_error
 from secretariat.db.checksum import ChecksumStatus, verify_checksum, write_checksum
 from secretariat.db.column_types import Cents
@@ -48,7 +49,7 @@ from secretariat.db.model_base import Base
 from secretariat.db.new_schema import create_revision_table, create_tables, load_declared_tables
 from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, read_file_key
 from secretariat.db.schema_reflection import build_portable_schema
-from secretariat.db.server_lineage import mark_server_as_copy
+from secretariat.db.server_lineage import identify_server, mark_server_as_copy, mark_server_key
 
 _BATCH_SIZE = 500
 _ATTACHMENT_BATCH_SIZE = 2  # one may weigh 25 MB
@@ -107,6 +108,7 @@ def copy_tables(source: str, destination: str, progress: Progress | None = None)
     """Copy one snapshot of an association to a new file or an empty database, and verify it by reading it back.
 
     The source may be in use, and is not changed. The copy has the source's tables and revision, and a file its key.
+    A server remembers the key of its file for the files copied from it, and ``KeyRequiredError`` is raised without it.
     A missing database is created. After an error, a cancellation or a crash, the destination is absent or empty.
     Raises ``DestinationNotEmptyError`` if it holds data, ``UserError`` if the source is damaged or holds a value that
     cannot be copied, and ``InfrastructureError`` if the copy cannot be written or differs from the source.
@@ -121,10 +123,12 @@ def copy_tables(source: str, destination: str, progress: Progress | None = None)
         schema = build_portable_schema(originals.values(), origin.dialect)
         last_ids = _read_last_ids(origin)
 
+        server = identify_server(origin, source) if is_server(source) else None
         if is_server(destination):
-            filling = _fill_server(destination, schema, revision)
+            file_identifier = key.identifier if key else b""
+            filling = _fill_server(destination, schema, revision, server.key_identifier if server else file_identifier)
         else:
-            filling = _fill_file(Path(destination), schema, revision, key)
+            filling = _fill_file(Path(destination), schema, revision, find_server_key(server) if server else key)
 
         with translating_database_errors(destination), filling as copy:
             reflected = _reflect_tables(copy)
@@ -282,7 +286,7 @@ def _fill_file(file: Path, schema: MetaData, revision: str, key: EncryptionKey |
 
 
 @contextmanager
-def _fill_server(url: str, schema: MetaData, revision: str) -> Iterator[Connection]:
+def _fill_server(url: str, schema: MetaData, revision: str, key_identifier: bytes) -> Iterator[Connection]:
     """Yield the one transaction that creates the tables and fills them; foreign keys are checked at its end."""
     engine = create_server_engine(url)
     try:
@@ -309,6 +313,8 @@ def _fill_server(url: str, schema: MetaData, revision: str) -> Iterator[Connecti
                 with _naming_table(table):
                     connection.exec_driver_sql(f"ALTER TABLE {table} ADD CONSTRAINT {name} {definition}")
             mark_server_as_copy(connection)
+            if key_identifier:
+                mark_server_key(connection, key_identifier)
     except DBAPIError as error:
         if getattr(error.orig, "sqlstate", "") != "42501":  # insufficient_privilege
             raise

@@ -257,7 +257,7 @@ def test_copy_of_an_encrypted_file_keeps_its_key_or_warns_that_a_server_is_not_p
 
     copied = run("copy", file, url)
     assert copied.code == 0
-    assert "ne protège ni le serveur" in copied.err
+    assert "ne protège pas le serveur" in copied.err
 
 
 def write_action(app: Application, number: int) -> None:

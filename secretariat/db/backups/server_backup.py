@@ -11,6 +11,7 @@ from uuid import uuid4
 
 from sqlalchemy import Engine
 
+from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.file_names import ensure_folder, safe_file_name
 from secretariat.core.i18n import N_
@@ -23,12 +24,17 @@ from secretariat.db.table_copy import copy_tables
 
 @contextmanager
 def stage_server_copy(url: str) -> Iterator[Path]:
-    """Yield a temporary verified copy of a server, named after its database. Raises ``InfrastructureError``."""
+    """Yield a temporary verified copy of a server, named after its database.
+
+    Raises ``InfrastructureError``, and ``KeyRequiredError`` if the server came from a protected file.
+    """
     folder = register_temp_path(ensure_private_temp_folder("looks") / uuid4().hex)
     file = ensure_folder(folder) / f"{safe_file_name(get_database_name(url))}{SUFFIX}"
     try:
         try:
             copy_tables(url, str(file))
+        except KeyRequiredError:
+            raise
         except UserError as error:  # callers take this kind of error for a failed backup
             raise InfrastructureError(error.message, **error.values) from error
         yield file

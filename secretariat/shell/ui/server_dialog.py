@@ -17,6 +17,7 @@ from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import InfrastructureError, SecretariatError
 from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import _
+from secretariat.core.lock_preserving_file_reads import read_encrypted_header
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.server_address import DEFAULT_PORT, OPTIONAL_TLS_MODES, ServerAddress, format_recent_target
@@ -230,7 +231,7 @@ class ServerDialog(ModalDialog):
                 name=app.store.file.name,
             )
             if app.store.key is not None:
-                offer += " " + _("The file’s password protects neither the server nor the backups made from it.")
+                offer += " " + _("The file’s password does not protect the server. It will still protect the backups.")
             self.strip.set_result("info", absent, offer)
             self.move_button.show()
 
@@ -280,12 +281,13 @@ class ServerDialog(ModalDialog):
         if self._window.settings.moved_files.pop(report.destination, None):
             self._window.settings.save()
         advice = _("You are still working on the server. To leave it, open this file with File › “Open…”.")
-        warning = _(
-            "This copy is not protected by a password, even if your original file was."
-            " To protect it, open it and choose File › Protect with a password."
-        )
+        if read_encrypted_header(Path(report.destination)) is None:
+            advice += "\n" + _(
+                "This copy is not protected by a password, even if your original file was."
+                " To protect it, open it and choose File › Protect with a password."
+            )
         title = _("The association was copied to “{name}”.", name=Path(report.destination).name)
-        self._show_result(title, report, f"{advice}\n{warning}")
+        self._show_result(title, report, advice)
 
     def _show_result(self, title: str, report: CopyReport, advice: str) -> None:
         counts = _(
