@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import os
 import sqlite3
 import threading
 from collections.abc import Callable
@@ -12,11 +11,12 @@ from datetime import date, datetime, timedelta, tzinfo
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from secretariat.application.backup_warnings import BackupWarning, find_backup_warning
 from secretariat.core import unsafe_locations
 from secretariat.core.cloud_folders import CloudDestination, find_cloud_destination
+from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import InfrastructureError
-from secretariat.core.file_names import ensure_folder
 from secretariat.core.structs import Struct
 from secretariat.core.user_dirs import backups_root
 from secretariat.db.backups import backup_mirror
@@ -25,13 +25,15 @@ from secretariat.db.backups.backup import (
     BackupSource,
     find_backup_folder,
     list_backups,
+    list_set_aside_files,
     make_backup,
     read_backup_folder_info,
     update_backup_folder_info,
 )
 from secretariat.db.backups.earlier_copies import export_database_copy
+from secretariat.db.backups.server_key import accept_plain_copies
 from secretariat.db.backups.verified_copy import translate_copy_error
-from secretariat.db.file_encryption import list_set_aside_files
+from secretariat.db.file_encryption import protect_backups_of_other_computers
 from secretariat.db.file_lineage_check import (
     has_journal_entry,
     may_hold_association,
@@ -60,7 +62,8 @@ class BackupStatus(Struct, frozen=True, kw_only=True):
     created_at: datetime | None = None
     is_damaged: bool = False  # a more recent backup is damaged
     mirror: Path | None = None
-    is_mirror_available: bool = True  # false while a USB drive is unplugged
+    is_mirror_available: bool = True  # false while a USB drive is unplugged, or another has its letter
+    is_mirror_withheld: bool = False  # it holds protected backups, so the plain ones are not copied there
     mirrored_at: datetime | None = None
     is_on_same_disk: bool = False
     has_members: bool = False  # so there is something to lose
@@ -204,14 +207,29 @@ class BackupManager:
             has_members=self._exists() and self._count_members() > 0,
             mirror=mirror,
             is_on_same_disk=mirror is not None and self.is_on_same_disk(mirror / _COPY_NAME),
-            is_mirror_available=mirror is None or os.path.isdir(mirror),
+            is_mirror_available=mirror is None or backup_mirror.find_mirror_folder(source) is not None,
+            is_mirror_withheld=backup_mirror.is_mirror_withheld(source),
             mirrored_at=mirrored_at.astimezone(self._zone()) if mirrored_at is not None else None,
         )
+
+    def are_protected(self) -> bool:
+        """Return whether the next backups are encrypted."""
+        return backup_mirror.are_backups_protected(self._source)
+
+    def find_warning(self) -> BackupWarning | None:
+        """Return what to tell the user at opening if a password hinders the backups; None for a mere reader."""
+        return None if self._store.is_read_only else find_backup_warning(self._store, self._source)
+
+    def accept_plain_backups(self) -> None:
+        """Back the server up on this computer without the key of the file that it came from."""
+        if isinstance(source := self._source, ServerDatabase):
+            accept_plain_copies(source)
 
     def create_backup(self, *, is_manual: bool = False) -> Backup:
         """Create a verified local backup and copy it to the backup mirror, if available.
 
-        Raises ``InfrastructureError`` if the backup fails; it is then due again at the next closing.
+        Raises ``InfrastructureError`` if the backup fails; it is then due again at the next closing. Raises
+        ``KeyRequiredError`` for a server whose key was not given.
         """
         self._store.date_guard.check()  # the date names the backup, and decides which ones are pruned
         try:
@@ -280,7 +298,7 @@ class BackupManager:
     def answer_cloud_offer(self, destination: CloudDestination | None) -> None:
         """Start mirroring to a synchronised folder, or store a refusal for None. Raises ``InfrastructureError``."""
         if destination is not None:
-            self.set_mirror(ensure_folder(destination.folder))
+            self.set_mirror(destination.folder)
         elif not backup_mirror.is_mirror_decided(self._source):  # a stick may have been chosen since the offer
             self.set_mirror(None)
 
@@ -296,6 +314,7 @@ class BackupManager:
         """Update the mirror, and the details of the association that are recorded there."""
         mirrored = backup_mirror.sync_backup_mirror(self._source)
         if self._store.file is not None:
+            protect_backups_of_other_computers(self._store.file, self._store.workstation)
             link = find_local_link(self._store.file)
             backup_mirror.record_mirror_info(self._source, "shared", Path(link.shared_file).name if link else "")
             if mirrored is not None and self._exists():
@@ -304,7 +323,8 @@ class BackupManager:
         return mirrored
 
     def _back_up_server_if_due(self) -> None:
-        with self._daily_lock:
+        # Without the key nothing is written, as the user was told at opening.
+        with self._daily_lock, contextlib.suppress(KeyRequiredError):
             if self._is_server_due():
                 self.create_backup()
             else:

@@ -82,6 +82,10 @@ class CommandContext(Struct, kw_only=True):
         """Identify the user of an association that was just opened, and print what she has to know."""
         self._follow_new_key()
         _warn_of_missing_actions(app)
+        if warning := app.backup_manager.find_warning():
+            echo_error(f"{warning.title}. {warning.detail}")
+            if warning.key_identifier:
+                echo_error(_("Commands read the key from SECRETARIAT_KEY."))
         app.store.changes.subscribe(_print_notices)
 
         if self.user:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 import json
 import os
-import re
 import shutil
 import sqlite3
 from collections.abc import Iterator
@@ -20,19 +19,25 @@ from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_ke
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import InfrastructureError, SecretariatError
 from secretariat.core.i18n import N_, _
+from secretariat.core.lock_preserving_file_reads import read_encrypted_header
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import cache_folder
-from secretariat.db.backups.backup import BEFORE_REPAIR, BEFORE_RESTORING, list_backups
-from secretariat.db.backups.backup_mirror import list_known_mirror_backups
+from secretariat.db.backups.backup import list_backups, list_set_aside_files
+from secretariat.db.backups.backup_mirror import list_known_mirror_backups, list_mirrored_backups
 from secretariat.db.backups.verified_copy import copy_database_under_key, is_intact, translate_copy_error
 from secretariat.db.change_journal import journal_entry
 from secretariat.db.checksum import write_checksum
 from secretariat.db.engines import create_sqlite_engine
 from secretariat.db.error_translation import translating_database_errors
 from secretariat.db.file_checks import check_database_file, check_file_not_open
-from secretariat.db.file_lineage_check import JournalEntryKey, are_different_associations, read_last_entry_key
+from secretariat.db.file_lineage_check import (
+    JournalEntryKey,
+    are_different_associations,
+    has_journal_entry,
+    read_last_entry_key,
+)
 from secretariat.db.journal_actions import KEY_CHANGED_MESSAGE, PROTECTED_MESSAGE, UNPROTECTED_MESSAGE
 from secretariat.db.key_history import FORMER_KEY, read_expected_identifier, remember_file_key, weakens_protection
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
@@ -46,7 +51,6 @@ ONLINE_VERSIONS_WARNING = N_(
     "and recycle bin."
 )
 _OPEN_ELSEWHERE = N_("“{name}” is open in another window. Close it there, then try again.")
-_SET_ASIDE_ENDING = rf"-({BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*"
 
 
 def change_file_key(file: Path, key: EncryptionKey | None, *, now: datetime, actor: str, workstation: str) -> None:
@@ -163,15 +167,24 @@ def reencrypt_kept_versions(file: Path) -> None:
                 _reencrypt(version, key)
 
 
+def protect_backups_of_other_computers(file: Path, workstation: str) -> None:
+    """Encrypt the plain backups with work of their own that other computers left in the mirror of a protected file."""
+    key = read_file_key(file)
+    if key is None:
+        return
+    for backup in list_mirrored_backups(file):
+        if backup.workstation == workstation or read_encrypted_header(backup.path) is not None:
+            continue
+        with suppress_and_log("a plain backup was not encrypted", SecretariatError, sqlite3.Error):
+            with raw_connection(file) as connection:
+                is_own_history = has_journal_entry(connection, backup.last)
+            if not is_own_history:  # whether older backups are converted is the user's choice
+                _reencrypt(backup.path, key)
+
+
 def _reencrypt(copy: Path, key: EncryptionKey | None) -> None:
     with _rewrite(copy, key, is_checked=False):
         pass  # nothing is added to a copy's history
-
-
-def list_set_aside_files(file: Path) -> list[Path]:
-    """List the files beside a file that are named like those that a restore or a repair leaves."""
-    name = re.compile(re.escape(file.stem) + _SET_ASIDE_ENDING + re.escape(file.suffix))
-    return sorted(path for path in file.parent.glob("*") if name.fullmatch(path.name))
 
 
 def _iter_neighbouring_copies(file: Path) -> Iterator[Path]:

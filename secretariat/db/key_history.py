@@ -25,7 +25,7 @@ from secretariat.db.raw_sqlite import raw_connection
 FORMER_KEY = "former_key"  # among the values of the journal entry that records a change of key
 _PLAIN = b""  # stands in a history for the identifier of a file that had no key
 _KEY_CHANGES = (
-    f"""SELECT message_values FROM journal_entry WHERE message_values LIKE '{{"{FORMER_KEY}":%' ORDER BY id"""
+    f"""SELECT message_values, at FROM journal_entry WHERE message_values LIKE '{{"{FORMER_KEY}":%' ORDER BY id"""
 )
 
 
@@ -83,13 +83,22 @@ def weakens_protection(copy: Path, file: Path) -> bool:
 def _list_earlier_identifiers(connection: sqlite3.Connection, current: bytes) -> list[bytes]:
     """List the keys that the journal says were replaced before ``current``, even those that this computer never had."""
     identifiers = []
-    for (values,) in connection.execute(_KEY_CHANGES).fetchall():
+    for values, _at in connection.execute(_KEY_CHANGES).fetchall():
         identifier = bytes.fromhex(json.loads(values)[FORMER_KEY])
         # After an accepted plain copy, newer keys may follow. Refusing them would split the computers for good.
         if matches_identifier(identifier, current):
             break
         identifiers.append(identifier)
     return identifiers
+
+
+def was_key_given_up(connection: sqlite3.Connection, identifier: bytes, used_at: str) -> bool:
+    """Return whether a journal replaced or removed a key after ``used_at``, the time of a journal entry."""
+    changes = connection.execute(_KEY_CHANGES).fetchall()
+    return any(
+        at >= used_at and matches_identifier(identifier, bytes.fromhex(json.loads(values)[FORMER_KEY]))
+        for values, at in changes
+    )
 
 
 def _get_history_file(file: Path) -> Path:

@@ -40,14 +40,19 @@ def format_mirror_status(status: BackupStatus) -> str:
         return ""
 
     name = status.mirror.name or str(status.mirror)  # a drive's root has no name, only its letter
+    if status.is_mirror_withheld:
+        return _(
+            "“{place}” holds backups protected by a password, and yours are not. Choose another folder.", place=name
+        )
     if status.is_mirror_synchronised and not (status.is_mirror_available and status.mirrored_at):
         return _("No backup was found in “{place}”. Choose the folder for the backups again.", place=name)
     if status.mirrored_at is None:
-        return _("“{place}” has no backup yet. Plug in this USB stick or disk.", place=name)
+        return _("“{place}” has no backup yet. Plug in this USB stick or disk, or choose it again.", place=name)
     if not status.is_mirror_available:
         when = format_backup_time(status.mirrored_at)
         return _(
-            "“{place}” was not found. Plug in this USB stick or disk: its last backup dates from {when}.",
+            "“{place}” was not found. Plug in this USB stick or disk, or choose another one. Its last backup dates "
+            "from {when}.",
             place=name,
             when=when,
         )

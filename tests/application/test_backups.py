@@ -160,19 +160,22 @@ def test_mirror_plugged_in_after_the_last_backup_is_updated_on_closing(app: Appl
     assert app.backup_manager.list_mirrored()[0].last == app.backups()[0].last
 
 
-def test_unwritable_mirror_is_named_in_the_error_and_the_local_backup_is_kept(app: Application, tmp_path: Path) -> None:
+def test_unwritable_mirror_is_named_in_the_error_and_the_local_backup_is_kept(
+    app: Application, tmp_path: Path, clock: FixedClock
+) -> None:
     stick = tmp_path / "CLE USB"
     stick.mkdir()
     app.backup_manager.set_mirror(stick)
     (folder,) = stick.iterdir()
-    shutil.rmtree(folder)
-    folder.write_text("in its way")
+    clock.instant += timedelta(days=1)
+    obstacle = folder / f"{clock.now().astimezone(app.zone):%Y-%m-%d_%H-%M-%S}.secretariat"
+    obstacle.mkdir()
 
     _save_template(app, "Bonjour")
     with pytest.raises(InfrastructureError, match="CLE USB"):
         app.backup_now()
-    assert len(app.backups()) == 1
-    folder.unlink()  # so that the fixture can close the file
+    assert len(app.backups()) == 2
+    obstacle.rmdir()  # so that the fixture can close the file
 
 
 def _save_template(app: Application, text: str) -> None:

@@ -48,6 +48,7 @@ BACKUP_TIME_FORMAT = "%Y-%m-%d_%H-%M-%S"
 BEFORE_RESTORING = "avant-restauration"
 BEFORE_REPAIR = "abîmé"
 _FOLDER_NAME = re.compile(r".+-([0-9a-f]{8}){1,2}")  # the association's identity or, in 0.1.0, a hash of the path
+_SET_ASIDE_ENDING = rf"-({BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*"
 _FOLDER_INFO_FILE = "about.json"  # cannot collide with a backup's name
 
 BackupSource = Path | ServerDatabase
@@ -122,7 +123,7 @@ def _guess_folder_of_damaged(home: Path, file: Path) -> Path:
         if by_folder[folder] & fingerprints:
             return folder
         is_comparable = bool(fingerprints and by_folder[folder])
-        if not is_comparable and str(file) in _list_source_paths(folder):
+        if not is_comparable and str(file) in list_source_paths(folder):
             return folder
     return home / file.stem
 
@@ -140,7 +141,7 @@ def read_backup_folder_info(folder: Path) -> dict[str, Any]:
     return {}
 
 
-def _list_source_paths(folder: Path) -> set[str]:
+def list_source_paths(folder: Path) -> set[str]:
     """Return the paths of the files that were backed up into a folder."""
     paths = {read_backup_folder_info(folder).get("file", "")}
     paths.update(backup.original for backup in _iter_backups(folder))
@@ -149,7 +150,7 @@ def _list_source_paths(folder: Path) -> set[str]:
 
 def find_other_database_files(file: Path) -> list[Path] | None:
     """Return the association's other files backed up on this workstation, or None if this file was."""
-    source_paths = _list_source_paths(find_backup_folder(file))
+    source_paths = list_source_paths(find_backup_folder(file))
     if str(file) in source_paths:
         return None
     existing = [Path(path) for path in source_paths if os.path.exists(path)]
@@ -355,6 +356,21 @@ def list_folder_backups(folder: Path) -> list[Backup]:
     )
 
 
+def list_latest_backups(folder: Path) -> list[Backup]:
+    """Return the last verified backup of each generation of a folder, newest first."""
+    latest: dict[int, Backup] = {}
+    for backup in list_folder_backups(folder):
+        if backup.is_verified:
+            latest.setdefault(backup.generation, backup)
+    return list(latest.values())
+
+
+def list_set_aside_files(file: Path) -> list[Path]:
+    """List the files beside a file that are named like those that a restore or a repair leaves."""
+    name = re.compile(re.escape(file.stem) + _SET_ASIDE_ENDING + re.escape(file.suffix))
+    return sorted(path for path in file.parent.glob("*") if name.fullmatch(path.name))
+
+
 def _iter_backups(folder: Path) -> Iterable[Backup]:
     for path in _iter_backup_files(folder):
         with contextlib.suppress(FileNotFoundError):  # pruned meanwhile
@@ -442,10 +458,14 @@ def _prune(folder: Path, new_backup: Backup, content: sqlite3.Connection) -> Non
         if backup.is_before_upgrade and age < _UPGRADE_BACKUP_LIFETIME:
             continue
         if backup.created_at not in retained:
-            # On Windows, one that is open in another window stays until the next pruning.
-            with suppress_and_log("an old backup was not deleted", PermissionError):
-                backup.path.unlink(missing_ok=True)
-                backup.path.with_suffix(".json").unlink(missing_ok=True)
+            delete_backup(backup)
+
+
+def delete_backup(backup: Backup) -> None:
+    """Delete a backup and its description. On Windows, one that is open in another window stays."""
+    with suppress_and_log("an old backup was not deleted", OSError):
+        backup.path.unlink(missing_ok=True)
+        backup.path.with_suffix(".json").unlink(missing_ok=True)
 
 
 def delete_backups(file: Path) -> None:

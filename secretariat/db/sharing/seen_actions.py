@@ -11,12 +11,12 @@ import os
 import shutil
 import sqlite3
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
 
 from secretariat.core.atomic_write import replace_file
-from secretariat.core.encryption import EncryptionKey
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import SecretariatError
 from secretariat.core.user_dirs import cache_folder
@@ -213,10 +213,31 @@ def keep_backups_of_other_computers(file: Path, workstation: str) -> None:
         for backup in list_mirrored_backups(file):
             if backup.workstation in examined or not backup.is_verified or is_server(backup.original):
                 continue
-            with _never_failing(), raw_connection(file) as connection:
+            # A backup whose key is missing is reported by find_locked_later_backup.
+            with _never_failing(), suppress(KeyRequiredError), raw_connection(file) as connection:
                 if backup.last is not None and not _has_gone_past(connection, backup.last):
                     _keep_if_diverged(backup.path, file, connection, origin=OTHER_COMPUTER_PREFIX + backup.path.stem)
                 examined.add(backup.workstation)  # unless it was unreadable: the previous one then stands in
+
+
+def find_locked_later_backup(file: Path, workstation: str) -> Path | None:
+    """Return another computer's latest mirrored backup if it has later work, under a key that was not given here."""
+    from secretariat.db.backups.backup_mirror import list_mirrored_backups
+
+    with _never_failing():
+        examined = {workstation}
+        for backup in list_mirrored_backups(file):
+            if backup.workstation in examined or not backup.is_verified or backup.last is None:
+                continue
+            examined.add(backup.workstation)
+            with raw_connection(file) as connection:
+                is_later = not _has_gone_past(connection, backup.last)
+            if is_later and hash_name(backup.last) not in read_acknowledged(find_versions_folder(file)):
+                try:
+                    read_file_key(backup.path)
+                except KeyRequiredError:
+                    return backup.path
+    return None
 
 
 def _has_gone_past(connection: sqlite3.Connection, entry: JournalEntryKey) -> bool:

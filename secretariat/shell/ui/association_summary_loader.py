@@ -13,6 +13,7 @@ from secretariat.core.structs import Struct
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.application.backup_warnings import BackupWarning
 
 
 class OpenedAssociation(Struct, frozen=True, kw_only=True):
@@ -28,6 +29,7 @@ class OpenedAssociation(Struct, frozen=True, kw_only=True):
     is_demonstration: bool
     location_warning: str = ""
     cloud_offer: CloudDestination | None = None
+    backup_warning: BackupWarning | None = None
 
 
 def load_association_summary(app: Application) -> OpenedAssociation:
@@ -46,6 +48,7 @@ def load_association_summary(app: Application) -> OpenedAssociation:
         is_demonstration=detail.is_demonstration,
         location_warning=format_file_location_warning(app.store.file),
         cloud_offer=None if detail.is_demonstration else app.backup_manager.find_cloud_offer(),
+        backup_warning=app.backup_manager.find_warning(),
     )
 
 
