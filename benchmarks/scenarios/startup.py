@@ -41,6 +41,7 @@ def start_club_demo_to_home(file: str) -> float:
 def start_new_association_to_home(file: str) -> float:
     def scenario(window: MainWindow) -> float:
         window.context.ask_save = lambda *_arguments: Path(file)
+        window.context.choose = lambda _parent, _question: True  # no backup in the user's OneDrive
         QTimer.singleShot(0, _fill_creation_page)  # runs in the dialog's own event loop
         window.create_association()
 
@@ -57,10 +58,8 @@ def _fill_creation_page() -> None:
     dialog.name.edit.setText("Club de judo")
     dialog.actor.edit.setText("Camille Martin")
 
-    # Keep the file and its backups out of the user's own folders.
+    # Keep the file out of the user's own folders.
     dialog.choose_location()
-    if dialog.cloud_backup is not None:
-        dialog.cloud_backup.setChecked(False)
     dialog.start_button.click()
 
 

@@ -1,4 +1,4 @@
-"""Test that the automatic backups go to OneDrive by default, and that a new computer finds them there."""
+"""Test that the automatic backups go to OneDrive once the user agrees, and that a new computer finds them there."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from secretariat import bootstrap
 from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import EncryptionKey, forget_keys, register_key
 from secretariat.core.i18n import set_language
+from secretariat.core.questions import ActionQuestion
 from secretariat.core.routes import BackupsRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.file_encryption import change_file_key
@@ -22,6 +23,7 @@ from secretariat.db.sharing.sharing_links import start_sharing
 from secretariat.features.members.commands import NewMemberData, SaveCategory
 from secretariat.shell.ui.main_window import MainWindow
 from secretariat.shell.ui.missing_actions_dialog import MissingActionsDialog
+from secretariat.shell.ui.settings.backups import BackupsSection
 from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.shared_association import create_club, list_amounts, pay
 from tests.helpers.ui.windows import make_test_window, settle
@@ -99,40 +101,113 @@ def _click(window: MainWindow, text: str) -> None:
     settle(window)
 
 
-def _create_association(window: MainWindow, *, declines_backup: bool = False) -> str:
-    """Create a club from the welcome page, and return what the creation page said."""
-    texts = []
+def _create_association(window: MainWindow, *, declines_backup: bool | None = False) -> ActionQuestion:
+    """Create a club from the welcome page, and return the question about OneDrive, which None leaves unanswered."""
+    questions = []
+
+    def choose(_parent: QWidget, question: ActionQuestion) -> bool | None:
+        questions.append(question)
+        return declines_backup
 
     def answer() -> None:
         dialog = QApplication.activeModalWidget()
-        try:
-            dialog.name.edit.setText("Chorale")
-            texts.append(_read_visible_text(dialog))
-            if declines_backup:
-                dialog.cloud_backup.click()
-        finally:
-            dialog.start_button.click()
+        dialog.name.edit.setText("Chorale")
+        dialog.start_button.click()
 
+    window.context.choose = choose
     QTimer.singleShot(0, answer)
     _click(window, "Créer mon association")
-    return texts[0]
+    (question,) = questions
+    return question
+
+
+def test_nothing_goes_online_while_the_question_is_unanswered(laptop: Laptop) -> None:
+    window = laptop.start()
+    question = _create_association(window, declines_backup=None)
+
+    assert not question.has_default
+    assert "ne sont pas chiffrées" in question.text
+    assert question.text in _read_visible_text(window)  # the banner asks again
+    laptop.quit()
+    assert laptop.list_online_backups() == []
+
+
+@pytest.mark.parametrize("declines", [True, None, False])
+def test_a_folder_of_onedrive_chosen_in_the_settings_needs_her_consent(
+    laptop: Laptop, monkeypatch: pytest.MonkeyPatch, declines: bool | None
+) -> None:
+    monkeypatch.setattr("secretariat.shell.ui.settings.backups.ask_folder", lambda *_given: laptop.onedrive)
+    window = laptop.start(create_club(laptop.home / "club.secretariat", Settings()))
+    window.context.choose = lambda _parent, _question: declines
+    dialog = window.show_settings("backups")
+    settle(window)
+
+    dialog.findChild(BackupsSection).choose_mirror()
+    settle(window)
+    dialog.close()
+
+    assert bool(laptop.list_online_backups()) == (declines is False)
+
+
+def test_recovering_from_a_stick_s_folder_that_was_copied_into_onedrive_asks_before_backing_up_there(
+    laptop: Laptop, tmp_path: Path
+) -> None:
+    window = laptop.start(create_club(laptop.home / "club.secretariat", Settings()))
+    window.context.opened.backup_manager.set_mirror(tmp_path / "stick")
+    shutil.copytree(tmp_path / "stick", laptop.onedrive / "stick")
+
+    window = laptop.replace()
+    _click(window, RECOVER)
+
+    assert window.context.opened.backup_manager.status().mirror is None
+    assert ACCEPT in _read_visible_text(window)
+
+
+@needs_sqlcipher
+def test_the_old_computer_says_that_another_has_a_protected_version_and_lists_its_work_once_unlocked(
+    laptop: Laptop, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    first_home = laptop.home
+    file = create_club(first_home / "club.secretariat", Settings())
+    _click(laptop.start(file), ACCEPT)
+    laptop.quit()
+    laptop.use_home(first_home.with_name("second"))
+    window = laptop.start()
+    _click(window, RECOVER)
+    recovered = window.context.opened.store.file
+    laptop.quit()
+    key = EncryptionKey.generate()
+    change_file_key(recovered, key, now=read_system_time(), actor="Marie", workstation="second")
+    pay(laptop.start(recovered).context.opened, 85)
+    laptop.quit()
+    forget_keys()
+
+    laptop.use_home(first_home)
+    window = laptop.start(file)
+    assert "version plus récente, protégée" in _read_visible_text(window)
+
+    monkeypatch.setattr("secretariat.shell.ui.unlock.ask_key", lambda *_given: register_key(key) or True)
+    _click(window, "Déverrouiller…")
+    dialog = window.findChild(MissingActionsDialog)
+    shown = dialog.reader.toPlainText()
+    dialog.reject()
+    assert "85" in shown
 
 
 @pytest.mark.parametrize("are_documents_synchronised", [pytest.param(True, marks=pytest.mark.quick), False])
-def test_with_every_default_a_new_computer_gets_the_association_back(
+def test_after_a_yes_to_onedrive_a_new_computer_gets_the_association_back(
     laptop: Laptop, are_documents_synchronised: bool
 ) -> None:
     if are_documents_synchronised:
         laptop.use_documents(laptop.onedrive / "Documents")
     window = laptop.start()
-    creation_page = _create_association(window)
+    _create_association(window)
     app = window.context.opened
     category_id = app.members.save_category(SaveCategory(name="Alto"))
     app.members.add_member(NewMemberData(name="Aubry", category_id=category_id, joined_on=app.today))
     pay(app, 130)
 
     assert laptop.list_online_backups()
-    assert "en ligne" in creation_page
     assert ONLY_HERE not in _read_visible_text(window)
 
     window = laptop.replace()

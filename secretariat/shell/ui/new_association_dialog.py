@@ -22,7 +22,7 @@ from secretariat.features.dues.ui.shared.brackets_editor import BracketsEditor
 from secretariat.features.dues.ui.shared.family_discount_field import FamilyDiscountField
 from secretariat.features.dues.ui.shared.rates_editor import RatesEditor
 from secretariat.features.ledger.rules.invoice_tax import Taxation
-from secretariat.shell.ui.cloud_backups import format_online_notice
+from secretariat.shell.ui.cloud_backups import ask_online_backups
 from secretariat.shell.ui.unsafe_database_location_banner import format_new_file_warning, get_default_database_folder
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -46,7 +46,7 @@ class NewAssociationRequest(Struct, frozen=True):
     setup: InitialSetup
     actor: str = ""
     member_list: Path | None = None
-    cloud_offer: CloudDestination | None = None  # where the page proposed to keep the backups
+    cloud_offer: CloudDestination | None = None  # where it was proposed to keep the backups, if she answered
     accepts_cloud_offer: bool = False
 
 
@@ -141,8 +141,6 @@ class NewAssociationDialog(ModalDialog):
         self.options = self._build_options()
         self.body.addWidget(ScrollColumn(self._build_fields()), 1)
 
-        self._cloud_offer = find_cloud_destination()
-        self.cloud_backup = self._add_cloud_backup()
         import_text = _("Import my list…") if member_list is None else _("Import my list")
         self.import_button = self.add_form_buttons(import_text, icon="upload", on=self.import_list)
         self.start_button = self.add_button(_("Start without a list"), on=self.start_empty)
@@ -153,17 +151,6 @@ class NewAssociationDialog(ModalDialog):
         self._follow_member_kind()
         self._initial_input = self._get_input()
         self.name.setFocus()
-
-    def _add_cloud_backup(self) -> QCheckBox | None:
-        if self._cloud_offer is None:
-            return None
-        box = QCheckBox(_("Keep the automatic backups in {place} too", place=self._cloud_offer.name))
-        box.setChecked(True)
-        box.setToolTip(str(self._cloud_offer.folder))
-
-        # Outside the scrolling fields, so that nothing goes online because of a box that was out of sight.
-        self.body.addLayout(column(box, label(format_online_notice(), "muted", wrap=True), spacing=2))
-        return box
 
     def _build_options(self) -> QWidget:
         self.caledonia_box = QCheckBox(_("Association of New Caledonia (amounts in CFP francs)"))
@@ -220,8 +207,6 @@ class NewAssociationDialog(ModalDialog):
         for line in self.rates.lines:
             stops += [line.name, line.amount, line.payer]
         stops += [self.rates.add_button, self.family_link, *self.family_discount.list_tab_stops(), self.actor.edit]
-        if self.cloud_backup is not None:
-            stops.append(self.cloud_backup)
         stops += [self.import_button, self.start_button, self.form_footer.close_button, self.more, self.caledonia_box]
         set_tab_order(self, stops)
 
@@ -304,14 +289,7 @@ class NewAssociationDialog(ModalDialog):
         setup = replace(
             setup, brackets=brackets, taxation=self._get_taxation(), family_discount=self.family_discount.value()
         )
-        self.request = NewAssociationRequest(
-            self.file(),
-            setup,
-            self.actor.value(),
-            member_list,
-            cloud_offer=self._cloud_offer,
-            accepts_cloud_offer=self.cloud_backup is not None and self.cloud_backup.isChecked(),
-        )
+        self.request = NewAssociationRequest(self.file(), setup, self.actor.value(), member_list)
         self.accept()
 
     def _get_input(self) -> tuple[object, ...]:
@@ -383,10 +361,15 @@ class NewAssociationDialog(ModalDialog):
 def ask_new_association(
     parent: QWidget | None, context: UiContext, member_list: Path | None = None
 ) -> NewAssociationRequest | None:
-    """Show the creation page and return its answers, or None if the user gives up."""
+    """Show the creation page, ask about online backups, and return the answers; None if the user gives up."""
     dialog = NewAssociationDialog(parent, context, member_list)
     try:
         dialog.exec()
-        return dialog.request
+        request = dialog.request
     finally:
         dialog.deleteLater()
+
+    if request is None or (offer := find_cloud_destination()) is None:
+        return request
+    accepts = ask_online_backups(context, parent, offer.name, is_protected=False)
+    return request if accepts is None else replace(request, cloud_offer=offer, accepts_cloud_offer=accepts)

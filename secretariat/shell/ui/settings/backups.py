@@ -14,9 +14,11 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.structs import Struct
 from secretariat.core.tones import Tone
+from secretariat.core.unsafe_locations import find_synchronised_root
 from secretariat.db.backups.backup import Backup
 from secretariat.db.engines import get_database_name
 from secretariat.db.sharing.missing_actions import MissingActionsReport, list_other_versions
+from secretariat.shell.ui.cloud_backups import ask_online_backups
 from secretariat.ui.backup_status_text import format_backup_time, format_mirror_status
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.file_chooser import ask_folder
@@ -96,6 +98,7 @@ class _BackupsState(Struct, frozen=True, kw_only=True):
     member_count: int
     target: str
     copies: BackupStatus
+    are_protected: bool
     versions: tuple[MissingActionsReport, ...]
     latest: dict[int, str]  # labels of the latest actions, by journal entry id
 
@@ -106,14 +109,14 @@ class BackupsSection(SettingsSection):
     def __init__(self, context: UiContext, window: Any) -> None:
         is_server = context.app is not None and context.app.store.is_server
         if is_server:
-            description = _(
-                "The server is backed up to this computer every day. Automatic backups go back up to twelve months."
-            )
+            schedule = _("The server is backed up to this computer every day.")
         else:
-            description = _(
-                "Your data is backed up automatically on this computer. Automatic backups go back up to twelve months."
-            )
-        super().__init__(context, _("Backups"), description)
+            schedule = _("Your data is backed up automatically on this computer.")
+        retention = _(
+            "Automatic backups cover the last twelve months in which you worked. Those older than an anonymisation "
+            "are deleted a year after it."
+        )
+        super().__init__(context, _("Backups"), f"{schedule} {retention}")
 
         self.main_window = window
         self._state: _BackupsState | None = None
@@ -204,8 +207,16 @@ class BackupsSection(SettingsSection):
     def choose_mirror(self) -> None:
         """Ask for the backup mirror folder, and copy the latest backup to it."""
         mirror = ask_folder(self, _("Folder for the backups"))
-        if mirror is not None:
+        if mirror is not None and self._confirm_destination(mirror):
             self._set_mirror(mirror)
+
+    def _confirm_destination(self, folder: Path) -> bool:
+        """Return whether backups may go to a folder, after asking if it is a synchronised one."""
+        root = find_synchronised_root(folder / "backup")
+        if root is None:
+            return True
+        is_protected = self._state is not None and self._state.are_protected
+        return ask_online_backups(self.context, self, root.name, is_protected=is_protected) is True
 
     def _set_mirror(self, mirror: Path | None) -> None:
         self.run_change(lambda app: app.backup_manager.set_mirror(mirror), title=_("Copying"))
@@ -253,7 +264,7 @@ class BackupsSection(SettingsSection):
         target = self.context.ask_save(
             self, _("Copy elsewhere"), name, [(_("Secrétariat files"), f"*{ASSOCIATION_SUFFIX}")]
         )
-        if target is None:
+        if target is None or not self._confirm_destination(target.parent):
             return
 
         def done(_result: object) -> None:
@@ -297,7 +308,7 @@ def _describe_mirror(status: BackupStatus) -> tuple[Tone, str]:
     if status.is_on_same_disk:
         return "warn", _(_SAME_DISK)
 
-    is_mirrored = status.is_mirror_available and status.mirrored_at is not None
+    is_mirrored = status.is_mirror_available and status.mirrored_at is not None and not status.is_mirror_withheld
     if status.cloud_name and is_mirrored:
         return "info", _("Backups are also copied to {place}", place=status.cloud_name)
     if status.cloud_name:
@@ -344,4 +355,5 @@ def _load_state(app: Application, _progress: Progress | None = None) -> _Backups
         versions=tuple(list_other_versions(app.store.file)) if app.store.file is not None else (),
         latest={entry.id: entry.sentence for entry in app.history(limit=_LATEST_ACTION_COUNT)},
         copies=app.backup_manager.status(),
+        are_protected=app.backup_manager.are_protected(),
     )
