@@ -31,6 +31,7 @@ from secretariat.db.backups.backup import (
     update_backup_folder_info,
 )
 from secretariat.db.backups.earlier_copies import export_database_copy
+from secretariat.db.backups.erasure_expiry import delete_copies_of_erased_data
 from secretariat.db.backups.server_key import accept_plain_copies
 from secretariat.db.backups.verified_copy import translate_copy_error
 from secretariat.db.file_encryption import protect_backups_of_other_computers
@@ -251,7 +252,7 @@ class BackupManager:
         self._record_outcome(has_failed=False)
         if self._store.file is not None:
             drop_backed_up_actions(self._store.file, backup.last)
-        self._sync_mirror()
+        self._update_copies()
         return backup
 
     def back_up_if_due(self) -> None:
@@ -272,7 +273,7 @@ class BackupManager:
             if self._exists() and self._is_due(file):
                 self.create_backup()
             else:
-                self._sync_mirror()
+                self._update_copies()
         except sqlite3.Error as error:  # the file was damaged while open
             raise translate_copy_error(error, file, file) from error
 
@@ -310,6 +311,13 @@ class BackupManager:
         with self._open_as_file() as file:
             export_database_copy(file, target)
 
+    def _update_copies(self) -> None:
+        """Update the mirror, then delete the copies that an erasure has outdated."""
+        try:
+            self._sync_mirror()
+        finally:
+            delete_copies_of_erased_data(self._source, self._store.clock.now())
+
     def _sync_mirror(self) -> Backup | None:
         """Update the mirror, and the details of the association that are recorded there."""
         mirrored = backup_mirror.sync_backup_mirror(self._source)
@@ -328,7 +336,7 @@ class BackupManager:
             if self._is_server_due():
                 self.create_backup()
             else:
-                self._sync_mirror()
+                self._update_copies()
 
     def _is_server_due(self) -> bool:
         """Return whether the server has changed and has no backup of today. With one, the server is not needed."""
@@ -379,7 +387,7 @@ class BackupManager:
         if (not verified or self._are_old(verified)) and self._exists():
             self.create_backup()
         else:
-            self._sync_mirror()
+            self._update_copies()
 
     def _record_outcome(self, *, has_failed: bool) -> None:
         """Note in the backup folder whether the last backup failed, and is therefore still due."""

@@ -30,6 +30,8 @@ KEY_CHANGED_MESSAGE = N_("Key of the file changed")
 UNPROTECTED_MESSAGE = N_("Password protection removed")
 RESTORED_MESSAGE = N_("Backup restored")
 REENTERED_MESSAGE = N_("Missing actions entered again")  # its value « entries » lists their hashed keys
+ERASED_MESSAGE = N_("Personal data erased: {name}")
+MANY_ERASED_MESSAGE = N_("Personal data of {count} people erased")
 EXPORTED_MESSAGE = N_("All the data exported")
 FULLY_SENT_MESSAGE = N_("“{title}” has been sent in full")
 

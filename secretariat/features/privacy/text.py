@@ -89,8 +89,8 @@ def _describe_external_copies(copies: RemainingCopies) -> Iterator[str]:
             date=format_date(min(backups)),
         )
         yield _(
-            "Automatic backups are deleted after about a year. Manual backups and other versions are kept. If you "
-            "restore one, anonymise again."
+            "The automatic backups that hold these data will be deleted in a year, or at the first use after that. "
+            "Manual backups and other versions are kept. If you restore a backup, the anonymisation is repeated."
         )
     if copies.folders:
         yield "\n".join((_("The backups are in these folders:"), *map(str, copies.folders)))
