@@ -123,6 +123,8 @@ def test_the_messages_that_identify_an_action_in_the_journal_keep_their_stored_e
     assert journal_actions.UNPROTECTED_MESSAGE == "Password protection removed"
     assert journal_actions.RESTORED_MESSAGE == "Backup restored"
     assert journal_actions.REENTERED_MESSAGE == "Missing actions entered again"
+    assert journal_actions.ERASED_MESSAGE == "Personal data erased: {name}"
+    assert journal_actions.MANY_ERASED_MESSAGE == "Personal data of {count} people erased"
     assert journal_actions.EXPORTED_MESSAGE == "All the data exported"
     assert journal_actions.FULLY_SENT_MESSAGE == "“{title}” has been sent in full"
     assert PAYMENT_CORRECTED == "Payment of {name} corrected"

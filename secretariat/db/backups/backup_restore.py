@@ -18,6 +18,7 @@ from secretariat.core.file_names import find_unused_path
 from secretariat.core.i18n import N_
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.db.backups.backup import BACKUP_TIME_FORMAT, BEFORE_RESTORING, mark_backup_on_damage
+from secretariat.db.backups.erasure_carryover import RepeatedErasures, repeat_erasures
 from secretariat.db.backups.verified_copy import (
     DamagedSourceError,
     check_different_files,
@@ -38,14 +39,18 @@ logger = logging.getLogger(__name__)
 
 
 class RestoreResult(NamedTuple):
-    """Hold the path where the old file is kept, if there was one, and the legal numbers that were skipped."""
+    """Hold the path where the old file is kept, if there was one, and what was carried over from it."""
 
     replaced: Path | None
     skipped: SkippedNumbers
+    erasures: RepeatedErasures
+
+    def list_notices(self) -> list[str]:
+        return [*self.skipped.list_notices(), *self.erasures.list_notices()]
 
 
 def restore_backup(source: Path, target: Path, *, now: datetime) -> RestoreResult:
-    """Replace a database with a backup, which skips the legal numbers issued since.
+    """Replace a database with a backup, which skips the legal numbers issued since and repeats the erasures.
 
     An interruption leaves either the old file or the restored one. A protected file keeps its key.
 
@@ -62,12 +67,13 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> RestoreResul
     staged = register_temp_path(target.with_name(f"{target.stem}.restored.partial"))
     try:
         stage_backup(source, staged, read_file_key(target))
+        erasures = repeat_erasures(staged, target, now=now, backup=source)
         skipped = skip_issued_numbers(staged, target)
         replaced = swap_database_file(staged, target, BEFORE_RESTORING, now)
         update_link(target, is_restored=True, is_repaired=False)
         accept_replacement(target, replaced)
         logger.info("restored a backup: replaced_a_file=%s", replaced is not None)
-        return RestoreResult(replaced, skipped)
+        return RestoreResult(replaced, skipped, erasures)
     finally:
         with contextlib.suppress(OSError):
             staged.unlink(missing_ok=True)

@@ -19,7 +19,14 @@ from secretariat.core.structs import Struct
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.db.backups.backup import BEFORE_REPAIR, verify_newest_backup
 from secretariat.db.backups.backup_restore import swap_database_file
-from secretariat.db.backups.verified_copy import copy_database_under_key, read_schema
+from secretariat.db.backups.erasure_carryover import (
+    RepeatedErasures,
+    copy_to_work_in,
+    list_lacking_erasures,
+    repeat_erasures,
+    repeat_erasures_of,
+)
+from secretariat.db.backups.verified_copy import copy_database_under_key, read_schema, translate_copy_error
 from secretariat.db.change_journal import counter, journal_change, journal_entry
 from secretariat.db.checksum import compute_database_checksum, has_checksum
 from secretariat.db.engines import APPLICATION_ID, create_private_file
@@ -57,6 +64,7 @@ class RepairResult(Struct, frozen=True, kw_only=True):
     copied_at: datetime | None
     kept: Path | None
     skipped: SkippedNumbers
+    erasures: RepeatedErasures
     lost: Mapping[str, int] = msgspec.field(default_factory=dict)
     """Number of rows that each table may lack; 0 where the loss cannot be counted."""
 
@@ -64,6 +72,9 @@ class RepairResult(Struct, frozen=True, kw_only=True):
     def missing(self) -> int:
         """Return the total of possibly missing rows, as far as they can be counted."""
         return sum(self.lost.values())
+
+    def list_notices(self) -> list[str]:
+        return [*self.skipped.list_notices(), *self.erasures.list_notices()]
 
 
 def can_be_repaired(file: Path) -> bool:
@@ -105,6 +116,11 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
             repaired_path.unlink()
             copy_database_under_key(backup.path, repaired_path, read_file_key(file) or read_file_key(backup.path))
             salvager.count_as_restored(repaired_path)
+            erasures = repeat_erasures(repaired_path, file, now=now)
+        else:
+            erasures = RepeatedErasures()
+            if backup is not None and _lacks_erasures(backup.path, repaired_path):
+                salvager, erasures = _salvage_without_erased_people(file, repaired_path, backup.path, now)
 
         skipped = skip_issued_numbers(repaired_path, file)
         update_link(file, is_repaired=True)
@@ -122,7 +138,40 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
         copied_at=backup.created_at if backup is not None and salvager.copied else None,
         kept=damaged_path,
         skipped=skipped,
+        erasures=erasures,
     )
+
+
+def _lacks_erasures(backup: Path, repaired_path: Path) -> bool:
+    with suppress_and_log("the erasures of a repaired file cannot be read", ValueError, sqlite3.Error):
+        return bool(list_lacking_erasures(backup, repaired_path))
+    return False
+
+
+def _salvage_without_erased_people(
+    file: Path, repaired_path: Path, backup: Path, now: datetime
+) -> tuple[_Salvager, RepeatedErasures]:
+    """Salvage a file again, taking its missing rows from a copy of the backup in which its erasures are repeated."""
+    with copy_to_work_in(backup) as copy:
+        with raw_connection(copy) as connection:
+            (last_id,) = connection.execute(f"SELECT max(id) FROM {journal_entry.name}").fetchone()
+        erasures = repeat_erasures_of(copy, [repaired_path], now=now)
+
+        # The file has its own entries for these erasures, and other ones under the same ids.
+        with raw_connection(copy, mode="rw") as connection:
+            connection.execute(f"DELETE FROM {journal_change.name} WHERE entry_id > ?", (last_id,))
+            connection.execute(f"DELETE FROM {journal_entry.name} WHERE id > ?", (last_id,))
+            connection.commit()
+
+        for ending in ("", "-wal", "-shm"):
+            Path(f"{repaired_path}{ending}").unlink(missing_ok=True)
+        # The versions of the copy's rows were raised apart from the file's, so equal ones prove nothing.
+        salvager = _Salvager(copy, may_correct=False)
+        try:
+            salvager.salvage(file, repaired_path)
+        except sqlite3.Error as error:
+            raise translate_copy_error(error, file, repaired_path) from error
+    return salvager, RepeatedErasures(missed=erasures.missed)
 
 
 class _DamagedFile:
@@ -209,8 +258,9 @@ class _Salvager:
 
     _new: sqlite3.Connection
 
-    def __init__(self, backup: Path | None) -> None:
+    def __init__(self, backup: Path | None, *, may_correct: bool = True) -> None:
         self._backup = backup
+        self._may_correct = may_correct
         self._last_ids: dict[str, int] = {}
         self.read = self.copied = self.unsure = 0
         self.lost: Counter[str] = Counter()
@@ -270,7 +320,7 @@ class _Salvager:
             self._salvage_table(old, backup, name)
 
         if backup is not None:
-            is_earlier = _is_ancestor(backup, self._new)
+            is_earlier = self._may_correct and _is_ancestor(backup, self._new)
             for name in _list_tables(self._new):
                 self._compare_with_backup(backup, name, may_correct=is_earlier and name not in _UNVERSIONED_TABLES)
 

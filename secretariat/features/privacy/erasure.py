@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from datetime import date
 
@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
+from secretariat.db.journal_actions import ERASED_MESSAGE, MANY_ERASED_MESSAGE
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import Contact, Erasure, Household, HouseholdMember
 from secretariat.features.members.rules.members import format_pseudonym
@@ -33,6 +34,10 @@ from secretariat.features.privacy.rows import STILL_A_CONTACT, ErasurePlan
 from secretariat.features.privacy.rules.personal_traces import TraceMatcher
 from secretariat.formats.table_types import UnreadableFileError
 from secretariat.formats.text_extraction import FileText, extract_all_text, extract_pdf_or_email_pages
+
+# Among the values of an erasure's journal entry, so that a restore repeats it with the same choices.
+WITH_DOCUMENTS = "with_documents"
+WITH_FIRM_DETAILS = "with_firm_details"
 
 
 class ErasureBlockedError(UserError):
@@ -87,7 +92,6 @@ def anonymise(
     obstacle = next(iter_erasure_obstacles(scan), None)
     if obstacle is not None:
         raise ErasureBlockedError(N_("Nobody was anonymised. {reason}"), reason=obstacle)
-    file_mentions = find_file_mentions(scan, _extract_text, progress)
 
     pseudonyms = {}
     for person in scan.people:
@@ -96,19 +100,28 @@ def anonymise(
         )
         pseudonyms[person.id] = format_pseudonym(erasure.id)
 
+    erase_scanned_people(unit, scan, pseudonyms, progress, with_documents=with_documents)
+    return tuple(pseudonyms.values()), scan.traces
+
+
+def erase_scanned_people(
+    unit: WriteUnit, scan: PersonalDataScan, pseudonyms: Mapping[int, str], progress: Progress, *, with_documents: bool
+) -> None:
+    """Give the people of a scan their ``pseudonyms``, by person id, in tables, files and history. Labels the action."""
+    file_mentions = find_file_mentions(scan, _extract_text, progress)
     eraser = RowAnonymizer(unit, scan, pseudonyms)
     eraser.rewrite_rows()
-    _close_requests(eraser, today)
+    _close_requests(eraser, scan.today)
     remove_rows_and_files(eraser, file_mentions, with_documents=with_documents)
     _dissolve_households_of_one(eraser)
     anonymize_history(eraser, progress)
 
     unit.is_undoable = unit.merges_with_open_editors = False
+    choices = {WITH_DOCUMENTS: with_documents, WITH_FIRM_DETAILS: scan.with_firm_details}
     if len(pseudonyms) == 1:
-        unit.label(N_("Personal data erased: {name}"), name=next(iter(pseudonyms.values())))
+        unit.label(ERASED_MESSAGE, name=next(iter(pseudonyms.values())), **choices)
     else:
-        unit.label(N_("Personal data of {count} people erased"), count=len(pseudonyms))
-    return tuple(pseudonyms.values()), scan.traces
+        unit.label(MANY_ERASED_MESSAGE, count=len(pseudonyms), **choices)
 
 
 def _dissolve_households_of_one(eraser: RowAnonymizer) -> None:

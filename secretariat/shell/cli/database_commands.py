@@ -164,19 +164,32 @@ def restore_database(context: CommandContext, arguments: Namespace) -> None:
     from secretariat.db.legal_numbers import UNKNOWN_NUMBERS_MESSAGE
 
     if is_server(arguments.source) or is_server(arguments.place):
-        _print_copy_report(_copy_tables(arguments.source, arguments.place))
+        if is_server(arguments.source):
+            _print_copy_report(_copy_tables(arguments.source, arguments.place))
+        else:
+            _restore_to_server(Path(arguments.source), arguments.place)
         echo(_(UNKNOWN_NUMBERS_MESSAGE))
         return
     target = check_output_path(arguments.place)
     context.check_administration(target)
     source = Path(arguments.source)
-    replaced, skipped = restore_backup(source, target, now=read_system_time().astimezone())
+    restored = restore_backup(source, target, now=read_system_time().astimezone())
     echo(_("Restored: {file}", file=target))
-    if replaced is not None:
-        echo(_("The replaced file was kept: {file}", file=replaced.name))
+    if restored.replaced is not None:
+        echo(_("The replaced file was kept: {file}", file=restored.replaced.name))
     elif is_backup(source) and read_backup(source).workstation != context.settings.seat:
         echo(_(OLD_COMPUTER_WARNING))
-    for notice in skipped.list_notices():
+    for notice in restored.list_notices():
+        echo(notice)
+
+
+def _restore_to_server(backup: Path, url: str) -> None:
+    from secretariat.db.backups.server_restore import restore_to_server
+
+    report, erasures = restore_to_server(backup, url, now=read_system_time().astimezone(), progress=ConsoleProgress())
+    _warn_of_lost_password(report)
+    _print_copy_report(report)
+    for notice in erasures.list_notices():
         echo(notice)
 
 
@@ -197,9 +210,13 @@ def _copy_tables(source: str, destination: str) -> CopyReport:
     if not is_server(destination):
         check_output_path(destination, ending=SUFFIX)
     report = copy_tables(source, destination, ConsoleProgress())
-    if report.is_password_lost:
-        echo_error(_("The file’s password protects neither the server nor the backups made from it."))
+    _warn_of_lost_password(report)
     return report
+
+
+def _warn_of_lost_password(report: CopyReport) -> None:
+    if report.is_password_lost:
+        echo_error(_("The file’s password does not protect the server. It will still protect the backups."))
 
 
 def _print_copy_report(report: CopyReport) -> None:
@@ -229,5 +246,5 @@ def repair_database(context: CommandContext, arguments: Namespace) -> None:
     echo(_("Rows recovered but not verified (they may contain errors): {count}", count=unsure))
     if repaired.kept is not None:
         echo(_("The replaced file was kept: {file}", file=repaired.kept.name))
-    for notice in repaired.skipped.list_notices():
+    for notice in repaired.list_notices():
         echo(notice)

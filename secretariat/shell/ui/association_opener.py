@@ -41,6 +41,7 @@ from secretariat.ui.actions import act
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.db.backups.backup_restore import RestoreResult
+    from secretariat.shell.ui.backup_warning_banner import BackupWarningBanner
     from secretariat.shell.ui.cloud_backups import CloudBackupBanner
     from secretariat.shell.ui.database_recovery import AlteredFileBanner
     from secretariat.shell.ui.moved_file_banner import MovedFileBanner
@@ -68,7 +69,13 @@ class AssociationOpener(QObject):
         self._main: AssociationOpener | None = None
         self._left_demonstrations: dict[str, Path] = {}  # by profile; the command line may put one in any folder
         self._file_warning: (
-            UnsafeLocationBanner | AlteredFileBanner | ReadOnlyBanner | MovedFileBanner | CloudBackupBanner | None
+            UnsafeLocationBanner
+            | AlteredFileBanner
+            | ReadOnlyBanner
+            | MovedFileBanner
+            | CloudBackupBanner
+            | BackupWarningBanner
+            | None
         ) = None
 
     def delegate_to(self, main: AssociationOpener) -> None:
@@ -454,7 +461,7 @@ class AssociationOpener(QObject):
 
             kept = result.replaced or file
             message = _("Backup restored. The former file is kept as {name}", name=kept.name)
-            notices = result.skipped.list_notices()
+            notices = result.list_notices()
             window.context.notify("\n".join([message, *notices]), kind="warning" if notices else "done")
 
         window.leave_association()
@@ -560,7 +567,7 @@ class AssociationOpener(QObject):
             follow_opened_key(window)
 
     def _show_file_warning(self, opened: OpenedAssociation) -> None:
-        """Show the first banner that applies: moved, altered, shared or read-only, unsafe folder, online backups."""
+        """Show the first banner that applies: moved, altered, backups, shared or read-only, unsafe folder, OneDrive."""
         self._clear_file_warning()
         show_missing_actions(self._window)
 
@@ -572,6 +579,10 @@ class AssociationOpener(QObject):
             from secretariat.shell.ui.database_recovery import AlteredFileBanner
 
             self._file_warning = AlteredFileBanner(self._window)
+        elif opened.backup_warning is not None and opened.app.shared_folder is None:
+            from secretariat.shell.ui.backup_warning_banner import BackupWarningBanner
+
+            self._file_warning = BackupWarningBanner(self._window, opened.backup_warning)
         elif opened.app.shared_folder is not None or opened.app.store.read_only_error is not None:
             from secretariat.shell.ui.read_only_banner import ReadOnlyBanner
 

@@ -6,13 +6,14 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.clock import read_system_time
 from secretariat.core.file_names import find_unused_path
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.ui.actions import act
 
 if TYPE_CHECKING:
-    from secretariat.db.legal_numbers import SkippedNumbers
+    from secretariat.db.backups.backup_restore import RestoreResult
     from secretariat.ui.background_jobs import Job
 
 
@@ -41,33 +42,35 @@ def adopt_backup(window: Any, source: Path, *, leaves_sharing: bool = False) -> 
     An automatic backup is left untouched and restored to a new file in the documents folder.
     """
 
-    def work(_progress: Progress) -> tuple[Path, SkippedNumbers]:
+    now = window.context.to_local_time(read_system_time())
+
+    def work(_progress: Progress) -> tuple[Path, RestoreResult]:
         from secretariat.db.backups.backup import is_backup
         from secretariat.db.backups.backup_mirror import resume_cloud_mirror
-        from secretariat.db.backups.backup_restore import stage_backup
+        from secretariat.db.backups.backup_restore import RestoreResult, restore_backup
+        from secretariat.db.backups.erasure_carryover import repeat_erasures
         from secretariat.db.legal_numbers import skip_issued_numbers
         from secretariat.db.sharing.seen_actions import accept_replacement
         from secretariat.shell.ui.unsafe_database_location_banner import get_default_database_folder
 
         if not is_backup(source):
+            erasures = repeat_erasures(source, None, now=now)
             skipped = skip_issued_numbers(source, None)
             accept_replacement(source)
-            return source, skipped
+            return source, RestoreResult(None, skipped, erasures)
 
         association_name, _dash, _rest = source.parent.name.rpartition("-")
         file = find_unused_path(get_default_database_folder() / f"{association_name}{source.suffix}")
-        stage_backup(source, file)
-        skipped = skip_issued_numbers(file, None)
-        accept_replacement(file)
+        restored = restore_backup(source, file, now=now)
         resume_cloud_mirror(file, source)
-        return file, skipped
+        return file, restored
 
-    def on_done(adopted: tuple[Path, SkippedNumbers]) -> None:
-        file, skipped = adopted
+    def on_done(adopted: tuple[Path, RestoreResult]) -> None:
+        file, restored = adopted
         window.settings.remember_file(str(file))
         message = _("You work in {file} from now on.", file=file)
         numbering_warning = _("Note that payment and member numbers assigned since this backup will be reused.")
-        text = " ".join([message, numbering_warning, *skipped.list_notices()])
+        text = " ".join([message, numbering_warning, *restored.list_notices()])
         notify = partial(window.context.notify, text, kind="warning")
         job = window.opening.open_target(str(file), leaves_sharing=leaves_sharing)
         job.finished.connect(lambda _opened: notify())

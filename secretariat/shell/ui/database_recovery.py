@@ -56,7 +56,7 @@ def offer_repair(window: Any, file: Path) -> None:
             message = str(repaired)
             is_certain = False
         else:
-            notices = repaired.skipped.list_notices()
+            notices = repaired.list_notices()
             message = " ".join([format_repair_summary(repaired), *notices])
             is_certain = not (repaired.lost or repaired.unsure or notices)
 

@@ -242,6 +242,9 @@ def was_member_before(day: date, state: State, state_since: date | None) -> bool
     return state in (State.ACTIVE, State.SUSPENDED) and state_since is not None and state_since < day
 
 
+PSEUDONYM = N_("Anonymous person no. {number}")
+
+
 def format_pseudonym(number: int) -> str:
     """Return the name given to an anonymised person (GDPR-5)."""
-    return _("Anonymous person no. {number}", number=number)
+    return _(PSEUDONYM, number=number)

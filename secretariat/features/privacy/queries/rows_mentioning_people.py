@@ -90,7 +90,7 @@ class PersonalDataScan:
         self.people = people
         self.today = today
         self.ids_keeping_name = frozenset(person.id for person in people if keeping_names and person.is_officer)
-        self._with_firm_details = with_firm_details
+        self.with_firm_details = with_firm_details
 
         self.owners: defaultdict[str, dict[int, int]] = defaultdict(dict)
         self.rows: defaultdict[str, dict[int, Values]] = defaultdict(dict)
@@ -289,7 +289,7 @@ class PersonalDataScan:
                 value = firm[column]
                 if self._may_be_personal(firm, column, names[person_id]) and value and value not in colleagues_details:
                     self.firm_details.append((firm["name"], value))
-                    if self._with_firm_details:
+                    if self.with_firm_details:
                         self.traces.add(person_id, iter_value_traces(value))
                         claimed_columns[firm_id].append(column)
         return claimed_columns
