@@ -12,7 +12,6 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
-from secretariat.db.errors import EarlierVersionError
 from secretariat.db.store import Store
 from secretariat.features.meetings.rules.minutes_text import split_paragraphs
 from secretariat.features.meetings.rules.states import MinutesState
@@ -274,35 +273,3 @@ def test_corrected_minutes_of_1_2_0_keep_their_blocks_in_place(upgraded: Applica
         "{{election 1}}",
         "{{annex 1}}",
     ]
-
-
-@pytest.mark.parametrize(
-    "statement",
-    [
-        "UPDATE meeting SET quorum_counts_voters_only = TRUE WHERE id = 1",
-        "UPDATE meeting SET quorum_counts_proxies_apart = TRUE WHERE id = 1",
-        "UPDATE meeting SET quorum_counts_list_only = TRUE WHERE id = 1",
-        "UPDATE proxy SET meeting_id = 1 WHERE holder_name <> ''",
-        "UPDATE meeting SET minutes_state = 'signed' WHERE id = 1",
-        "UPDATE meeting SET minutes_state = 'approved' WHERE id = 1",
-        "UPDATE minutes SET submitted_on = '2026-03-13' WHERE id = 1",
-        "UPDATE minutes SET rewordings = '{{vote 1}}' WHERE id = 1",
-        "UPDATE minutes SET body = body || '{{closing}}' WHERE id = 2",
-        "UPDATE minutes SET body = body || '{{offices 1}}' WHERE id = 2",
-        "UPDATE resolution SET result_text = 'Version B retenue.' WHERE id = 1",
-        "UPDATE resolution SET former_columns = '{}' WHERE id = 1",
-        "UPDATE election SET former_ids = '{}' WHERE id = 1",
-        """UPDATE seal SET content = replace(content, '"format":2', '"format":1') WHERE id = 1""",
-        "UPDATE signed_paper SET content = json_remove(content, '$.printed') WHERE id = 1",
-        "UPDATE signed_paper SET content = replace(content, '{{opening}}', '{{closing}}') WHERE id = 1",
-        "UPDATE journal_change SET operation = 'delete' WHERE table_name = 'signed_paper'",
-    ],
-)
-def test_a_file_with_meetings_of_an_earlier_version_is_refused_untouched(tmp_path: Path, statement: str) -> None:
-    file = unpack_file("minutes", tmp_path, statement)
-    content = file.read_bytes()
-
-    with pytest.raises(EarlierVersionError):
-        Store.open(file)
-
-    assert file.read_bytes() == content

@@ -85,7 +85,7 @@ def _load_mailings_of_coming_meetings(archive: ExportArchive) -> list[int]:
 
 
 def _add_minutes(archive: ExportArchive, folder: ArchivePath, meeting: Meeting) -> None:
-    """Add the archived PDF of each version, and the draft if there is one."""
+    """Add the archived PDF of each version and erratum, and the present text if none of them holds it."""
     session = archive.session
     documents = load_signed_document_rows(session, meeting)
     has_several_versions = bool(documents) and documents[-1].version_number > 1
@@ -94,11 +94,14 @@ def _add_minutes(archive: ExportArchive, folder: ArchivePath, meeting: Meeting) 
         if has_several_versions:
             name = _("{title} (version {number})", title=name, number=document.version_number)
         archive.add_attachment((*folder, f"{name}.pdf"), document.pdf_digest)
+        for rank, erratum in enumerate(document.errata, start=1):
+            archive.add_attachment((*folder, _("Erratum {number}", number=rank) + ".pdf"), erratum.pdf_digest)
 
+    write = partial(MinuteBookService(archive.store).print_minutes, meeting.id, progress=archive.progress)
     if meeting.minutes_state is MinutesState.SEALED:
-        return
-    if meeting.state in HELD_MEETING_STATES or meeting.minutes_state is MinutesState.DRAFT:
-        write = partial(MinuteBookService(archive.store).print_minutes, meeting.id, progress=archive.progress)
+        if not documents:
+            archive.add_document((*folder, _("Minutes {reference}", reference=meeting.reference) + ".pdf"), write)
+    elif meeting.state in HELD_MEETING_STATES or meeting.minutes_state is MinutesState.DRAFT:
         archive.add_document((*folder, _("Draft") + f" {meeting.reference}.pdf"), write)
 
 

@@ -19,7 +19,7 @@ from secretariat.features.association.models import StatuteText
 from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.dashboard import list_meetings_to_convene
 from secretariat.features.meetings.decisions.models import MeetingDecision
-from secretariat.features.meetings.minutes.queries.last_version import find_last_content
+from secretariat.features.meetings.minutes.queries.last_version import find_finished_text
 from secretariat.features.meetings.models.meetings import (
     Annex,
     Meeting,
@@ -174,8 +174,8 @@ def iter_minutes_entries(session: Session, _now: datetime, _today: date) -> Iter
     query = select(MeetingMinutes.meeting_id, MeetingMinutes.body).order_by(MeetingMinutes.id.desc())
     for meeting_id, body in session.execute(query):
         meeting = meetings_by_id[meeting_id]
-        content = find_last_content(session, meeting_id) if meeting.source.is_final else None
-        yield from _iter_paragraph_entries(meeting, content.printed["body"] if content else strip_blocks(body))
+        finished = find_finished_text(session, meeting_id) if meeting.source.is_final else None
+        yield from _iter_paragraph_entries(meeting, finished or strip_blocks(body))
 
 
 def _iter_paragraph_entries(meeting: _SearchedMeeting, body: str) -> Iterator[SearchEntry]:

@@ -94,7 +94,7 @@ def _convert_actions() -> None:
         if "person_id" in task or "responsible" in task:
             person = sa.text("SELECT name FROM party WHERE id = :id").bindparams(id=task.pop("person_id", None) or 0)
             typed_name = task.pop("responsible", "")
-            task["assignee"] = connection.scalar(person) or typed_name
+            task["assignee"] = ", ".join(dict.fromkeys(filter(None, (connection.scalar(person), typed_name))))
         if state := task.pop("state", None):
             task |= {"is_started": state == "in_progress", "is_dropped": state == "dropped"}
         if "closed_on" in task:

@@ -15,7 +15,6 @@ def upgrade() -> None:
     """Apply each change in turn."""
     _make_meeting_hour_optional()
     _add_convocation_way_and_rewordings()
-    _clear_default_presenters()
     _add_short_minutes()
     _add_stated_results()
     _add_report_chapters()
@@ -116,15 +115,6 @@ def _add_stated_results() -> None:
 def _add_convocation_way_and_rewordings() -> None:
     op.add_column("meeting", sa.Column("convened_way", sa.String(), nullable=False, server_default=""))
     op.add_column("minutes", sa.Column("rewordings", sa.Text(), nullable=False, server_default=""))
-
-
-def _clear_default_presenters() -> None:
-    """Remove the presenters that the usual agendas filled in, except where signed minutes cover them."""
-    op.execute(
-        "UPDATE agenda_item SET presenter = '' WHERE presenter IN"
-        " ('Président', 'Secrétaire', 'Trésorier', 'President', 'Secretary', 'Treasurer')"
-        " AND meeting_id IN (SELECT id FROM meeting WHERE minutes_state IN ('none', 'draft'))"
-    )
 
 
 def _add_short_minutes() -> None:

@@ -251,7 +251,7 @@ def _add_decision_tasks(connection: sa.Connection, task: sa.Table) -> None:
         " JOIN meeting ON meeting.id = decision.meeting_id LEFT JOIN party ON party.id = decision.person_id"
         " WHERE decision.state <> 'to_do' OR horizon <> 'short' OR responsible <> '' OR party.id IS NOT NULL"
         " OR due_on IS NOT NULL OR resolution_id IS NOT NULL OR decision.body_id <> meeting.body_id"
-        " ORDER BY decision.id"
+        " OR outcome <> '' ORDER BY decision.id"
     ).columns(due_on=sa.Date, closed_on=sa.Date, held_on=sa.Date)
     zone = connection.scalar(sa.text("SELECT time_zone FROM association")) or "UTC"
     terms = {"medium": _("Medium term"), "long": _("Long term")}

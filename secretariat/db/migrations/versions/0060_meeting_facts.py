@@ -10,6 +10,7 @@ import sqlalchemy as sa
 from alembic import op
 
 from secretariat.core.text_normalization import build_firm_key, name_key, normalize, sort_name
+from secretariat.db.migration_keeping import format_fields, keep_item, read_rows
 
 revision = "0060"
 down_revision = "0059"
@@ -172,8 +173,21 @@ def _unify_term_limit() -> None:
 
     stated_kinds = set(connection.scalars(sa.select(rules.c.meeting_kind).where(is_limit, ~rules.c.is_silent)))
     kept_kind = next((kind for kind in kinds if kind in stated_kinds), "board")
+    _keep_other_term_limits(kept_kind, kinds)
     connection.execute(rules.delete().where(is_limit, rules.c.meeting_kind != kept_kind))
     connection.execute(rules.update().where(is_limit).values(meeting_kind="board"))
+
+
+def _keep_other_term_limits(kept_kind: str, kinds: tuple[str, ...]) -> None:
+    query = "SELECT * FROM statute_parameter WHERE name = 'max_successive_mandates' AND NOT is_silent ORDER BY id"
+    rules = [rule for rule in read_rows(query) if rule.meeting_kind in kinds]
+    kept = {(rule.value, rule.article) for rule in rules if rule.meeting_kind == kept_kind}
+    for rule in rules:
+        if (rule.value, rule.article) not in kept:
+            text = format_fields(
+                ("Règle", json.loads(rule.value or "null") or "sans limite"), ("Article", rule.article)
+            )
+            keep_item("Statuts", "Autre nombre maximal de mandats consécutifs", text)
 
 
 _GROUP_TITLES = ("Groupe d’appartenance", "Group it belongs to")
@@ -217,6 +231,8 @@ def _name_company_groups() -> None:
             key = build_firm_key(re.sub(r"(?i)\b(groupe?|holding)\b", "", text).strip()) or name_key(text)
             parent_id = company_ids.get(build_firm_key(text)) or group_ids.get(key) or _insert_group(party, text)
             group_ids.setdefault(key, parent_id)
+            if text != connection.scalar(sa.select(party.c.name).where(party.c.id == parent_id)):
+                keep_item("Adhérents", "Groupe d’appartenance, tel qu’il avait été saisi", text, party_id=row.id)
         else:
             extra[new_title] = text
             is_field_used = True

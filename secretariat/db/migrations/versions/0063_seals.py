@@ -1,4 +1,4 @@
-"""Compare the seals of 1.2.0 with the tables for the last time, then drop the columns that nothing reads any more.
+"""Compare the seals of 1.2.0 and of earlier versions with the tables for the last time.
 
 Those seals hold the rows of a meeting under the names of their tables and columns, so this revision must come before
 any other change of the schema. Its comparison is that of 1.2.0 (decision 050).
@@ -7,15 +7,13 @@ any other change of the schema. Its comparison is that of 1.2.0 (decision 050).
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from datetime import UTC, date, datetime, time
 from hashlib import sha256
 from typing import Any
 
 import sqlalchemy as sa
 from alembic import op
-
-from secretariat.db.migration_operations import drop_columns
 
 revision = "0063"
 down_revision = "0062"
@@ -55,45 +53,25 @@ _JSON_COLUMNS = {
     "roll": ("college_weights",),
     "roll_line": ("reasons", "history"),
     "proxy": ("instructions",),
-    "resolution": ("figures", "stated"),
+    "resolution": ("figures", "stated", "former_columns"),
     "online_vote": ("meanings",),
     "online_box": ("counts", "voters"),
-    "election": ("stated", "leaving_ids", "staying_ids"),
+    "election": ("stated", "leaving_ids", "staying_ids", "former_ids"),
     "candidate": ("functions",),
     "election_round": ("figures",),
 }
 
-# What 1.2.0 added to its seals in the shape of earlier versions. It computed them from other sealed values.
-_COMPUTED_TABLES = ("office_election", "elected_officer")
-_COMPUTED_COLUMNS = {
-    "proxy": ("assigned_id", "assigned_at"),
-    "resolution": ("question", "earlier", "settled"),
-    "vote_count": ("boxes",),
-}
-
-_DROPPED_COLUMNS = {
-    "meeting": ("quorum_counts_voters_only", "quorum_counts_proxies_apart", "quorum_counts_list_only"),
-    "minutes": ("rewordings", "submitted_on", "signed_on"),  # Each version has its own date.
-    "proxy": ("holder_name",),
-    "resolution": ("result_text", "former_columns"),
-    "election": ("former_ids",),
-}
+_APPROVAL_COLUMNS = ("approved_on", "approved_in_id")
 
 
 def upgrade() -> None:
-    op.add_column("signed_paper", sa.Column("upgrade_fault", sa.String(32), nullable=True))
-    op.execute("UPDATE minutes SET correction_hash = NULL")
-
     tables = _reflect_tables()
-    for document in _load_last_versions():
-        if document.minutes_state != "draft":
-            _keep_fault(tables, document)
-        elif document.kind == "minutes":
-            _hash_records_before_correction(document)
-
-    _convert_proxies_of_short_minutes()
-    for table, columns in _DROPPED_COLUMNS.items():
-        drop_columns(table, *columns)
+    for name in ("signed_paper", "seal"):
+        op.add_column(name, sa.Column("upgrade_fault", sa.String(32), nullable=True))
+        for document in _load_last_versions(name):
+            if (fault := _find_fault(tables, document)) is not None:
+                update = sa.text(f"UPDATE {name} SET upgrade_fault = :fault WHERE id = :id")
+                op.execute(update.bindparams(fault=fault, id=document.id))
 
 
 def _reflect_tables() -> Mapping[str, sa.Table]:
@@ -102,54 +80,47 @@ def _reflect_tables() -> Mapping[str, sa.Table]:
     return metadata.tables
 
 
-def _load_last_versions() -> list[sa.Row[Any]]:
-    """Load the last version of each meeting's minutes, except a damaged one, which its fingerprint reports."""
-    query = sa.text(
-        "SELECT signed_paper.*, meeting.minutes_state FROM signed_paper JOIN meeting ON meeting.id = meeting_id"
-        " WHERE pdf_digest IN (SELECT pdf_digest FROM seal WHERE id IN (SELECT MAX(id) FROM seal GROUP BY meeting_id))"
-    )
-    documents = op.get_bind().execute(query).all()
-    return [row for row in documents if _hash(f"{row.previous}\n{row.content}") == row.fingerprint]
+def _load_last_versions(table: str) -> list[sa.Row[Any]]:
+    """Load the seal or the signed document of each meeting's last version, unless it is being corrected.
 
+    A damaged one is left out, since its fingerprint reports it.
+    """
+    connection = op.get_bind()
+    last_digests = {}
+    for name in ("signed_paper", "seal"):
+        versions = sa.text(f"SELECT meeting_id, pdf_digest FROM {name} WHERE kind <> 'erratum' ORDER BY id")
+        last_digests |= {row.meeting_id: row.pdf_digest for row in connection.execute(versions)}
 
-def _hash(text: str) -> str:
-    return sha256(text.encode()).hexdigest()
-
-
-def _keep_fault(tables: Mapping[str, sa.Table], document: sa.Row[Any]) -> None:
-    if (fault := _find_fault(tables, document)) is not None:
-        update = sa.text("UPDATE signed_paper SET upgrade_fault = :fault WHERE id = :id")
-        op.execute(update.bindparams(fault=fault, id=document.id))
+    query = f"SELECT * FROM {table} WHERE meeting_id IN (SELECT id FROM meeting WHERE minutes_state <> 'draft')"
+    return [
+        row
+        for row in connection.execute(sa.text(query))
+        if row.pdf_digest == last_digests.get(row.meeting_id)
+        and sha256(f"{row.previous}\n{row.content}".encode()).hexdigest() == row.fingerprint
+    ]
 
 
 def _find_fault(tables: Mapping[str, sa.Table], document: sa.Row[Any]) -> str | None:
     """Return "text" or "records" if the tables differ from what a version sealed, else None."""
-    sealed = _read_sealed_facts(document)
+    sealed = json.loads(document.content).get("facts")
+    if sealed is None:  # A seal may leave all the facts to the document that it quotes.
+        return None
+
     load_facts = _load_short_facts if document.kind == "short" else _load_formal_facts
     try:
         current = load_facts(tables, document.meeting_id)
-    except (ValueError, TypeError, AttributeError):  # A date or a JSON value was changed into something unreadable.
+    except (ValueError, TypeError, AttributeError, KeyError):  # A date or a JSON value was made unreadable.
         return "records"
 
     # Version 1.2.0 could give a roll to minutes that were finished without one.
     if sealed.get("roll") == [] and not any(line["correction"] for line in current["roll_line"]):
         current |= {"roll": [], "roll_line": []}
 
-    if not _matches(sealed["minutes"], current["minutes"]):
+    # An approval may have been added since.
+    minutes = {name: value for name, value in sealed["minutes"].items() if value or name not in _APPROVAL_COLUMNS}
+    if "body" in minutes and not _matches(minutes, current["minutes"]):
         return "text"
-    return None if _matches(sealed, current) else "records"
-
-
-def _read_sealed_facts(document: sa.Row[Any]) -> Row:
-    facts = _omit(json.loads(document.content)["facts"], _COMPUTED_TABLES)
-    for table, columns in _COMPUTED_COLUMNS.items():
-        if table in facts:
-            facts[table] = [_omit(row, columns) for row in facts[table]]
-    return facts
-
-
-def _omit(values: Mapping[str, Any], names: Collection[str]) -> Row:
-    return {name: value for name, value in values.items() if name not in names}
+    return None if _matches(sealed | {"minutes": minutes}, current) else "records"
 
 
 def _matches(sealed: Any, current: Any) -> bool:
@@ -177,8 +148,64 @@ def _load_formal_facts(tables: Mapping[str, sa.Table], meeting_id: int) -> Row:
             for item in _load_rows(tables["agenda_item"], "id", [resolution["agenda_item_id"]]):
                 resolution["text"] = item["details"]
 
+    # Earlier seals cover tables and columns that have moved since.
+    _add_last_holders(rows)
+    _add_former_vote_columns(rows)
+    _restore_office_elections(rows)
+
     minutes = _load_rows(tables["minutes"], "meeting_id", [meeting_id])
-    return {**rows, "meeting": rows["meeting"][0], "minutes": minutes[0] if minutes else None}
+    convocations = sa.text(
+        "SELECT COUNT(*) FROM message JOIN mailing ON mailing.id = mailing_id WHERE mailing.kind = 'convocation'"
+        " AND about_table = 'meeting' AND about_id = :id AND NOT is_parent_copy"
+    )
+    return {
+        **rows,
+        "meeting": rows["meeting"][0],
+        "minutes": minutes[0] if minutes else None,
+        "convocations": op.get_bind().scalar(convocations, {"id": meeting_id}),
+    }
+
+
+def _add_last_holders(rows: dict[str, list[Row]]) -> None:
+    """Copy into each proxy its last change of holder."""
+    for proxy in rows["proxy"]:
+        handings = [row for row in rows["proxy_handing"] if row["proxy_id"] == proxy["id"]]
+        last = max(handings, key=lambda row: (row["at"], row["id"]), default={"holder_id": None, "at": None})
+        proxy.update(assigned_id=last["holder_id"], assigned_at=last["at"])
+
+
+def _add_former_vote_columns(rows: dict[str, list[Row]]) -> None:
+    """Add the columns of the votes between several texts."""
+    boxes: Row = {}
+    for row in rows["resolution"]:
+        former = row["former_columns"] or {}
+        row.update(question=former.get("question"), earlier=former.get("earlier"), settled=former.get("settled", ""))
+        boxes |= former.get("boxes", {})
+    for row in rows["vote_count"]:
+        row["boxes"] = boxes.get(str(row["id"]))
+
+
+def _restore_office_elections(rows: dict[str, list[Row]]) -> None:
+    """Move the elections of officers made by version 1.0 back to the tables in which it stored them."""
+    rows["office_election"] = []
+    officers = []
+    for election in [row for row in rows["election"] if row["former_ids"] is not None]:
+        former_id = election["former_ids"]["election"]
+        is_unanimous = (election["stated"] or {}).get("is_unanimous")
+        rows["election"].remove(election)
+        rows["office_election"].append(election | {"id": former_id, "is_unanimous": is_unanimous})
+
+        # An elected candidate had one row for each of her offices.
+        officer_ids = iter(election["former_ids"]["officers"])
+        for candidate in list(rows["candidate"]):
+            if candidate["election_id"] == election["id"] and candidate["elected_in"] and candidate["functions"]:
+                rows["candidate"].remove(candidate)
+                officers += [
+                    candidate | {"id": next(officer_ids, 0), "office_election_id": former_id, "function": office}
+                    for office in candidate["functions"]
+                ]
+
+    rows["elected_officer"] = sorted(officers, key=lambda officer: officer["id"])
 
 
 def _load_short_facts(tables: Mapping[str, sa.Table], meeting_id: int) -> Row:
@@ -220,33 +247,3 @@ def _to_sealed_value(value: Any) -> Any:
     if isinstance(value, date | time):
         return value.isoformat()
     return value
-
-
-def _hash_records_before_correction(document: sa.Row[Any]) -> None:
-    """Hash the sealed records without the dropped columns, so that a correction under way can still be discarded."""
-    records = _omit(_read_sealed_facts(document), ["minutes"])
-    records["meeting"] = _omit(records["meeting"], _DROPPED_COLUMNS["meeting"])
-    for table in _DROPPED_COLUMNS.keys() & _SEALED_TABLES.keys():
-        records[table] = [_omit(row, _DROPPED_COLUMNS[table]) for row in records[table]]
-
-    digest = _hash(json.dumps(records, ensure_ascii=False, sort_keys=True, separators=(",", ":")))
-    update = sa.text("UPDATE minutes SET correction_hash = :digest WHERE meeting_id = :id")
-    op.execute(update.bindparams(digest=digest, id=document.meeting_id))
-
-
-def _convert_proxies_of_short_minutes() -> None:
-    """Keep the meaning of two dropped columns, which 1.2.0 could set after discarding a correction of short minutes."""
-    # The flag made whoever is listed as represented count, even through a void proxy.
-    op.execute(
-        "UPDATE proxy SET overruled_at = received_at WHERE overruled_at IS NULL AND EXISTS ("
-        "SELECT 1 FROM attendance JOIN meeting ON meeting.id = attendance.meeting_id WHERE quorum_counts_list_only"
-        " AND meeting.id = proxy.meeting_id AND party_id = proxy.giver_id AND presence = 'represented')"
-    )
-
-    # A proxy to a mere name must not become blank. Failing its holder, it goes to its giver, which leaves it void.
-    op.execute(
-        "UPDATE proxy SET holder_id = COALESCE(("
-        "SELECT MIN(party.id) FROM attendance JOIN party ON party.id = attendance.party_id"
-        " WHERE attendance.meeting_id = proxy.meeting_id AND proxy.holder_name IN (attendance.name, party.name)"
-        "), giver_id) WHERE holder_name <> '' AND holder_id IS NULL"
-    )

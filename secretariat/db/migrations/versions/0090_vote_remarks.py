@@ -1,4 +1,4 @@
-"""Write what a sitting recorded about a resolution as sentences of its explanation, which the minutes print.
+"""Write what a sitting, or a vote between texts, recorded about a resolution in its explanation, which minutes print.
 
 Before any record changes, find which corrections under way can still be discarded (decision 050).
 """
@@ -6,6 +6,7 @@ Before any record changes, find which corrections under way can still be discard
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -16,12 +17,13 @@ revision = "0090"
 down_revision = "0089"
 
 _OF_MEETING = "meeting_id = :id"
-_OF_ELECTIONS = "election_id IN (SELECT id FROM election WHERE meeting_id = :id)"
+_OF_ELECTION = "meeting_id = :id AND former_ids IS NULL"  # Seals hold the other elections in tables of their own.
+_OF_ELECTIONS = f"election_id IN (SELECT id FROM election WHERE {_OF_ELECTION})"
 
 # The rows that a correction could change, with the columns that tell. A merge of two members changes none of them.
 _COMPARED = {
     "resolution": (_OF_MEETING, ("title", "state", "figures", "stated")),
-    "election": (_OF_MEETING, ("seats", "for_count", "against_count", "abstention_count", "stated")),
+    "election": (_OF_ELECTION, ("seats", "for_count", "against_count", "abstention_count", "stated")),
     "candidate": (_OF_ELECTIONS, ("elected_in", "functions")),
     "election_round": (_OF_ELECTIONS, ("ballot_count", "blank_count", "null_count")),
     "candidate_votes": (f"round_id IN (SELECT id FROM election_round WHERE {_OF_ELECTIONS})", ("votes", "against")),
@@ -32,6 +34,7 @@ _COMPARED = {
 _JSON_COLUMNS = ("figures", "stated", "functions", "attendance_totals")
 
 _CHOICES = {"for": "Pour", "against": "Contre", "abstention": "Abstention", "blank": "Blanc", "null": "Nul"}
+_OUTCOME = re.compile(r"Résolution (adoptée|rejetée)\.|Cette résolution n’est pas mise aux voix\.")
 
 
 def upgrade() -> None:
@@ -45,6 +48,9 @@ def upgrade() -> None:
             update = sa.text("UPDATE resolution SET explanation = :text WHERE id = :id")
             op.execute(update.bindparams(text=text, id=resolution.id))
 
+    for resolution in _select("SELECT * FROM resolution WHERE result_text <> ''"):
+        _convert_vote_between_texts(resolution)
+
 
 def _select(query: str, **values: Any) -> list[Any]:
     return list(op.get_bind().execute(sa.text(query), values))
@@ -52,11 +58,16 @@ def _select(query: str, **values: Any) -> list[Any]:
 
 def _mark_changed_corrections() -> None:
     """Leave no hash to a correction that changed only the text, and one that nothing matches to the others."""
-    query = (
-        "SELECT meeting_id, content FROM signed_paper JOIN meeting ON meeting.id = meeting_id"
-        " WHERE minutes_state = 'draft' AND signed_paper.id IN (SELECT MAX(id) FROM signed_paper GROUP BY meeting_id)"
-    )
-    for meeting_id, content in _select(query):
+    op.execute("UPDATE minutes SET correction_hash = NULL")
+    contents = {}
+    for table in ("seal", "signed_paper"):  # Only the first seals had no signed document.
+        query = (
+            f"SELECT meeting_id, content FROM {table} JOIN meeting ON meeting.id = meeting_id"
+            f" WHERE minutes_state = 'draft' AND {table}.kind <> 'erratum' ORDER BY {table}.id"
+        )
+        contents |= {row.meeting_id: row.content for row in _select(query)}
+
+    for meeting_id, content in contents.items():
         try:
             is_unchanged = _has_sealed_records(meeting_id, json.loads(content)["facts"])
         except (ValueError, TypeError, KeyError):  # The version is damaged, which verification reports.
@@ -116,6 +127,21 @@ def _iter_roll_call(resolution: sa.Row[Any]) -> Iterator[str]:
     for choice, label in _CHOICES.items():
         if names := [vote.name for vote in votes if vote.choice == choice]:
             yield f"{label}\u00a0: {', '.join(names)}"
+
+
+def _convert_vote_between_texts(resolution: sa.Row[Any]) -> None:
+    """Make the account of a vote between several texts its explanation. Only a final vote keeps its figures."""
+    lines = re.sub(r":\n- ", ": ", resolution.result_text).replace("\n- ", "\u00a0; ").splitlines()
+    account = " ".join(_end_sentence(line) for line in lines if line.strip() and not _OUTCOME.fullmatch(line))
+    if resolution.explanation not in account:
+        account += f" {resolution.explanation}"
+    update = sa.text("UPDATE resolution SET explanation = :text WHERE id = :id")
+    op.execute(update.bindparams(text=account, id=resolution.id))
+
+    tally = (json.loads(resolution.figures or "null") or {}).get("tally", {})
+    if not tally or not all(name.endswith("_count") for name in tally):
+        op.execute(sa.text("UPDATE resolution SET figures = NULL WHERE id = :id").bindparams(id=resolution.id))
+        op.execute(sa.text("DELETE FROM vote_count WHERE resolution_id = :id").bindparams(id=resolution.id))
 
 
 def _describe_unfinished_count(resolution_id: int) -> str:

@@ -51,6 +51,7 @@ _END_OF_TIME = datetime.max.replace(tzinfo=UTC)
 
 # A generated passage was stored as "{{item 3}}". If the user reworded it, a digest and her quoted lines followed.
 _REFERENCE = re.compile(r"\{\{(?P<key>\w+(?: \w+)*)\}\}(?P<digest>\n\{\{[0-9a-f]{8}\}\}(?P<quoted>(?:\n>.*)*))?")
+_WRITTEN_OPENING = "L’an deux mille"
 _MARKS = re.compile(r"([\\`*_\[\]<>#|]|&(?=#?\w+;)|\{(?=\{))")
 
 # The sentences of the page's opening that each passage held.
@@ -164,9 +165,10 @@ def upgrade() -> None:
         "SELECT meeting_id FROM sitting UNION SELECT meeting_id FROM movement UNION SELECT meeting_id FROM sitting_note"
         " UNION SELECT meeting_id FROM minutes WHERE NOT is_short"
     )
+    _convert_named_holders()
     for meeting_id in sorted(op.get_bind().scalars(sa.text(query))):
         records = _Records(metadata.tables, meeting_id)
-        if records.meeting.minutes_state != "sealed" and not (records.minutes and records.minutes.is_short):
+        if records.meeting.minutes_state in ("none", "draft") and not (records.minutes and records.minutes.is_short):
             _convert_draft(records)
         if records.movements:
             _convert_attendance(records)
@@ -175,6 +177,18 @@ def upgrade() -> None:
 
     op.execute(
         "UPDATE meeting SET state = CASE WHEN convened_on IS NULL THEN 'draft' ELSE 'convened' END WHERE state = 'open'"
+    )
+
+
+def _convert_named_holders() -> None:
+    """Give a holder to each proxy that had a mere name, lest it become blank. Its giver stands in, leaving it void."""
+    # Discarding a correction of short minutes could replace a known holder with her name.
+    op.execute(
+        "UPDATE proxy SET holder_id = COALESCE(("
+        "SELECT MIN(party.id) FROM attendance JOIN party ON party.id = attendance.party_id"
+        " WHERE attendance.meeting_id = proxy.meeting_id AND proxy.holder_name IN (attendance.name, party.name)"
+        " AND proxy.meeting_id IN (SELECT meeting_id FROM minutes WHERE is_short)"
+        "), giver_id) WHERE holder_name <> '' AND holder_id IS NULL"
     )
 
 
@@ -307,6 +321,11 @@ def _is_brought_late(records: _Records, proxy: Row, holder_id: int) -> bool:
 def _convert_draft(records: _Records) -> None:
     minutes = records.minutes
     body = minutes.body if minutes else ""
+    for election in records.elections:
+        if election.former_ids:  # Version 1.0 numbered the elections of officers apart.
+            former_key = f"offices {json.loads(election.former_ids)['election']}"
+            body = body.replace("{{" + former_key + "}}", "{{" + f"election {election.id}" + "}}")
+
     typed, rewordings = _parse_draft(body)
     events = [*_iter_notes(records), *_iter_events(records)]
     chair, secretary = _find_signatories(records)
@@ -315,10 +334,17 @@ def _convert_draft(records: _Records) -> None:
     if minutes is None and not (records.opened_at or events or chair or secretary):
         return
 
-    passages = _list_passages(records, events, list(typed)) if is_generated else events
+    # The first version wrote every fact into the text. The votes get their blocks when the page is opened.
+    is_written_out = len(typed) == 1 and _WRITTEN_OPENING in body
+    if is_written_out:
+        passages = [note for note in _iter_notes(records) if any(text not in body for text in note.paragraphs)]
+    else:
+        passages = _list_passages(records, events, list(typed)) if is_generated else events
     paragraphs = _merge(passages, typed, rewordings)
 
-    left_out = [key for name, keys in _OPENING_SENTENCES.items() if name in rewordings for key in keys]
+    left_out = [
+        key for name, keys in _OPENING_SENTENCES.items() if name in rewordings or is_written_out for key in keys
+    ]
     left_out.append("tasks")  # Formal minutes listed earlier to-dos only under an item of their agenda.
     if records.meeting.state != "open" and any(event.key.startswith("movement") for event in events):
         left_out.append("movements")  # The text gives them, with their times.

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import json
+import re
 from typing import Any
 
 import sqlalchemy as sa
 from alembic import op
+
+from secretariat.db.migration_keeping import format_fields, keep_item
 
 revision = "0092"
 down_revision = "0091"
@@ -15,6 +18,9 @@ _OF_CLOSED_SITTINGS = (
     "SELECT meeting.id FROM meeting JOIN sitting ON meeting_id = meeting.id"
     " WHERE state = 'closed' AND closed_at IS NOT NULL"
 )
+_PROPOSED_SLATE = re.compile(
+    r".*(les candidats sont soumis ensemble à un seul vote|are put to one vote, all together)\."
+)
 _EMPTY_ROUNDS = (
     "SELECT id FROM election_round WHERE state = 'open' AND ballot_count + blank_count + null_count = 0"
     " AND id NOT IN (SELECT round_id FROM candidate_votes WHERE votes + against > 0)"
@@ -22,7 +28,9 @@ _EMPTY_ROUNDS = (
 
 
 def upgrade() -> None:
-    # The count of an open vote is now a sentence of the minutes.
+    # The count of an open vote is now a sentence of the minutes, unless they are locked.
+    for resolution in _execute("SELECT * FROM resolution WHERE state = 'open'").all():
+        _keep_texts(resolution, "")
     op.execute("DELETE FROM vote_count WHERE resolution_id IN (SELECT id FROM resolution WHERE state = 'open')")
     op.execute("UPDATE resolution SET state = 'pending', explanation = '' WHERE state = 'open'")
 
@@ -54,7 +62,17 @@ def _execute(statement: str, **values: Any) -> sa.CursorResult[Any]:
     return op.get_bind().execute(sa.text(statement), values)
 
 
+def _keep_texts(resolution: sa.Row[Any], wording: str) -> None:
+    """Keep the wording of a vote, and its explanation unless the previous revision wrote that into a draft."""
+    query = "SELECT title, held_on, minutes_state FROM meeting WHERE id = :id"
+    meeting = _execute(query, id=resolution.meeting_id).one()
+    explanation = "" if meeting.minutes_state == "draft" else resolution.explanation
+    if text := format_fields(("Texte", wording), ("Précision", explanation)):
+        keep_item("Réunions", f"Vote «\u00a0{resolution.title}\u00a0» ({meeting.title})", text, on=meeting.held_on)
+
+
 def _convert_slate(slate: sa.Row[Any]) -> None:
+    _keep_texts(slate, "" if _PROPOSED_SLATE.fullmatch(slate.text) else slate.text)
     if slate.state == "adopted":
         _store_list_vote(slate)
 

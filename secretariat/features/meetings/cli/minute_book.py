@@ -110,8 +110,7 @@ def correct_minutes(context: CommandContext, arguments: Namespace) -> None:
     book = context.app.minute_book
     meeting_id = context.app.meetings.find(arguments.reference)
     book.correct(meeting_id)
-    last_version = book.approval(meeting_id).documents[-1]
-    echo(_("This correction will be version {number}.", number=last_version.version_number + 1))
+    echo(_("This correction will be version {number}.", number=len(book.approval(meeting_id).documents) + 1))
 
 
 def approve_minutes(context: CommandContext, arguments: Namespace) -> None:

@@ -20,7 +20,7 @@ UNNAMED_ARTICLE = ""
 class SealRow(Struct, frozen=True, kw_only=True):
     """Describe a minute book entry. Fingerprints and digests are 64 hexadecimal digits.
 
-    ``printed`` is the fingerprint in the footer of its last page, or that of the seal if the document was deleted.
+    ``printed`` is the fingerprint in the footer of its last page, or that of the seal if it has no signed document.
     """
 
     id: int
@@ -40,7 +40,7 @@ class SealRow(Struct, frozen=True, kw_only=True):
 class SignedDocumentRow(Struct, frozen=True, kw_only=True):
     """Describe a version of finished minutes, with the name and fingerprint printed on the pages.
 
-    ``number`` is the minute book number, None if its seal was deleted.
+    ``number`` is the minute book number, None if it has no seal. ``errata`` correct this version.
     """
 
     kind: MinutesKind
@@ -51,6 +51,7 @@ class SignedDocumentRow(Struct, frozen=True, kw_only=True):
     pdf_digest: str
     number: int | None
     version_number: int
+    errata: tuple[SignedDocumentRow, ...] = ()
 
     @property
     def citation(self) -> str:
@@ -122,7 +123,7 @@ class PostMeetingTasks(Struct, frozen=True, kw_only=True):
     declared_on: date | None
     reader_count: int
     sent_count: int
-    has_votes: bool
+    offers_extract: bool
     mandate_count: int
     lacks_offices: bool  # some of the elected have no office, and a main office is vacant
 

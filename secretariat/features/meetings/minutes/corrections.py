@@ -8,17 +8,25 @@ from hashlib import sha256
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.queries import load_association_detail
-from secretariat.features.meetings.minutes.documents.earlier_minutes import convert_printed_text, list_written_sentences
+from secretariat.features.meetings.minutes.documents.earlier_minutes import (
+    ALL_OPENING_SENTENCES,
+    WrittenVote,
+    convert_printed_text,
+    convert_written_text,
+    has_written_opening,
+    list_written_sentences,
+)
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
 from secretariat.features.meetings.minutes.mutations import store_text
 from secretariat.features.meetings.minutes.queries.former_names import load_association_of_the_day
-from secretariat.features.meetings.minutes.queries.last_version import find_last_content
+from secretariat.features.meetings.minutes.queries.last_version import find_last_content, load_errata_paragraphs
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes
 from secretariat.features.meetings.minutes.queries.record_to_seal import load_record_to_seal
 from secretariat.features.meetings.minutes.queries.vote_facts import load_votes
@@ -26,8 +34,9 @@ from secretariat.features.meetings.minutes.rules.hash_chain import to_canonical_
 from secretariat.features.meetings.minutes.rules.version_content import VersionContent, matches_sealed
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes, Roll, RollLine
 from secretariat.features.meetings.models.voting import Election, Recusal, Resolution
-from secretariat.features.meetings.queries.meetings import load_attendance_records
+from secretariat.features.meetings.queries.meetings import load_agenda_records, load_attendance_records
 from secretariat.features.meetings.rules.association_identity import AssociationIdentity
+from secretariat.features.meetings.rules.minutes_text import join_paragraphs
 from secretariat.features.meetings.rules.states import MinutesKind, MinutesState
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.voting.board_seats import load_board_seats
@@ -37,21 +46,61 @@ from secretariat.features.meetings.voting.queries.elections import load_candidat
 def begin_correction(unit: WriteUnit, meeting: Meeting, minutes: MeetingMinutes) -> None:
     """Make finished minutes a draft, and record the state from which their correction starts."""
     session = unit.session
+    content = find_last_content(session, meeting.id)
+    if content is None:
+        _confirm_unlocking()
+
     minutes.correction_hash = _hash_records(session, meeting)
     settle_association_identity(session, minutes)
     meeting.minutes_state = MinutesState.DRAFT
 
-    content = find_last_content(session, meeting.id)
-    if content is None:
-        return
-
-    _restore_sealed_values(minutes, content)
-    if content.draft is not None:
+    if content is not None:
+        _restore_sealed_values(minutes, content)
+    if content is None or (content.printed is None and content.draft is not None):
+        _convert_written_text(unit, meeting, minutes)
+    elif content.printed is not None and content.draft is not None:
         printed = QuotableMinutes.from_json(content.printed, None)
         keys = _load_printed_vote_keys(session, meeting, content)
         annexes = load_annexes(session, meeting.id)
         minutes.body = convert_printed_text(printed, content.draft, keys, annexes, meeting.starts)
         minutes.left_out = list_written_sentences(content.draft) or None
+
+
+def _confirm_unlocking() -> None:
+    """Ask before correcting minutes that have no archived version to return to."""
+    question = ActionQuestion(
+        title=_("Correct these minutes?"),
+        text=_(
+            "No PDF of these minutes was archived, so this correction cannot be discarded. The signed text stays in "
+            "“Kept from an earlier version”."
+        ),
+        proposed=_("Correct"),
+        alternative=_("Do not correct"),
+        needs_consent=True,
+    )
+    if chooses_alternative(question):
+        raise UserError(N_("The minutes were not changed."))
+
+
+def _convert_written_text(unit: WriteUnit, meeting: Meeting, minutes: MeetingMinutes) -> None:
+    """Make the text of a page from minutes that were stored only as they were printed."""
+    session = unit.session
+    titles = {item.id: item.title for item in load_agenda_records(session, meeting.id)}
+    votes = [
+        WrittenVote(
+            key=key,
+            item=titles.get(vote.agenda_item_id or 0, ""),
+            number=vote.number if isinstance(vote, Resolution) else None,
+            text=vote.text if isinstance(vote, Resolution) else "",
+        )
+        for key, vote in load_votes(session, meeting).items()
+    ]
+
+    if has_written_opening(minutes.body):
+        minutes.left_out = list(ALL_OPENING_SENTENCES)
+    text = convert_written_text(minutes.body, votes)
+    minutes.body = join_paragraphs((text.strip(), *load_errata_paragraphs(session, meeting.id)))
+    unit.notices.append(_("These minutes come from an earlier version. Read the whole text again before finishing."))
 
 
 def _load_printed_vote_keys(session: Session, meeting: Meeting, content: VersionContent) -> dict[int | str, str]:

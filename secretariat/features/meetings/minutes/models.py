@@ -36,7 +36,7 @@ class Seal(Record):
     """Store one numbered entry of the minute book, chained to the previous one (AG-36).
 
     ``fingerprint`` is the SHA-256 of the previous fingerprint and the content; ``pdf_digest`` is that of the archived
-    PDF.
+    PDF. A seal of format 1 has no signed document: it holds the version itself, and so its ``upgrade_fault``.
     """
 
     __tablename__ = "seal"
@@ -52,3 +52,4 @@ class Seal(Record):
     fingerprint: Mapped[str]
     pdf_digest: Mapped[str] = mapped_column(default="")
     sealed_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    upgrade_fault: Mapped[UpgradeFault | None] = mapped_column(EnumType(UpgradeFault), default=None)

@@ -71,6 +71,7 @@ class MinutesPage(Struct, frozen=True, kw_only=True):
 
     Attributes:
         state_line: The line under the subtitle, which marks a draft or a later version.
+        is_quotable: Whether a Word copy can be made.
         has_unprepared_votes: Whether the agenda announces a vote or an election that has no block yet.
         people: The names to offer as chair or minute-taker, officers first.
         attendance: The attendance in one line; empty if none was entered.
@@ -86,6 +87,7 @@ class MinutesPage(Struct, frozen=True, kw_only=True):
     versions: tuple[SignedDocumentRow, ...]
     is_started: bool
     is_finished: bool = False
+    is_quotable: bool = True
     has_unprepared_votes: bool = False
     people: tuple[str, ...] = ()
     attendance: str = ""

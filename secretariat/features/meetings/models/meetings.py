@@ -223,3 +223,5 @@ class MeetingMinutes(Record):
     # Only during a correction: the ``AssociationIdentity`` to print, and a hash of the records as they were before.
     correction_identity: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     correction_hash: Mapped[str | None] = mapped_column(default=None)
+    # Signed with a version that numbered minutes only later, so verification expects no entry in the minute book.
+    is_outside_book: Mapped[bool] = mapped_column(default=False, server_default=false())

@@ -84,7 +84,7 @@ def _add_proxies(
             return row
 
         holder = row.represented_by
-        if proxy.holder_id is not None:
+        if proxy.holder_id not in (None, proxy.giver_id):
             holder = names.get(proxy.holder_id, holder)
 
         presence = row.presence

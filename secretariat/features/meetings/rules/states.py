@@ -25,10 +25,11 @@ class MinutesState(TextChoices):
 
 
 class MinutesKind(TextChoices):
-    """Enumerate the titles of minutes: « Procès-verbal » and « Compte rendu »."""
+    """Enumerate the titles of minutes, « Procès-verbal » and « Compte rendu », and of the minute book's errata."""
 
     MINUTES = "minutes", N_("Minutes")
     SHORT = "short", N_("Meeting notes")
+    ERRATUM = "erratum", N_("Erratum")  # No longer written: a correction is a new version.
 
 
 class AssemblyPart(TextChoices):

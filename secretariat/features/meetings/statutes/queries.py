@@ -17,7 +17,7 @@ from secretariat.features.association.rules import (
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.queries.mandates import find_committee_by_kind
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.minutes.models import SignedDocument
+from secretariat.features.meetings.minutes.models import Seal, SignedDocument
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.queries.held_meetings import build_held_filter
@@ -65,7 +65,7 @@ def load_meetings_before_statutes(session: Session, first_on: date) -> list[Meet
     A meeting whose minutes were finished keeps its figures.
     """
     recorded = association_queries.load_statute_rows(session)
-    was_finished = Meeting.id.in_(select(SignedDocument.meeting_id))
+    was_finished = Meeting.id.in_(select(SignedDocument.meeting_id)) | Meeting.id.in_(select(Seal.meeting_id))
     query = select(Meeting).where(
         Meeting.minutes_state != MinutesState.SEALED,
         Meeting.state.in_((MeetingState.DRAFT, MeetingState.CONVENED))

@@ -118,9 +118,12 @@ class MeetingMenus:
         others = PlainMenu(menu)
         others.setTitle(_("Other documents"))
         menu.addMenu(others)
-        others.addAction(_("Minutes for Word…"), self._actions.export_minutes_to_word)
+        if self._view.can_quote_minutes:
+            others.addAction(_("Minutes for Word…"), self._actions.export_minutes_to_word)
         if self._view.detail is not None:
-            self._actions.print_actions.populate_menu(others, self._view.detail)
+            self._actions.print_actions.populate_menu(
+                others, self._view.detail, with_extract=self._view.can_quote_minutes
+            )
             others.addSeparator()
             for document in self._view.detail.documents:
                 if document.digest:

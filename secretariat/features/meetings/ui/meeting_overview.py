@@ -113,6 +113,7 @@ class MeetingView(QFrame):
         self._is_club = is_club
         self._is_folded = is_club
         self.detail: MeetingDetail | None = None
+        self.can_quote_minutes = True
         self.roll: RollDetail | None = None
         self.plan: MeetingPlan | None = None
         self._main_step = MeetingStep.CONVENE

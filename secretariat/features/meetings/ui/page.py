@@ -294,6 +294,7 @@ class MeetingsPage(Page, ScanHandler):
         self.view.show_later_statutes(overview.later_statutes_on)
         self.view.show_advice(overview.offers_statutes, overview.minors_without_guardian)
         self.view.show_unrenewed(overview.unrenewed_names)
+        self.view.can_quote_minutes = overview.can_quote_minutes
 
         self._alerts.watch(overview.detail.id)
 

@@ -12,7 +12,7 @@ from secretariat.features.committees.rows import CommitteeRow
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
 from secretariat.features.meetings.rows import LastMeeting, MeetingDetail, MeetingRow, RollDetail
 from secretariat.features.meetings.rules.presence import QuorumCount
-from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 
 
 class MeetingOverviewData(Struct, frozen=True, kw_only=True):
@@ -27,6 +27,7 @@ class MeetingOverviewData(Struct, frozen=True, kw_only=True):
     offers_statutes: bool
     minors_without_guardian: Mapping[int, str]
     unrenewed_names: tuple[str, ...]
+    can_quote_minutes: bool
 
 
 class MeetingListData(Struct, frozen=True, kw_only=True):
@@ -71,4 +72,5 @@ def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewD
         offers_statutes=is_to_convene and not app.statutes.has_any_sentence(),
         minors_without_guardian=app.meetings.minors_without_guardian(meeting_id) if is_to_convene else {},
         unrenewed_names=app.meetings.unrenewed_names(meeting_id) if is_to_convene else (),
+        can_quote_minutes=detail.minutes_state is MinutesState.NONE or app.minute_book.can_quote(meeting_id),
     )

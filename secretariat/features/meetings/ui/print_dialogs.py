@@ -29,9 +29,10 @@ class MeetingPrintActions:
         self._owner = owner
         self._app = context.opened
 
-    def populate_menu(self, menu: QMenu, detail: MeetingDetail) -> None:
+    def populate_menu(self, menu: QMenu, detail: MeetingDetail, *, with_extract: bool) -> None:
         """Add an entry for each printable meeting document to a menu."""
-        menu.addAction(_("Certified extract…"), partial(self.open_extract_dialog, detail))
+        if with_extract:
+            menu.addAction(_("Certified extract…"), partial(self.open_extract_dialog, detail))
         menu.addAction(_("List of decisions…"), partial(self.print_decisions, detail))
         menu.addAction(_("Voting papers…"), partial(self.print_voting_papers, detail))
         menu.addAction(_("Election ballots…"), partial(self.print_election_ballots, detail))

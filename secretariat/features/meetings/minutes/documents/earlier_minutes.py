@@ -1,18 +1,22 @@
-"""Convert the formal minutes that version 1.2.0 finished into the text of a page, when they are corrected."""
+"""Convert the formal minutes that were finished before 2.0 into the text of a page, when they are corrected."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import time
+from itertools import chain, takewhile
 
 from secretariat.core.i18n import _, for_document
 from secretariat.core.locale_formatting import format_time
 from secretariat.core.rich_text import escape_markdown_inline
+from secretariat.core.structs import Struct
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
 from secretariat.features.meetings.minutes.rules.meeting_facts import AnnexFact
+from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal
 from secretariat.features.meetings.minutes.rules.signing_line import remove_signing_line
 from secretariat.features.meetings.rules.minutes_text import (
+    find_section_end,
     format_block,
     join_paragraphs,
     split_annexes,
@@ -34,6 +38,82 @@ _OPENING_SENTENCES = {
     "agenda": ("agenda",),
     "attendance": ("attendance", "minors", "non_voters", "guests", "names", "overruled", "quorum"),
 }
+ALL_OPENING_SENTENCES = (*chain(*_OPENING_SENTENCES.values()), "online", "excused_guests", "movements")
+
+# What the versions before 1.2.0 wrote. These patterns must not follow later changes of wording.
+_WRITTEN_OPENING = re.compile(
+    r"L’an deux mille|In the year |^Le \d\w*\s\w+\s\d{4}[^,]*, les membres d.+ se sont réunis", re.MULTILINE
+)
+_WRITTEN_LABEL = re.compile(r"(\*\*|### )(?P<name>([\w-]+ r|R)ésolution)\b")
+_WRITTEN_RESULT = re.compile(
+    r"(Cette r|R)ésolution(, mise aux voix, est)? \*\*(adoptée|rejetée)\*\*|Cette résolution n’est pas mise aux voix\.$"
+    r"|Vote [^.]+majorité requise|Le quorum (reste|demeure) atteint"
+)
+_WRITTEN_ELECTION = re.compile(
+    r"(L’assemblée|Le conseil|Le bureau)[^.]* (ré)?élit |.*sièges? (est|sont) à pourvoir|Candidat\w*\s: "
+    r"|\*\*\w+ tour\*\*\s: \d|\| Candidat \||Sièges pourvus à ce tour|(\*\*|### )Élection\b"
+)
+
+
+class WrittenVote(Struct, frozen=True, kw_only=True):
+    """Describe a vote to find in a text: resolution ``number``, or an election if None, under the title ``item``."""
+
+    key: str
+    item: str
+    number: int | None
+    text: str
+
+
+def has_written_opening(text: str) -> bool:
+    """Return whether a text itself says who met and when."""
+    return _WRITTEN_OPENING.search(text) is not None
+
+
+def convert_written_text(text: str, votes: Sequence[WrittenVote]) -> str:
+    """Return minutes that were stored as printed, with a block for each vote and without their generated ending.
+
+    A block replaces only the sentences that the program is known to have written: any other may have been typed.
+    """
+    body, _list_of_annexes = split_annexes(remove_signing_line(text))
+    paragraphs = [part for part in split_paragraphs(body) if not _MARGIN_TIME.fullmatch(part)]
+    for vote in votes:
+        start, end = _find_written_passage(paragraphs, vote)
+        passage = paragraphs[start:end]
+        is_generated = [_is_generated(part, vote) for part in passage]
+        first = is_generated.index(True) if any(is_generated) else len(passage)
+        kept = [part for part, is_replaced in zip(passage, is_generated, strict=True) if not is_replaced]
+        paragraphs[start:end] = [*kept[:first], format_block(vote.key), *kept[first:]]
+    return join_paragraphs(paragraphs)
+
+
+def _find_written_passage(paragraphs: list[str], vote: WrittenVote) -> tuple[int, int]:
+    """Return the range of a resolution's paragraphs, or of an election's item; an empty one if there are none."""
+    if vote.number is not None:
+        names = (format_resolution_ordinal(vote.number).lower(), "résolution")
+        for start, part in enumerate(paragraphs):
+            if (label := _WRITTEN_LABEL.match(part)) and label["name"].lower() in names:
+                following = paragraphs[start + 1 :]
+                own = takewhile(lambda other: not other.startswith("#") and not _WRITTEN_LABEL.match(other), following)
+                return start, start + 1 + len(list(own))
+
+    # Only the headings of items end a section: an election had a smaller one of its own.
+    sections = [part.lstrip("#") if part.startswith("###") else part for part in paragraphs]
+    end = find_section_end(join_paragraphs(sections), vote.item) if vote.item else None
+    if end is None:
+        return len(paragraphs), len(paragraphs)
+    if vote.number is not None:
+        return end, end
+    return max(rank for rank in range(end) if sections[rank].startswith("#")) + 1, end
+
+
+def _is_generated(paragraph: str, vote: WrittenVote) -> bool:
+    if vote.number is None:
+        return _WRITTEN_ELECTION.match(paragraph) is not None
+    if _WRITTEN_RESULT.match(paragraph):
+        return True
+    wording = re.sub(r"^(\*\*.*?\*\*|### .*)", "", paragraph) if _WRITTEN_LABEL.match(paragraph) else paragraph
+    words = " ".join(wording.replace("\\", "").split())
+    return not words or words in (" ".join(line.split()) for line in vote.text.splitlines())
 
 
 def list_written_sentences(draft: str) -> list[str]:

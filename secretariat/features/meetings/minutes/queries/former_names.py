@@ -15,7 +15,6 @@ from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.committees.rows import OfficerRow, OfficersDiff
 from secretariat.features.meetings.minutes.models import SignedDocument
 from secretariat.features.meetings.minutes.queries.last_version import find_last_content, find_last_document
-from secretariat.features.meetings.rules.association_identity import AssociationIdentity
 from secretariat.features.members.models import Party
 
 _HISTORY_LIMIT = 10_000
@@ -32,7 +31,7 @@ def load_association_of_the_day(session: Session, meeting_id: int) -> Associatio
     if content is None:
         return current
 
-    former = AssociationIdentity(**content.identity).apply_to(current)
+    former = replace(current, **content.identity)
     had_address = former.street or former.locality
     was_in_other_city = former.city not in ("", current.city)
     if had_address or was_in_other_city:
@@ -76,7 +75,7 @@ def restore_officer_names(
 def _load_former_values(session: Session, meeting_id: int, party_id: int) -> dict[str, Any]:
     """Load, for the columns of a party that changed since a meeting's last version, the value that they had then."""
     version = find_last_document(session, meeting_id)
-    if version is None:
+    if not isinstance(version, SignedDocument):
         return {}
     finishing_entries = load_journal_history(session, table=SignedDocument.__tablename__, row_id=version.id, limit=1)
     if not finishing_entries:

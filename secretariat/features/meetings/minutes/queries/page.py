@@ -14,6 +14,7 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_logo
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.minutes.book_rows import format_version_line
+from secretariat.features.meetings.minutes.documents.earlier_minutes import has_written_opening
 from secretariat.features.meetings.minutes.documents.minutes import build_minutes_signatories, format_minutes_title
 from secretariat.features.meetings.minutes.documents.quotable_minutes import (
     QuotableMinutes,
@@ -29,10 +30,10 @@ from secretariat.features.meetings.minutes.queries.draft import (
     load_text,
     propose_signatories,
 )
-from secretariat.features.meetings.minutes.queries.last_version import find_last_content
+from secretariat.features.meetings.minutes.queries.last_version import find_finished_text, find_last_content
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.minutes.queries.seals import load_signed_document_rows
-from secretariat.features.meetings.minutes.rows import MinutesHeader, MinutesPage, OpeningSentence
+from secretariat.features.meetings.minutes.rows import MinutesHeader, MinutesPage, OpeningSentence, join_opening
 from secretariat.features.meetings.minutes.rules.attendance_text import format_attendance_counts
 from secretariat.features.meetings.minutes.rules.opening_text import build_opening, format_followed_tasks
 from secretariat.features.meetings.minutes.rules.signing_line import format_blank_signing_line, has_signing_line
@@ -43,18 +44,21 @@ from secretariat.features.meetings.queries.meetings import (
     load_committee_name,
     load_minutes_association,
     load_minutes_record,
+    load_minutes_row,
 )
 from secretariat.features.meetings.queries.signatories import load_usual_signers
-from secretariat.features.meetings.rules.minutes_text import find_block_headings
+from secretariat.features.meetings.rules.minutes_text import find_block_headings, join_paragraphs
 from secretariat.features.meetings.rules.states import MinutesKind, MinutesState
 from secretariat.features.meetings.text.meeting_phrases import format_meeting_time, format_of_meeting
 
 
 def load_minutes_page(session: Session, meeting: Meeting, today: date) -> MinutesPage:
     """Load draft minutes from the present records, and finished ones from their last version."""
-    content = find_last_content(session, meeting.id) if meeting.minutes_state is MinutesState.SEALED else None
-    if content is None:
+    if meeting.minutes_state is not MinutesState.SEALED:
         return load_draft_page(session, meeting, today)
+    content = find_last_content(session, meeting.id)
+    if content is None or content.printed is None:
+        return _load_unquotable_page(session, meeting, today)
 
     document = QuotableMinutes.from_json(content.printed, None).document
     versions = load_signed_document_rows(session, meeting)
@@ -70,6 +74,32 @@ def load_minutes_page(session: Session, meeting: Meeting, today: date) -> Minute
             versions=versions,
             is_started=True,
             is_finished=True,
+        )
+
+
+def _load_unquotable_page(session: Session, meeting: Meeting, today: date) -> MinutesPage:
+    """Show finished minutes that have only their text, under the title and the signatures of the records."""
+    draft = load_draft_page(session, meeting, today)
+    text = find_finished_text(session, meeting.id)
+    if text is None:  # No PDF says who attended, either.
+        text = load_minutes_row(session, meeting.id).body
+        if not has_written_opening(text):
+            text = join_paragraphs((join_opening(draft.opening), text.strip()))
+
+    versions = draft.versions
+    with document_language():
+        return MinutesPage(
+            meeting_id=meeting.id,
+            header=load_stored_header(session, meeting),
+            title=draft.title,
+            subtitle=draft.subtitle,
+            state_line=format_version_line(versions[:-1], versions[-1].signed_on) if versions else "",
+            text=text,
+            signatories=draft.signatories,
+            versions=versions,
+            is_started=True,
+            is_finished=True,
+            is_quotable=False,
         )
 
 

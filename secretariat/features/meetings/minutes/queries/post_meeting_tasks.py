@@ -17,6 +17,7 @@ from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.minutes.book_rows import UNNAMED_ARTICLE, PostMeetingTasks
+from secretariat.features.meetings.minutes.queries.quoted_text import can_quote_minutes
 from secretariat.features.meetings.minutes.queries.recipients import load_minutes_recipients, load_sent_minutes
 from secretariat.features.meetings.minutes.rules.hash_chain import parse_article_numbers
 from secretariat.features.meetings.models.meetings import Meeting
@@ -94,7 +95,8 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, today: date) -> 
         sent_count=sum(
             row.state is not MessageState.PRINTED for row in load_sent_minutes(session, meeting, today).values()
         ),
-        has_votes=bool(
+        offers_extract=can_quote_minutes(session, meeting.id)
+        and bool(
             load_vote_order(session, meeting.id) or load_records_by(session, MeetingDecision.meeting_id, meeting.id)
         ),
         mandate_count=len(elected),

@@ -44,6 +44,10 @@ def load_sent_minutes(session: Session, meeting: Meeting, today: date) -> Mappin
     template = SHORT_MINUTES if load_minutes_kind(session, meeting) is MinutesKind.SHORT else MINUTES
     messages = load_previous_messages(session, template.name, Meeting.__tablename__, meeting.id, today)
     documents = load_signed_document_rows(session, meeting)
+    if documents and documents[-1].errata:
+        corrected_on = documents[-1].errata[-1].signed_on
+        return {key: row for key, row in messages.items() if (row.sent_on or today) >= corrected_on}
+
     was_corrected = len(documents) > 1
     if not was_corrected:
         return messages

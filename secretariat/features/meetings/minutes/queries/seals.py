@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import json
 from contextlib import suppress
+from dataclasses import replace
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session, defer
 
 from secretariat.core.field_copying import copy_fields
@@ -21,7 +23,9 @@ from secretariat.features.meetings.minutes.rules.hash_chain import (
     format_sealed_name,
     format_signed_name,
 )
+from secretariat.features.meetings.minutes.rules.version_content import FORMAT_WITHOUT_SIGNATURE
 from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.rules.states import MinutesKind
 
 SERIES = "register"
 _SEALS = select(Seal).options(defer(Seal.content))
@@ -51,12 +55,6 @@ def find_last_signed_document(session: Session) -> SignedDocument | None:
     return session.scalar(select(SignedDocument).order_by(SignedDocument.id.desc()).limit(1))
 
 
-def load_signed_records(session: Session, meeting_id: int) -> list[SignedDocument]:
-    """Load the versions of a meeting's minutes, oldest first."""
-    query = select(SignedDocument).where(SignedDocument.meeting_id == meeting_id)
-    return list(session.scalars(query.order_by(SignedDocument.id)))
-
-
 def count_issued_seal_numbers(session: Session) -> int:
     """Return how many minute book numbers have been allocated."""
     next_number = session.scalar(select(counter.c.next).where(counter.c.series == SERIES))
@@ -64,25 +62,53 @@ def count_issued_seal_numbers(session: Session) -> int:
 
 
 def load_signed_document_rows(session: Session, meeting: Meeting) -> tuple[SignedDocumentRow, ...]:
-    """Load the versions of a meeting's minutes with their names and numbers, oldest first."""
+    """Load the versions of a meeting's minutes with their names, numbers and errata, oldest first."""
     numbers = {seal.pdf_digest: seal.number for seal in load_seal_rows(session, meeting.id)}
 
-    rows = []
-    for version_number, record in enumerate(load_signed_records(session, meeting.id), start=1):
+    versions: list[SignedDocumentRow] = []
+    for record in load_archived_records(session, meeting.id):
         reference = _read_reference(record, meeting)
-        row = copy_fields(
-            SignedDocumentRow,
-            record,
+        if isinstance(record, Seal):
+            signed_on = read_signing_day(record)
+            name = format_sealed_name(record.number)
+        else:
+            signed_on = record.signed_on
+            name = format_signed_name(record.kind, reference, signed_on)
+
+        row = SignedDocumentRow(
+            kind=record.kind,
             reference=reference,
-            name=format_signed_name(record.kind, reference, record.signed_on),
+            name=name,
+            signed_on=signed_on,
+            fingerprint=record.fingerprint,
+            pdf_digest=record.pdf_digest,
             number=numbers.get(record.pdf_digest),
-            version_number=version_number,
+            version_number=len(versions) + 1,
         )
-        rows.append(row)
-    return tuple(rows)
+        if record.kind is not MinutesKind.ERRATUM:
+            versions.append(row)
+        elif versions:
+            versions[-1] = replace(versions[-1], errata=(*versions[-1].errata, row))
+    return tuple(versions)
 
 
-def _read_reference(record: SignedDocument, meeting: Meeting) -> str:
+def load_archived_records(session: Session, meeting_id: int) -> list[Seal | SignedDocument]:
+    """Load the rows that hold the versions and errata of a meeting's minutes, oldest first."""
+    first_format = Seal.content.contains(f'"format":{FORMAT_WITHOUT_SIGNATURE},')
+    seals = select(Seal).where(Seal.meeting_id == meeting_id, first_format).order_by(Seal.number)
+    documents = select(SignedDocument).where(SignedDocument.meeting_id == meeting_id).order_by(SignedDocument.id)
+    return [*session.scalars(seals), *session.scalars(documents)]
+
+
+def read_signing_day(record: Seal | SignedDocument) -> date:
+    if isinstance(record, SignedDocument):
+        return record.signed_on
+    with suppress(ValueError, KeyError, TypeError):  # An erratum has no facts, and the content may be damaged.
+        return date.fromisoformat(json.loads(record.content)["facts"]["minutes"]["signed_on"])
+    return record.sealed_at.date()
+
+
+def _read_reference(record: Seal | SignedDocument, meeting: Meeting) -> str:
     """Return the reference that a document bears.
 
     It may differ from the meeting's, which changes when a correction moves the meeting to another year.
@@ -99,8 +125,15 @@ def find_current_version(session: Session, meeting: Meeting) -> SignedDocumentRo
 
 
 def find_latest_fingerprint(session: Session) -> FingerprintEvidence | None:
-    """Return the fingerprint of the last seal, which covers all earlier documents, or None."""
+    """Return the fingerprint of the last seal or signature, which covers all earlier documents, or None."""
     seal = find_last_seal(session)
+    latest_id = select(func.max(SignedDocument.id)).scalar_subquery()
+    unsealed = select(SignedDocument).filter_by(id=latest_id, after_seal=seal.number if seal else 0)
+    if (signed := session.scalar(unsealed)) is not None:
+        reference = _read_reference(signed, session.get_one(Meeting, signed.meeting_id))
+        about = format_signed_name(signed.kind, reference, signed.signed_on)
+        return FingerprintEvidence(fingerprint=signed.fingerprint, pdf_digest=signed.pdf_digest, about=about)
+
     if seal is None:
         return None
     about = format_sealed_name(seal.number)

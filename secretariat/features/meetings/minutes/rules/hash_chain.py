@@ -8,6 +8,7 @@ import json
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, date, datetime, timedelta
+from itertools import dropwhile
 from typing import Any, NamedTuple
 
 from secretariat.core.errors import UserError
@@ -15,7 +16,11 @@ from secretariat.core.i18n import N_, Reason, _, get_choice_labels
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import normalize
-from secretariat.features.meetings.minutes.rules.version_content import matches_sealed, parse_version_content
+from secretariat.features.meetings.minutes.rules.version_content import (
+    FORMAT_WITHOUT_SIGNATURE,
+    matches_sealed,
+    parse_version_content,
+)
 from secretariat.features.meetings.rules.states import MinutesKind
 
 # The earliest and latest time zones, and UTC between them, give every date that one moment can have.
@@ -26,7 +31,7 @@ KIND_LABELS = get_choice_labels(MinutesKind)
 
 
 class UpgradeFault(enum.StrEnum):
-    """The difference that the upgrade found when it last compared a seal of 1.2.0 with the tables."""
+    """The difference that the upgrade found when it last compared an earlier seal with the tables."""
 
     TEXT = "text"
     RECORDS = "records"
@@ -56,10 +61,10 @@ def format_fingerprint(fingerprint: str) -> str:
 class ChainLink(Struct, frozen=True, kw_only=True):
     """Hold the stored and the current values of one signed or sealed document, for verification.
 
-    ``number`` is the minute book number, None if its seal is missing. ``meeting`` is a label for messages. ``stated``
+    ``number`` is the minute book number, None if it has no seal. ``meeting`` is a label for messages. ``stated``
     holds the columns that must match the content. ``pdf_found`` is the current digest of the PDF, empty if it is
-    missing. ``record`` is the meeting's present record; it is None for a seal, a replaced version and one that is being
-    corrected. ``is_marked`` is true if the meeting's minutes are marked as finished.
+    missing. ``record`` is the meeting's present record; it is None for an erratum, a replaced version and one that is
+    being corrected. ``is_marked`` is true if the meeting's minutes are marked as finished.
     """
 
     number: int | None
@@ -82,6 +87,8 @@ class ChainLink(Struct, frozen=True, kw_only=True):
         """Return the label of the document in verification messages."""
         if self.number:
             return _("Entry no. {number} of the minute book ({meeting})", number=self.number, meeting=self.meeting)
+        if self.kind is MinutesKind.ERRATUM:
+            return _("The erratum ({meeting})", meeting=self.meeting)
         return _("The signed record ({meeting})", meeting=self.meeting)
 
 
@@ -113,7 +120,7 @@ def find_first_broken_link(
         or _find_chain_break(signed)
         or _find_broken_quote((*seals, *signed))
         or _find_unsigned_seal(seals, signed)
-        or _find_duplicate_minutes(signed)
+        or _find_duplicate_minutes((*filter(holds_its_version, seals), *signed))
     )
 
 
@@ -151,22 +158,31 @@ def _get_document_key(link: ChainLink) -> _DocumentKey:
     return _DocumentKey(link.stated["meeting_id"], link.kind, link.pdf_digest)
 
 
+def holds_its_version(seal: ChainLink) -> bool:
+    """Return whether a seal is intact and of the first format, which had no signed documents."""
+    is_intact = compute_chain_fingerprint(seal.previous, seal.content) == seal.fingerprint
+    return is_intact and json.loads(seal.content)["format"] == FORMAT_WITHOUT_SIGNATURE
+
+
 def _find_unsigned_seal(seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
-    """Find a seal without a signed document."""
+    """Find a seal without a signed document. Those of the first format need none, and all precede the others."""
     signed_keys = {_get_document_key(link) for link in signed}
-    for link in seals:
+    for link in dropwhile(holds_its_version, seals):
         if _get_document_key(link) not in signed_keys:
             message = N_("{paper}: the archived PDF is not the one that was signed.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
     return None
 
 
-def _find_duplicate_minutes(signed: Sequence[ChainLink]) -> BrokenLink | None:
-    """Find a meeting with two first versions of its minutes."""
+def _find_duplicate_minutes(documents: Sequence[ChainLink]) -> BrokenLink | None:
+    """Find a meeting with two first versions of its minutes. Notes were corrected before versions had a number."""
     meeting_ids = set()
-    for link in signed:
+    for link in documents:
+        if link.kind is MinutesKind.ERRATUM:
+            continue
         meeting_id = link.stated["meeting_id"]
-        if meeting_id in meeting_ids and json.loads(link.content)["version"] == 1:
+        version = json.loads(link.content).get("version", 1 if link.kind is MinutesKind.MINUTES else None)
+        if meeting_id in meeting_ids and version == 1:
             message = N_("{paper}: this meeting already has other minutes.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
         meeting_ids.add(meeting_id)
@@ -200,6 +216,8 @@ def _find_flaw(link: ChainLink, previous: str, previous_pdf: str) -> str | None:
         return N_("{paper}: the meeting is no longer marked as signed or sealed.")
     if link.upgrade_fault is not None:
         return _UPGRADE_MESSAGES[link.upgrade_fault]
+    if "number" in content and not holds_its_version(link):
+        return None  # A later seal leaves the record to the document that it quotes.
     return _find_record_change(parse_version_content(link.content).record, link.record)
 
 
@@ -245,7 +263,8 @@ MIN_FINGERPRINT_DIGITS = 16
 """Minimum length of a typed fingerprint: forging 16 matching digits takes 2⁶⁴ attempts."""
 
 _PRINTED = re.compile(
-    r"\bcode[\s:]*(?P<own>[0-9a-f]{64}|[0-9a-f]{4}(?:\s[0-9a-f]{4}){3})(?![0-9a-f])"
+    # The first versions wrote « SHA-256 ».
+    r"(?:\bcode|SHA.?256)[\s:]*(?P<own>[0-9a-f]{64}|[0-9a-f]{4}(?:\s[0-9a-f]{4}){3})(?![0-9a-f])"
     r"|(?<![0-9a-z])(?P<quoted>[0-9a-f]{8}(?:[\s>]+[0-9a-f]{8}){7})\b"
 )
 _TYPED = re.compile(rf"[0-9a-f]{{{MIN_FINGERPRINT_DIGITS},64}}")
@@ -273,6 +292,8 @@ def format_signed_name(kind: MinutesKind, reference: str, signed_on: date) -> st
     """Name finished minutes, e.g. « Procès-verbal 2027-AGO-01, terminé le 24/06/2027 »."""
     if kind is MinutesKind.MINUTES:
         return _("Minutes {reference}, finished on {date}", reference=reference, date=format_short_date(signed_on))
+    if kind is MinutesKind.ERRATUM:
+        return _("Erratum to {reference}, signed on {date}", reference=reference, date=format_short_date(signed_on))
     return _("Notes {reference}, finished on {date}", reference=reference, date=format_short_date(signed_on))
 
 
@@ -309,7 +330,7 @@ def parse_typed_fingerprint(text: str) -> FingerprintEvidence:
 
     Raises ``NoFingerprintError`` unless the text ends with enough hexadecimal digits.
     """
-    digits = _strip_separators(re.split(r"code[\s:]*", text.lower())[-1])
+    digits = _strip_separators(re.split(r"(?:code|sha.?256)[\s:]*", text.lower())[-1])
     if not _TYPED.fullmatch(digits):
         raise NoFingerprintError(
             N_("Enter at least the first {count} characters of the code on the last page (digits and letters a to f)."),
@@ -319,9 +340,14 @@ def parse_typed_fingerprint(text: str) -> FingerprintEvidence:
 
 
 def matches_archived_pages(evidence: FingerprintEvidence, archived: Sequence[str]) -> bool:
-    """Return whether the pages of a document, up to its fingerprint, have the same text as the archived pages."""
+    """Return whether the pages of a document, up to its fingerprint, have the same text as the archived pages.
+
+    The first versions printed the fingerprint on every page, so each of their pages is compared alone.
+    """
     expected = ["".join(page.split()) for page in archived]
     compact_pages = ["".join(page.split()) for page in (*evidence.earlier_pages, evidence.page)]
+    if all(evidence.fingerprint in page for page in expected):
+        return compact_pages[-1] in expected
     return compact_pages[-len(expected) :] == expected
 
 

@@ -14,26 +14,29 @@ import msgspec
 from secretariat.core.structs import Struct
 
 CONTENT_FORMAT = 3
-_FORMAT_OF_1_2_0 = 2
+FORMAT_WITHOUT_SIGNATURE = 1
+"""The first format, in which the seal held the version and no signed document existed."""
 
 
 class VersionContent(Struct, frozen=True, kw_only=True):
     """The content of one version of minutes, as plain values.
 
     Attributes:
-        record: What verification compares with the tables, as ``load_record_to_seal`` gave it. A version finished by
-            1.2.0 has only some of its fields, and no results.
-        identity: The association's name and address, as the fields of ``AssociationIdentity``.
-        printed: The text that extracts and Word copies quote, from ``QuotableMinutes.to_json``.
+        record: What verification compares with the tables, as ``load_record_to_seal`` gave it. A version finished
+            before 2.0 has only some of its fields, and no results.
+        identity: The association's name and address, as the fields of ``AssociationIdentity``. Before 1.2.0, only its
+            name.
+        printed: The text that extracts and Word copies quote, from ``QuotableMinutes.to_json``. None before 1.2.0,
+            when only the PDF kept all that was printed.
         place: Where it was signed; empty if that was not given or not stored.
-        draft: Only for formal minutes finished before the page existed, the text with its references. Their record
-            holds the printed text instead.
-        slates: Only for 1.2.0, the id of the election that a resolution put to the vote, by resolution number.
+        draft: Only for formal minutes finished before the page existed, the text with its references, or empty if it
+            was not stored. Their record holds the printed text instead.
+        slates: Only before 2.0, the id of the election that a resolution put to the vote, by resolution number.
     """
 
     record: Mapping[str, Any]
     identity: Mapping[str, Any]
-    printed: Mapping[str, Any]
+    printed: Mapping[str, Any] | None
     kind: str
     place: str = ""
     draft: str | None = None
@@ -43,16 +46,20 @@ class VersionContent(Struct, frozen=True, kw_only=True):
 def parse_version_content(text: str) -> VersionContent:
     """Parse the stored content of a version of minutes, whichever version of the program finished it."""
     content = json.loads(text)
-    draft = content.get("draft", {})
+    stored_draft = content.get("draft", {})
+    draft = stored_draft.get("text", stored_draft.get("body"))
+    if draft is None and "printed" not in content and content["kind"] != "short":
+        draft = ""
+
     resolutions = content.get("facts", {}).get("resolution", ())
     return VersionContent(
-        record=_convert_record_of_1_2_0(content) if content["format"] == _FORMAT_OF_1_2_0 else content["record"],
-        identity=content["identity"],
-        printed=content["printed"],
+        record=content["record"] if content["format"] == CONTENT_FORMAT else _convert_earlier_record(content),
+        identity=content.get("identity", {"name": content["association"]}),
+        printed=content.get("printed"),
         kind=content["kind"],
         place=content.get("place", ""),
-        draft=draft.get("text", draft.get("body")),
-        slates={row["number"]: row["election_id"] for row in resolutions if row["election_id"]},
+        draft=draft,
+        slates={row["number"]: row["election_id"] for row in resolutions if row.get("election_id")},
     )
 
 
@@ -65,8 +72,8 @@ def matches_sealed(sealed: Any, current: Any) -> bool:
     return bool(sealed == current)
 
 
-def _convert_record_of_1_2_0(content: Mapping[str, Any]) -> dict[str, Any]:
-    """Read the keys that 1.2.0 wrote. They must not follow a renaming of columns."""
+def _convert_earlier_record(content: Mapping[str, Any]) -> dict[str, Any]:
+    """Read the keys of formats 1 and 2. They must not follow a renaming of columns."""
     facts = content["facts"]
     minutes = facts["minutes"]
     if content["kind"] == "short":
@@ -78,6 +85,6 @@ def _convert_record_of_1_2_0(content: Mapping[str, Any]) -> dict[str, Any]:
         "minutes": {"text": minutes["body"], "chair": minutes["chaired_by"], "secretary": minutes["secretary"]},
         "annexes": [
             {"title": annex["title"], "file_name": annex["file_name"], "digest": annex["digest"]}
-            for annex in facts["annex"]
+            for annex in facts.get("annex", ())
         ],
     }

@@ -9,13 +9,14 @@ from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import query_method
 from secretariat.features.association.letterhead_data import build_paper_signatories
 from secretariat.features.association.rows import SignerRow
 from secretariat.features.association.signers import load_signers, select_signers
 from secretariat.features.meetings.minutes.book_rows import SignedDocumentRow
 from secretariat.features.meetings.minutes.documents.certified_extract import build_certified_extract
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
-from secretariat.features.meetings.minutes.queries.quoted_text import load_quoted_text
+from secretariat.features.meetings.minutes.queries.quoted_text import can_quote_minutes, load_quoted_text
 from secretariat.features.meetings.minutes.queries.seals import find_current_version
 from secretariat.features.meetings.minutes.rules.signing_line import format_signing_line
 from secretariat.features.meetings.minutes.service.printing import NoSuchResolutionError
@@ -27,6 +28,8 @@ from secretariat.pdf.atomic_file_output import Target
 
 class MinutesExtractActions(MeetingsServiceBase):
     """Quote some of the votes of a meeting in a certified extract."""
+
+    can_quote = query_method(can_quote_minutes)
 
     @document_language()
     def extract_choices(self, meeting_id: int) -> QuotableMinutes:
@@ -50,7 +53,8 @@ class MinutesExtractActions(MeetingsServiceBase):
         """Write a certified extract with the chosen resolutions and decisions (AG-35); return the page count.
 
         ``name`` and ``quality`` identify the certifier, by default those who sign the letters today.
-        Raises ``NoSuchResolutionError`` if a resolution is unknown or nothing is chosen.
+        Raises ``NoSuchResolutionError`` if a resolution is unknown or nothing is chosen, and
+        ``MinutesNotQuotableError`` if the minutes offer no extract.
         """
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)

@@ -18,6 +18,7 @@ from secretariat.features.meetings.minutes.book_rows import SignedDocumentRow, f
 from secretariat.features.meetings.minutes.documents.minutes import format_minutes_name
 from secretariat.features.meetings.minutes.queries.embedded_annexes import load_embedded_annexes
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes
+from secretariat.features.meetings.minutes.queries.page import load_minutes_page, load_quotable_page
 from secretariat.features.meetings.minutes.queries.quoted_text import load_draft_text, load_quoted_text
 from secretariat.features.meetings.minutes.queries.seals import find_current_version, load_signed_document_rows
 from secretariat.features.meetings.models.meetings import Meeting
@@ -59,12 +60,12 @@ class MinutesPrintingActions(MeetingsServiceBase):
         """Write the minutes as a Word document whose footer says that it is a draft, or a copy.
 
         During a correction, it is a copy of the finished version unless ``with_correction`` asks for the draft.
-        Raises ``InfrastructureError`` on a disk error.
+        Raises ``MinutesNotQuotableError`` if that version offers none, and ``InfrastructureError`` on a disk error.
         """
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             versions = load_signed_document_rows(unit.session, meeting)
-            if not versions or (with_correction and meeting.minutes_state is not MinutesState.SEALED):
+            if meeting.minutes_state is not MinutesState.SEALED and (with_correction or not versions):
                 document = load_draft_text(unit.session, meeting, self._today(unit)).document
                 document = replace(document, mark=document.state)
             else:
@@ -82,11 +83,12 @@ class MinutesPrintingActions(MeetingsServiceBase):
         if version is not None and meeting.minutes_state is MinutesState.SEALED:
             return load_attachment_content(session, version.pdf_digest)
 
-        document = load_draft_text(session, meeting, self._today(unit)).document
+        page = load_minutes_page(session, meeting, self._today(unit))
+        document = load_quotable_page(session, meeting, page).document
         return render_minutes_pdf(replace(document, annexes=load_embedded_annexes(session, meeting.id)), progress)
 
     def _load_signed_files(self, unit: ReadUnit, meeting: Meeting) -> list[LabelledFile]:
-        """Load the files of the minutes and of their annexes."""
+        """Load the files of the minutes, of their errata and of their annexes."""
         session = unit.session
         if version := find_current_version(session, meeting):
             pdf = load_attachment_content(session, version.pdf_digest)
@@ -97,6 +99,9 @@ class MinutesPrintingActions(MeetingsServiceBase):
                 format_minutes_name(load_minutes_kind(session, meeting), meeting.reference), ".pdf", pdf
             )
         ]
+        for rank, erratum in enumerate(version.errata if version else (), start=1):
+            content = load_attachment_content(session, erratum.pdf_digest)
+            files.append(_build_labelled_file(_("Erratum {number}", number=rank), ".pdf", content))
 
         for annex in load_annexes(session, meeting.id):
             if annex.digest:

@@ -35,16 +35,17 @@ from secretariat.features.meetings.minutes.book_rows import FilingPack, OfficerR
 from secretariat.features.meetings.minutes.corrections import has_changed_records
 from secretariat.features.meetings.minutes.documents.certified_extract import WHOLE_TEXT_NOTICE, needs_whole_text
 from secretariat.features.meetings.minutes.documents.filing_guide import build_filing_guide
-from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
 from secretariat.features.meetings.minutes.queries.former_names import (
     load_association_of_the_day,
     restore_officer_names,
 )
+from secretariat.features.meetings.minutes.queries.last_version import find_finished_text
 from secretariat.features.meetings.minutes.queries.post_meeting_tasks import (
     load_adopted_resolutions,
     load_earlier_meetings_to_declare,
     load_post_meeting_tasks,
 )
+from secretariat.features.meetings.minutes.queries.quoted_text import can_quote_minutes
 from secretariat.features.meetings.minutes.queries.seals import find_current_version
 from secretariat.features.meetings.minutes.service.extracts import MinutesExtractActions
 from secretariat.features.meetings.minutes.service.files import MinutesPrintingActions, render_minutes_pdf
@@ -105,11 +106,10 @@ class FilingPackActions(MinutesPrintingActions, MinutesExtractActions):
             former_association = load_association_of_the_day(session, meeting_id)
             draft = replace(load_minutes_draft(session, meeting, today), association=current_association)
             declaration = self._load_declaration(unit, meeting, current_association, today)
-            quoted = self._load_quoted_text(unit, meeting)
 
-            minutes = self._build_minutes_part(unit, meeting, quoted)
+            minutes = self._build_minutes_part(unit, meeting)
             earlier = self._build_earlier_part(unit, declaration)
-            officers = _build_officers_part(session, meeting, declaration, quoted, former_association, draft.logo)
+            officers = _build_officers_part(session, meeting, declaration, former_association, draft.logo)
             statutes = _build_statutes_part(session, meeting, declaration, today)
             records = _load_records_to_complete(session, declaration.officers_change, today)
 
@@ -176,9 +176,13 @@ class FilingPackActions(MinutesPrintingActions, MinutesExtractActions):
                 tasks = replace(tasks, moves_head_office=True)
         return tasks, amended_on
 
-    def _build_minutes_part(self, unit: ReadUnit, meeting: Meeting, quoted: QuotableMinutes) -> _PackPart:
-        """Gather the minutes, their annexes, and an extract of the votes to declare."""
+    def _build_minutes_part(self, unit: ReadUnit, meeting: Meeting) -> _PackPart:
+        """Gather the minutes, their annexes, and an extract of the votes to declare if they offer one."""
         files = [(file.name, file.content) for _label, file in self._load_signed_files(unit, meeting)]
+        if not can_quote_minutes(unit.session, meeting.id):
+            return _PackPart(files=files)
+
+        quoted = self._load_quoted_text(unit, meeting)
         numbers = _load_numbers_to_declare(unit.session, meeting)
         extract = self._build_declared_extract(unit, meeting)
         if extract is not None:
@@ -196,7 +200,7 @@ class FilingPackActions(MinutesPrintingActions, MinutesExtractActions):
         return self._build_extract(unit, meeting, numbers, with_elections=True, decisions=texts)
 
     def _build_earlier_part(self, unit: ReadUnit, declaration: _Declaration) -> _PackPart:
-        """Gather an extract of each earlier meeting, or a notice if its minutes are not finished."""
+        """Gather an extract of each earlier meeting, else its whole minutes, or a notice if they are not finished."""
         files = []
         notices = []
         for meeting in declaration.earlier_meetings:
@@ -204,6 +208,10 @@ class FilingPackActions(MinutesPrintingActions, MinutesExtractActions):
                 _check_ready_to_declare(unit, meeting)
             except MinutesNotFinishedError:
                 notices.append(_("The minutes of “{title}” are still a draft. Finish them first.", title=meeting.title))
+                continue
+
+            if not can_quote_minutes(unit.session, meeting.id):
+                files += [(file.name, file.content) for _label, file in self._load_signed_files(unit, meeting)]
                 continue
 
             extract = self._build_declared_extract(unit, meeting)
@@ -235,15 +243,13 @@ def _build_officers_part(
     session: Session,
     meeting: Meeting,
     declaration: _Declaration,
-    quoted: QuotableMinutes,
     association: AssociationDetail,
     logo: bytes | None,
 ) -> _PackPart:
-    """Print the list of officers, under the names that the ``quoted`` minutes give them."""
+    """Print the list of officers, under the names that the finished minutes give them."""
     day = meeting.held_on
-    change, renaming_notices = restore_officer_names(
-        session, meeting.id, declaration.officers_change, quoted.document.body
-    )
+    text = find_finished_text(session, meeting.id) or ""
+    change, renaming_notices = restore_officer_names(session, meeting.id, declaration.officers_change, text)
     notices = [
         *build_remaining_bureau_notices(session, day),
         *build_vacant_office_notices(session, day),

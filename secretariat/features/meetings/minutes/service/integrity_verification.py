@@ -21,6 +21,7 @@ from secretariat.features.meetings.minutes.queries.hash_chain import (
     find_missing_sealed_meeting,
     load_chain_links,
     load_references_in_correction,
+    load_undone_fingerprints,
 )
 from secretariat.features.meetings.minutes.queries.seals import count_issued_seal_numbers
 from secretariat.features.meetings.minutes.rules.hash_chain import (
@@ -123,12 +124,7 @@ def _compare_source(
     for evidence in fingerprints:
         link = next((link for link in chain_links if link.fingerprint.startswith(evidence.fingerprint)), None)
         if link is None:
-            message = _(
-                "{witness} has the fingerprint {fingerprint}…, which is not in the minute book.",
-                witness=source_name,
-                fingerprint=format_fingerprint(evidence.fingerprint[:MIN_FINGERPRINT_DIGITS]),
-            )
-            return EvidenceCheck(agrees=False, text=message)
+            return EvidenceCheck(agrees=False, text=_describe_unknown(session, source_name, evidence.fingerprint))
 
         if evidence.page and link.pdf_found:
             if link.pdf_digest not in archived_pages:
@@ -151,11 +147,22 @@ def _compare_source(
     return EvidenceCheck(agrees=True, text=message)
 
 
+def _describe_unknown(session: Session, source_name: str, fingerprint: str) -> str:
+    values = {"witness": source_name, "fingerprint": format_fingerprint(fingerprint[:MIN_FINGERPRINT_DIGITS])}
+    if any(undone.startswith(fingerprint) for undone in load_undone_fingerprints(session)):
+        return _(
+            "{witness} has the fingerprint {fingerprint}…, which belongs to a signature that was undone.", **values
+        )
+    return _("{witness} has the fingerprint {fingerprint}…, which is not in the minute book.", **values)
+
+
 def _compare_local_log(session: Session, chain_links: Sequence[ChainLink]) -> Iterator[EvidenceCheck]:
     """Yield the first logged document that is missing, or else a confirmation if any was logged."""
     digest_by_fingerprint = {link.fingerprint: link.pdf_digest for link in chain_links}
     logged = load_recorded_fingerprints(session)
-    lost = next((entry for entry in logged if digest_by_fingerprint.get(entry.fingerprint) != entry.pdf_digest), None)
+    missing = [entry for entry in logged if digest_by_fingerprint.get(entry.fingerprint) != entry.pdf_digest]
+    undone = load_undone_fingerprints(session) - digest_by_fingerprint.keys() if missing else set()
+    lost = next((entry for entry in missing if entry.fingerprint not in undone), None)
     if lost is not None:
         message = _("“{name}” was changed or deleted since this computer last read it.", name=lost.about)
         yield EvidenceCheck(agrees=False, text=message, is_workstation=True)

@@ -133,7 +133,8 @@ def _list_citations(version: SignedDocumentRow | None, latest_citation: str) -> 
     """List the lines that cite the mailed version and the book's latest fingerprint."""
     if version is None:
         return ()
-    return (version.citation, latest_citation)
+    citations = (version.citation, *(erratum.citation for erratum in version.errata), latest_citation)
+    return tuple(dict.fromkeys(citations))
 
 
 def _load_board_party_ids(session: Session, today: date) -> set[int | None]:

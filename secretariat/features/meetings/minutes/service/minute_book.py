@@ -234,6 +234,7 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
     printed = load_quotable_page(session, meeting, page)
     add_version(unit, meeting, page.header.kind, printed, place=place, dated=day, today=today)
     end_correction(minutes)
+    minutes.is_outside_book = False
 
 
 def _check_signing_date(session: Session, meeting: Meeting, day: date, today: date) -> None:

@@ -232,6 +232,7 @@ class MinutesView(Panel):
             widget.setVisible(not page.is_finished)
         for widget in (self.title, self._side, self.correct):
             widget.setVisible(page.is_finished)
+        self.word.setVisible(page.is_quotable)
         if page.is_finished:
             self.next_steps.open_meeting(meeting)
 
@@ -390,7 +391,11 @@ class MinutesView(Panel):
 
 def _format_status(page: MinutesPage, *, has_failed: bool) -> str:
     if page.is_finished:
+        if not page.versions:
+            return _("Signed, outside the minute book")
         last = page.versions[-1]
+        if last.number is None:
+            return _("Signed on {date}, outside the minute book", date=format_date(last.signed_on))
         return _(
             "Finished on {date}, no. {number} of the minute book", date=format_date(last.signed_on), number=last.number
         )

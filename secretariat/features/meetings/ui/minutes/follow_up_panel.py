@@ -24,6 +24,7 @@ from secretariat.features.meetings.minutes.book_rows import (
     ApprovalRow,
     ApprovingMeeting,
     PostMeetingTasks,
+    SignedDocumentRow,
 )
 from secretariat.features.meetings.routes import MinuteBookRoute, SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail
@@ -124,10 +125,14 @@ class FinishedMinutesPanel(Panel):
             see = self._create_link("register", _("See the minute book"), MinuteBookRoute())
             self._add_task("lock", "ok", title, _("Print the PDF to have it signed."), see)
 
-        if len(approval.documents) == 1:
+        documents = _list_with_errata(approval)
+        if len(documents) == 1:
             return
-        for rank, document in enumerate(approval.documents):
-            text = _("Version {number} of {date}", number=document.version_number, date=format_date(document.signed_on))
+        for rank, document in enumerate(documents):
+            day = format_date(document.signed_on)
+            text = _("Version {number} of {date}", number=document.version_number, date=day)
+            if document.kind is MinutesKind.ERRATUM:
+                text = _("Erratum of {date}", date=day)
             show = partial(self.workflow.open_document, document)
             self._tasks.add(wrap_layout(row(self._create_button(f"document {rank}", text, show, "file", "link"), None)))
 
@@ -187,7 +192,7 @@ class FinishedMinutesPanel(Panel):
                 "send", "ok" if follow_up.sent_count >= follow_up.reader_count else "info", title, detail, send
             )
 
-        if follow_up.has_votes:
+        if follow_up.offers_extract:
             choose = self._create_button(
                 "extract", _("Choose"), partial(self._print_actions.open_extract_dialog, meeting), "list"
             )
@@ -279,9 +284,13 @@ class FinishedMinutesPanel(Panel):
         )
 
 
+def _list_with_errata(approval: ApprovalRow) -> list[SignedDocumentRow]:
+    return [document for version in approval.documents for document in (version, *version.errata)]
+
+
 def _is_corrected_since(approval: ApprovalRow, day: date) -> bool:
     """Return whether a later version or an erratum was signed on or after a day."""
-    corrections = approval.documents[1:]  # The first document is the first version.
+    corrections = _list_with_errata(approval)[1:]  # The first document is the first version.
     return any(document.signed_on >= day for document in corrections)
 
 

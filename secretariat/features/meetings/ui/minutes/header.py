@@ -50,7 +50,7 @@ class MinutesHeaderFields(QWidget):
         self._people: tuple[str, ...] = ()
         self._members: tuple[str, ...] = ()
 
-        kinds = [(kind, _(kind.label)) for kind in MinutesKind]
+        kinds = [(kind, _(kind.label)) for kind in (MinutesKind.MINUTES, MinutesKind.SHORT)]
         self.kind = with_accessible_name(ComboField(kinds), _("Title"), width=170)
         self.day = with_accessible_name(DateEdit(DateTense.MEETING, today=context.today), _("Date"), width=150)
         self.hour = with_accessible_name(TimeEdit(), _("Time"), width=84)
