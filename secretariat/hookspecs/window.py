@@ -87,6 +87,7 @@ class SectionSpec(Struct, frozen=True, kw_only=True):
         is_essential: Listed from the start; the other sections are behind « Autres réglages ».
         club_label: Replaces ``label`` when all members are persons.
         help_page: Page of the guide that F1 opens, if not the one about the settings.
+        has_content: Query that says whether the section is listed; without one, it always is.
     """
 
     key: str
@@ -98,6 +99,7 @@ class SectionSpec(Struct, frozen=True, kw_only=True):
     is_essential: bool = False
     club_label: str = ""
     help_page: str = ""
+    has_content: Callable[[Application], bool] | None = None
 
 
 SETTINGS_SECTIONS: Hook[SectionSpec] = Hook()

@@ -11,6 +11,7 @@ FEATURE = Feature(
         "committees",
         "dues",
         "events",
+        "kept_items",
         "ledger",
         "mail",
         "meetings",

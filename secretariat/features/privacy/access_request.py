@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection
 from datetime import date
 from pathlib import Path
 
@@ -13,6 +13,7 @@ from secretariat.core.atomic_write import write_atomically
 from secretariat.core.untrusted_files import mark_as_downloaded
 from secretariat.db.attachments import attachment
 from secretariat.features.association.queries import load_stationery
+from secretariat.features.kept_items.models import KeptItem
 from secretariat.features.mail.addressees import build_guest_recipient
 from secretariat.features.mail.rows import MailAttachment
 from secretariat.features.members.models import Party
@@ -27,18 +28,35 @@ from secretariat.features.tasks.models import PartyFile
 from secretariat.pdf.atomic_file_output import PdfWriteError
 
 
-def has_attached_files(session: Session, subjects: Iterable[DataSubjectRow]) -> bool:
+def has_attached_files(session: Session, subjects: Collection[DataSubjectRow]) -> bool:
     """Return whether a file is attached to the record of any of these people."""
     party_ids = {party_id for subject in subjects for party_id in subject.party_ids}
-    return not party_ids.isdisjoint(session.scalars(select(PartyFile.party_id)))
+    has_own_file = not party_ids.isdisjoint(session.scalars(select(PartyFile.party_id)))
+    return has_own_file or bool(_list_kept_files(session, subjects))
 
 
 def load_subject_files(session: Session, person: DataSubjectRow) -> tuple[MailAttachment, ...]:
     """Load the files attached to a person's records, with their content."""
     query = select(PartyFile.name, attachment.c.content, attachment.c.media_type).order_by(PartyFile.id)
     query = query.join(attachment, attachment.c.digest == PartyFile.digest)
-    rows = session.execute(query.where(PartyFile.party_id.in_(person.party_ids)))
+    kept = select(KeptItem.file_name, attachment.c.content, attachment.c.media_type).order_by(KeptItem.id)
+    kept = kept.join(attachment, attachment.c.digest == KeptItem.digest)
+    rows = [
+        *session.execute(query.where(PartyFile.party_id.in_(person.party_ids))),
+        *session.execute(kept.where(KeptItem.id.in_(_list_kept_files(session, [person])))),
+    ]
     return tuple(MailAttachment(name=name, content=bytes(content), media_type=kind) for name, content, kind in rows)
+
+
+def _list_kept_files(session: Session, subjects: Collection[DataSubjectRow]) -> list[int]:
+    """List the ids of the people's items from an earlier version that have a file."""
+    party_ids = {party_id for subject in subjects for party_id in subject.party_ids}
+    other_rows = {row for subject in subjects for row in subject.other_rows}
+    return [
+        item.id
+        for item in session.scalars(select(KeptItem).where(KeptItem.digest.is_not(None)))
+        if {item.party_id, item.person_id} & party_ids or (KeptItem.__tablename__, item.id) in other_rows
+    ]
 
 
 def export_dossier(session: Session, person_id: int, target: Path, today: date, actor: str) -> None:

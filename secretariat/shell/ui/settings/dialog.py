@@ -20,6 +20,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.icons import set_icon
 from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,
@@ -34,6 +35,7 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _SIZE = QSize(1200, 710)  # tall enough for the unfolded list of sections
 _NAV_WIDTH = 220
+_NAV_PADDING = 34  # the margins of the list, and its scroll bar
 
 
 def list_sections(window: Any, context: UiContext) -> list[SectionSpec]:
@@ -84,14 +86,18 @@ class SettingsDialog(ModalDialog):
 
         self.nav = Panel("surface", margins=(12, 0, 8, 0), spacing=0)
         self._fill_nav()
-        nav = ScrollColumn(self.nav)
-        nav.setFixedWidth(context.theme.px(_NAV_WIDTH))
+        self._nav_scroller = ScrollColumn(self.nav)
+        self._nav_scroller.setFixedWidth(context.theme.px(_NAV_WIDTH))
         self.nav.add(None)
 
         self.stack = QStackedWidget()
         set_layout_spacing(self.body, spacing=0)
         self.body.addLayout(
-            column(divider_line(), row(nav, divider_line(vertical=True), (self.stack, 1), spacing=0), spacing=0)
+            column(
+                divider_line(),
+                row(self._nav_scroller, divider_line(vertical=True), (self.stack, 1), spacing=0),
+                spacing=0,
+            )
         )
 
         self.close_button = self.add_button(_("Close"), on=self.accept)
@@ -126,7 +132,17 @@ class SettingsDialog(ModalDialog):
         nav_button.clicked.connect(lambda _checked=False, key=spec.key: self._on_clicked(key))
         self._group.addButton(nav_button)
         self._buttons[spec.key] = nav_button
+        if spec.has_content is not None:
+            nav_button.hide()
+            LiveQuery(self, self._context, spec.has_content, partial(self._show_nav_button, nav_button))
         return nav_button
+
+    def _show_nav_button(self, nav_button: QPushButton, is_shown: bool) -> None:
+        """Show or hide the button of a section that may be empty, and widen the list if its label needs it."""
+        nav_button.setVisible(is_shown)
+        if is_shown:
+            needed = nav_button.sizeHint().width() + self._context.theme.px(_NAV_PADDING)
+            self._nav_scroller.setFixedWidth(max(needed, self._nav_scroller.width()))
 
     def _unfold_other_sections(self) -> None:
         self._other_sections.show()
