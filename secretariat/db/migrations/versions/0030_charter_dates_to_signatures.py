@@ -10,7 +10,6 @@ from typing import Any
 import sqlalchemy as sa
 from alembic import op
 
-from secretariat.core.i18n import _
 from secretariat.db.change_journal import unpack_row_values
 
 revision = "0030"
@@ -49,7 +48,7 @@ def _take_dates_from_records(connection: sa.Connection) -> list[dict[str, Any]]:
         if (day := _parse_date(value)) and id_ not in absorbed_ids:
             signatures.append({"party_id": id_, "is_person": kind == "person", "day": day})
         elif value:
-            title = _("Charter signed on")
+            title = "Charte signée le"
             extra[_FIELD if title in extra else title] = value
         connection.execute(
             sa.text("UPDATE party SET extra = :extra WHERE id = :id"),
@@ -70,11 +69,11 @@ def _insert_charter(connection: sa.Connection, signatures: list[dict[str, Any]])
     day = sa.bindparam("day", type_=sa.Date())
     charter_id = connection.scalar(
         sa.text("INSERT INTO pledge (version, kind, title, is_open) VALUES (1, 'charter', :title, :no) RETURNING id"),
-        {"title": _("Charter (dates taken from the records)"), "no": False},
+        {"title": "Charte (dates reprises des fiches)", "no": False},
     )
-    text = _(
-        "These signatures come from the former field “Charter signed on” of the member records. The signed text is not"
-        " known, and this version bears the date of the first signature. Use “Correct the text” to complete it."
+    text = (
+        "Ces signatures viennent de l’ancien champ «\u00a0Charte signée le\u00a0» des fiches. Le texte signé n’est pas"
+        " connu, et cette charte porte la date de la première signature."
     )
     edition_id = connection.scalar(
         sa.text(

@@ -6,6 +6,7 @@ import sqlalchemy as sa
 from alembic import op
 
 from secretariat.db.change_journal import unpack_row_values
+from secretariat.db.migration_keeping import format_fields, keep_item
 
 revision = "0045"
 down_revision = "0044"
@@ -46,7 +47,18 @@ def _clear_emails_of_former_contacts() -> None:
         if not email or email not in (work_email.lower(), emails.get(person_id)) or (firm_id, email) in in_use:
             continue
         if not any(map(general.fullmatch, re.split(r"[\W_]", email.partition("@")[0]))):
-            execute(sa.text("UPDATE party SET email = '' WHERE id = :id"), {"id": firm_id})
+            _move_email_to_list(firm_id, person_id)
+            emails[firm_id] = ""
+
+
+def _move_email_to_list(firm_id: int, person_id: int | None) -> None:
+    connection = op.get_bind()
+    ids = {"firm_id": firm_id, "person_id": person_id}
+    if connection.scalar(sa.text("SELECT 1 FROM erasure WHERE party_id = :person_id"), ids) is None:
+        email = connection.scalar(sa.text("SELECT email FROM party WHERE id = :firm_id"), ids)
+        text = format_fields(("E-mail retiré de la fiche, car son titulaire est parti", email))
+        keep_item("Adhérents", "E-mail d’un ancien contact", text, party_id=firm_id, person_id=person_id)
+    connection.execute(sa.text("UPDATE party SET email = '' WHERE id = :firm_id"), ids)
 
 
 def _add_message_seat() -> None:

@@ -10,6 +10,7 @@ from alembic import op
 from secretariat.core.clock import read_system_date
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS, split_words
 from secretariat.db.change_journal import unpack_row_values
+from secretariat.db.migration_keeping import keep_item
 
 revision = "0061"
 down_revision = "0060"
@@ -78,9 +79,18 @@ def _move_image_rights_to_consents(connection: sa.Connection) -> None:
             {"extra": json.dumps(extra, ensure_ascii=False, sort_keys=True), "notes": notes, "id": party_id},
         )
 
+    _keep_choices(connection, field_id, name)
     connection.execute(sa.text("DELETE FROM own_field WHERE id = :id"), {"id": field_id})
     _redirect_image_criteria(connection, name)
     _forbid_replay_of_field(connection, name)
+
+
+def _keep_choices(connection: sa.Connection, field_id: int, name: str) -> None:
+    """Keep the answers that a field offered, unless they only say yes or no."""
+    stored = connection.execute(sa.text("SELECT choices FROM own_field WHERE id = :id"), {"id": field_id}).scalar_one()
+    choices = json.loads(stored)
+    if any(_read_image_answer(choice) is None for choice in choices):
+        keep_item("Adhérents", f"Choix proposés par le champ «\u00a0{name}\u00a0»", "\n".join(choices))
 
 
 def _read_image_answer(value: object) -> bool | date | None:
@@ -111,6 +121,11 @@ def _store_image_answer(connection: sa.Connection, party_id: int, name: str, val
             connection.execute(
                 consent.update().where(is_hers, consent.c.withdrawn_on.is_(None)).values(withdrawn_on=today)
             )
+        if (
+            isinstance(answer, date)
+            and answer not in connection.scalars(sa.select(consent.c.given_on).where(is_hers)).all()
+        ):
+            return False  # no consent holds that date
         return (None in withdrawals) == bool(answer)
 
     connection.execute(
