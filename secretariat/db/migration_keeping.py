@@ -90,6 +90,13 @@ def keep_item(
     op.get_bind().execute(sa.insert(_items).values(item))
 
 
+def keep_template(area: str, name: str, title: str) -> None:
+    """Add a letter template to the list, as it was typed, if it was customised. For revisions 0014 to 0093."""
+    for template in read_rows("SELECT subject, body FROM wording WHERE name = :name", name=name):
+        if text := join_paragraphs(format_fields(("Objet", template.subject)), template.body):
+            keep_item(area, f"Modèle de courrier\u00a0: {title}", text)
+
+
 def read_rows(query: str, **values: Any) -> list[Any]:
     """Return the rows of an SQL query, whose columns are attributes."""
     return list(op.get_bind().execute(sa.text(query), values))
@@ -104,6 +111,11 @@ def format_fields(*fields: tuple[str, object]) -> str:
         separator = "\n" if "\n" in str(value) else " "
         lines.append(f"{label}\u00a0:{separator}{'oui' if value is True else value}")
     return "\n".join(lines)
+
+
+def join_paragraphs(*paragraphs: str) -> str:
+    """Join the texts that are not blank, with an empty line between them."""
+    return "\n\n".join(paragraph for paragraph in paragraphs if paragraph.strip())
 
 
 def format_day(value: date | str | None) -> str:

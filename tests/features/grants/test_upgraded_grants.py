@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import closing
 from datetime import date
 from pathlib import Path
 
 import pytest
+from sqlalchemy import select
 
 from secretariat.application import Application
-from secretariat.db.errors import EarlierVersionError
 from secretariat.db.store import Store
+from secretariat.features.annual_report.models import ReportFigure
 from secretariat.features.grants.rules import AidType, GrantState
 from secretariat.features.grants.service import GrantsService
+from tests.helpers.kept_items import read_lines
 from tests.helpers.version_1_2_0 import unpack_file
 
 ADD_GRANT = """
@@ -84,7 +87,23 @@ def test_grants_keep_their_sums_dates_texts_and_files(service: GrantsService) ->
     assert list_lines(in_kind.note) == ["Aide reçue : 400,50 le 04/05/2026"]
 
 
-def test_a_file_whose_report_has_a_figure_of_an_earlier_version_is_refused(tmp_path: Path) -> None:
-    file = unpack_file("cluster", tmp_path, "UPDATE report_figure SET key = 'funding' WHERE key = 'grant_share'")
-    with pytest.raises(EarlierVersionError):
-        Store.open(file)
+def test_figures_that_reports_no_longer_have_become_kept_items(tmp_path: Path) -> None:
+    add_figure = """
+        INSERT INTO report_figure (version, report_id, key, name, value, whole, before, before_whole)
+        SELECT 1, min(report_id), {} FROM report_figure
+    """
+    file = unpack_file(
+        "cluster",
+        tmp_path,
+        add_figure.format("'funding', '', 200000, 300000, 100000, 400000"),
+        add_figure.format("'budget', '', 123450, NULL, NULL, NULL"),
+    )
+    with closing(Store.open(file)) as store:
+        app = Application(store)
+        assert read_lines(app, "Ancien chiffre : Part des subventions")[1:] == [
+            "Part des subventions : 67 %, soit 2 000,00 € sur 3 000,00 € de subventions et de cotisations",
+            "Période précédente : 25 %, soit 1 000,00 € sur 4 000,00 € de subventions et de cotisations",
+        ]
+        assert read_lines(app, "Ancien chiffre : Dépenses")[1:] == ["Dépenses des actions subventionnées : 1 234,50 €"]
+        with store.read() as unit:
+            assert not {"funding", "budget"} & set(unit.session.scalars(select(ReportFigure.key)))

@@ -37,7 +37,7 @@ def check_newsletter_data(app: Application) -> None:
     assert app.annual_report.report(2026).value("letters") == 1
 
     with app.store.read() as unit:
-        assert {"own", "shared"} & set(unit.session.scalars(select(attachment.c.digest))) == {"shared"}
+        assert {"own", "shared"} <= set(unit.session.scalars(select(attachment.c.digest)))
 
 
 def test_a_file_keeps_its_tenders_and_sent_newsletter(tmp_path: Path) -> None:

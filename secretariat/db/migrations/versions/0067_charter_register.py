@@ -1,4 +1,4 @@
-"""Make a charter of each edition, with its own signatures, and drop the lobbying log and the letters about charters.
+"""Make a charter of each edition, with its own signatures. The lobbying log and the templates become kept items.
 
 The latest edition keeps the id of its charter, which saved lists and finalised reports hold. Each earlier one ends on
 the day of the next, so that its signatures are counted and published on the same days as before.
@@ -9,12 +9,14 @@ from typing import Any
 import sqlalchemy as sa
 from alembic import op
 
+from secretariat.db.migration_keeping import format_fields, keep_item, keep_template, read_rows
 from secretariat.db.migration_operations import drop_columns, drop_tables
 
 revision = "0067"
 down_revision = "0066"
 
 _ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
+_AREA = "Chartes"
 _MEANS = {"paper": "sur papier", "form": "formulaire en ligne", "meeting": "en réunion"}
 _UNPUBLISHED_NOTE = "Publication autorisée, mais suspendue : la charte était réservée aux adhérents."
 
@@ -40,6 +42,8 @@ _signatures = sa.table(
 
 
 def upgrade() -> None:
+    _keep_what_has_no_field()
+
     for name in ("text", "note"):
         op.add_column("pledge", sa.Column(name, sa.Text(), nullable=False, server_default=""))
     op.add_column("pledge", sa.Column("digest", sa.String()))
@@ -72,6 +76,22 @@ def upgrade() -> None:
     )
     op.execute("UPDATE mailing SET about_table = '', about_id = NULL WHERE about_table = 'pledge_edition'")
     op.execute("DELETE FROM wording WHERE name IN ('pledge_request', 'pledge_certificate')")
+
+
+def _keep_what_has_no_field() -> None:
+    approaches = "SELECT approach.*, title FROM pledge_approach approach JOIN pledge ON pledge.id = pledge_id"
+    for approach in read_rows(f"{approaches} ORDER BY approach.id"):
+        text = format_fields(
+            ("Texte présenté", approach.title), ("Présenté à", approach.official), ("Par", approach.made_by)
+        )
+        keep_item(_AREA, f"Démarche auprès d’un décideur\u00a0: {approach.official}", text, on=approach.made_on)
+
+    for charter in read_rows("SELECT title FROM pledge WHERE is_open ORDER BY id"):
+        text = "Les non-adhérents pouvaient aussi signer ce texte."
+        keep_item(_AREA, f"Signature ouverte à tous\u00a0: {charter.title}", text)
+
+    keep_template(_AREA, "pledge_request", "demande de signature")
+    keep_template(_AREA, "pledge_certificate", "attestation de signature")
 
 
 def _split_editions(charter: Any) -> None:

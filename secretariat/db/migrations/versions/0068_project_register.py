@@ -1,10 +1,11 @@
 """Store each project's state and label, which were derived from votes, and move its other texts to its note.
 
-Meetings, resolutions and recusals are only read.
+Scores, the rules of the label and templates become kept items. Meetings, resolutions and recusals are only read.
 """
 
 from __future__ import annotations
 
+import json
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -13,6 +14,14 @@ from typing import Any
 import sqlalchemy as sa
 from alembic import op
 
+from secretariat.db.migration_keeping import (
+    format_day,
+    format_fields,
+    join_paragraphs,
+    keep_item,
+    keep_template,
+    read_rows,
+)
 from secretariat.db.migration_operations import drop_columns, drop_tables
 
 revision = "0068"
@@ -20,6 +29,19 @@ down_revision = "0067"
 
 _Row = sa.Row[Any]
 
+_AREA = "Projets"
+_DEFAULT_GRID = {
+    "criteria": [
+        ["Innovation", 25],
+        ["Marché et emplois", 20],
+        ["Partenariat", 20],
+        ["Faisabilité et budget", 15],
+        ["Ancrage territorial", 10],
+        ["Numérique responsable", 10],
+    ],
+    "floors": [350, 300, 200],
+}
+_DEFAULT_LEAD_TIMES = (10, 7, 21)
 _LETTER_KINDS = "('project_opinion', 'project_news')"
 _ENDED_MEETING_STATES = ("closed", "quorum_failed", "cancelled")
 _FINAL_PROGRESS = ("finished", "unfunded", "abandoned")
@@ -88,6 +110,12 @@ def upgrade() -> None:
     for project in connection.execute(_PROJECTS).all():
         _upgrade_project(project, opinions[project.id], follow_ups[project.id], currency)
 
+    _keep_label_rules()
+    _keep_reviews()
+    _keep_opinions_without_resolution()
+    keep_template(_AREA, "project_opinion", "notification de l’avis")
+    keep_template(_AREA, "project_news", "demande de nouvelles")
+
     op.execute(f"DELETE FROM wording WHERE name IN {_LETTER_KINDS}")
     drop_tables("project_examination", "project_follow_up", "project_review", "label_rules")
     drop_columns(
@@ -95,6 +123,68 @@ def upgrade() -> None:
         *("call_title", "closes_on", "asked", "received_on", "admitted_on", "grid"),
         *("aid", "aid_on", "stop", "stopped_on", "stop_reason"),
     )
+
+
+def _keep_label_rules() -> None:
+    for rules in read_rows("SELECT * FROM label_rules"):
+        grid = json.loads(rules.grid)
+        lead_times = (rules.committee_days, rules.review_days, rules.file_days)
+        if (grid, lead_times) == (_DEFAULT_GRID, _DEFAULT_LEAD_TIMES) and rules.members_only:
+            continue
+
+        text = join_paragraphs(
+            format_fields(*((name, f"poids {weight}") for name, weight in grid["criteria"])),
+            _describe_floors(grid),
+            format_fields(
+                ("Jours entre le comité et la clôture de l’appel", rules.committee_days),
+                ("Jours entre les notes et le comité", rules.review_days),
+                ("Jours entre le dossier complet et le comité", rules.file_days),
+                ("Projets réservés aux adhérents actifs", "oui" if rules.members_only else "non"),
+            ),
+        )
+        keep_item(_AREA, "Grille de notation et délais", text)
+
+
+def _keep_reviews() -> None:
+    """Keep each rapporteur's marks, with the grid that her project was scored on."""
+    reviews = "SELECT review.*, title, grid FROM project_review review JOIN project ON project.id = project_id"
+    for review in read_rows(f"{reviews} ORDER BY review.id"):
+        grid = json.loads(review.grid or "null") or _DEFAULT_GRID
+        marks = json.loads(review.marks or "null") or ()
+        scores = [
+            (name, f"{mark} sur 5 (poids {weight})")
+            for (name, weight), mark in zip(grid["criteria"], marks, strict=False)
+        ]
+        text = join_paragraphs(
+            format_fields(*scores) or "Aucune note n’a été donnée.",
+            format_fields(("Commentaire", review.comment)),
+            _describe_floors(grid) if scores else "",
+        )
+        keep_item(_AREA, f"Notes du rapporteur\u00a0: {review.title}", text, party_id=review.person_id)
+
+
+def _describe_floors(grid: dict[str, Any]) -> str:
+    labels = (f"Note minimale pour être {opinion}" for opinion in _OPINION_LABELS.values())
+    floors = (f"{floor // 100},{floor % 100:02}" for floor in grid["floors"])
+    return format_fields(*zip(labels, floors, strict=False))  # a refusal has no floor
+
+
+def _keep_opinions_without_resolution() -> None:
+    """Keep the opinions that no note receives, because the meeting has deleted their resolution."""
+    query = (
+        "SELECT examination.*, title FROM project_examination examination JOIN project ON project.id = project_id"
+        " WHERE resolution_id NOT IN (SELECT id FROM resolution) ORDER BY examination.id"
+    )
+    for opinion in read_rows(query):
+        details = format_fields(
+            ("Motifs", opinion.reasons),
+            ("Réserves ou points à améliorer", opinion.advice),
+            ("Attestation", opinion.number),
+            ("Établie le", format_day(opinion.issued_on)),
+        )
+        if details:  # without them, the opinion is only what the scores suggested
+            text = join_paragraphs(format_fields(("Avis proposé", _OPINION_LABELS.get(opinion.opinion))), details)
+            keep_item(_AREA, f"Avis retiré de l’ordre du jour\u00a0: {opinion.title}", text)
 
 
 def _group_by_project(rows: Sequence[_Row]) -> defaultdict[int, list[_Row]]:
@@ -169,6 +259,8 @@ def _describe_application(project: _Row, currency: str) -> Iterator[str]:
     if project.aid is not None:
         notified = f", notifiée le {_format_date(project.aid_on)}" if project.aid_on else ""
         yield _format_line("Aide obtenue", _format_money(project.aid, currency) + notified)
+    elif project.aid_on:
+        yield _format_line("Aide notifiée le", _format_date(project.aid_on))
 
 
 def _describe_opinion(opinion: _Row) -> Iterator[str]:
@@ -201,7 +293,7 @@ def _describe_follow_up(follow_up: _Row) -> str:
 
 def _describe_stop(project: _Row) -> str:
     if project.stop is None:
-        return ""
+        return format_fields(("Motif d’un arrêt annulé", project.stop_reason))
     heading = _STOP_LABELS[project.stop]
     if project.stopped_on:
         heading += f" le {_format_date(project.stopped_on)}"

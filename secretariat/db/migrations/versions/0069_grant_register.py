@@ -1,6 +1,7 @@
 """Reduce grants to a list: each takes its action's name, its dates and, as a note, the texts of its dossier.
 
-Budgets and shares of expenses are dropped. The ledger is not touched. Amounts are in cents.
+Budgets, shares of expenses and the rest of the dossier become kept items, as do two figures that activity reports no
+longer have. The ledger is not touched. Amounts are in cents.
 """
 
 from __future__ import annotations
@@ -8,16 +9,27 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Sequence
 from datetime import date
+from itertools import groupby
 from typing import Any
 
 import sqlalchemy as sa
 from alembic import op
 
+from secretariat.db.migration_keeping import (
+    format_cents,
+    format_day,
+    format_fields,
+    join_paragraphs,
+    keep_item,
+    read_rows,
+)
 from secretariat.db.migration_operations import drop_columns, drop_tables
 
 revision = "0069"
 down_revision = "0068"
 
+_AREA = "Subventions"
+_DEFAULT_GAP_PERCENT = 10
 _PAYMENT_STEPS = ("advance", "balance")
 _TASKS = {
     "request": "Déposer la demande",
@@ -62,8 +74,56 @@ _QUESTIONS = {
     "report_form": "Formulaire du compte rendu",
     "story": "Bilan de l’action",
 }
+_STEPS = {
+    "request": "Demande",
+    "decision": "Décision",
+    "convention": "Convention",
+    "advance": "Acompte",
+    "report": "Compte rendu",
+    "balance": "Solde",
+}
+_PAPERS = {
+    "form": "Formulaire du financeur",
+    "statutes": "Statuts en vigueur",
+    "officers": "Liste des personnes chargées de l’administration",
+    "accounts": "Comptes approuvés",
+    "auditor": "Rapport du commissaire aux comptes",
+    "activity": "Rapport d’activité",
+    "budget": "Budget de l’association",
+    "bank": "Relevé d’identité bancaire",
+    "power": "Pouvoir du signataire",
+    "convention": "Convention signée",
+    "vouchers": "Justificatif",
+    "story": "Bilan de l’action",
+    "other": "Autre pièce",
+    "dossier": "Dossier enregistré",
+}
+# A category of expenses has no name of its own until it is renamed.
+_CATEGORIES = {
+    "supplies": "Achats et fournitures",
+    "equipment": "Petit matériel",
+    "rent": "Loyers et salles",
+    "maintenance": "Entretien et réparations",
+    "insurance": "Assurance",
+    "professional_fees": "Honoraires",
+    "advertising": "Impression et publicité",
+    "travel": "Déplacements",
+    "receptions": "Réceptions",
+    "event_costs": "Frais d’événements",
+    "postage": "Poste, téléphone et internet",
+    "bank_fees": "Frais bancaires",
+    "affiliations": "Affiliations et licences",
+    "taxes": "Impôts et taxes",
+    "salaries": "Salaires",
+    "social_charges": "Charges sociales",
+    "bad_debts": "Impayés abandonnés",
+    "other_expenses": "Autres dépenses",
+}
 
-_SELECT_GRANTS = sa.text("SELECT subsidy.*, task.text AS action FROM subsidy JOIN task ON task.id = action_id")
+_SELECT_GRANTS = sa.text(
+    """SELECT subsidy.*, task.text AS action, funder.name AS funder FROM subsidy
+    JOIN task ON task.id = action_id JOIN funder ON funder.id = funder_id ORDER BY subsidy.id"""
+)
 _SELECT_STEPS = sa.text(
     "SELECT kind, due_on, done_on, amount, last_transaction_id FROM subsidy_step WHERE subsidy_id = :id ORDER BY id"
 ).columns(due_on=sa.Date, done_on=sa.Date)
@@ -103,6 +163,12 @@ def upgrade() -> None:
     connection = op.get_bind()
     for grant in connection.execute(_SELECT_GRANTS).all():
         connection.execute(sa.update(_grants).where(_grants.c.id == grant.id).values(_convert(connection, grant)))
+        _keep_dossier(connection, grant)
+
+    _keep_budgets()
+    _keep_shares()
+    _keep_required_papers()
+    _move_former_report_figures()
 
     drop_tables("subsidy_step", "action_budget", "expense_share")
     drop_columns("funder", "papers")
@@ -211,3 +277,111 @@ def _format_amount(cents: int) -> str:
     units, rest = divmod(cents, 100)
     text = f"{units:,}".replace(",", "\u202f")
     return f"{text},{rest:02}" if rest else text
+
+
+def _keep_dossier(connection: sa.Connection, grant: Any) -> None:
+    """Keep what ``_convert`` leaves out of a grant."""
+    category_keys = {f"gap:{category.id}" for category in read_rows("SELECT id FROM finance_category")}
+    answers = json.loads(grant.answers)
+    gaps = [text for key, text in answers.items() if key.startswith("gap:") and key not in category_keys]
+    has_own_gap = grant.gap_percent != _DEFAULT_GAP_PERCENT
+
+    text = join_paragraphs(
+        format_fields(("Écart à justifier", f"à partir de {grant.gap_percent}\u00a0%" if has_own_gap else "")),
+        format_fields(*(("Écart sur une catégorie supprimée", gap) for gap in gaps)),
+        format_fields(*_iter_former_plans(connection, grant)),
+        format_fields(*_iter_classified_files(grant)),
+    )
+    if text:
+        keep_item(_AREA, f"Dossier\u00a0: {grant.action} ({grant.funder})", text)
+
+
+def _iter_former_plans(connection: sa.Connection, grant: Any) -> Iterator[tuple[str, str]]:
+    """Yield what was planned for the steps that are over, the report's deadline apart."""
+    steps = connection.execute(_SELECT_STEPS, {"id": grant.id}).all()
+    open_steps = _list_open_steps(connection, grant, steps)
+    for step in steps:
+        if step in open_steps:
+            continue
+        is_amount_noted = step.done_on and step.kind in _DONE_STEPS
+        amount = "" if is_amount_noted else format_cents(step.amount)
+        deadline = f"échéance le {format_day(step.due_on)}" if step.due_on and step.kind != "report" else ""
+        yield f"{_STEPS[step.kind]}, prévision", ", ".join(filter(None, (amount, deadline)))
+
+
+def _iter_classified_files(grant: Any) -> Iterator[tuple[str, str]]:
+    query = (
+        "SELECT file.name, step, paper, description FROM subsidy_file file"
+        " LEFT JOIN payment ON payment.id = expense_id WHERE subsidy_id = :id ORDER BY file.id"
+    )
+    for file in read_rows(query, id=grant.id):
+        expense = f", pour la dépense «\u00a0{file.description}\u00a0»" if file.description else ""
+        place = f"{_PAPERS[file.paper]} ({_STEPS[file.step].lower()}){expense}"
+        yield f"Classement de «\u00a0{file.name}\u00a0»", place
+
+
+def _keep_budgets() -> None:
+    query = """SELECT action_id, year, task.text AS action, amount, category.name, category.key, ledger_number
+        FROM action_budget JOIN task ON task.id = action_id JOIN finance_category category ON category.id = category_id
+        ORDER BY action_id, year, ledger_number, category.id"""
+    for lines in _group_by_action(read_rows(query)):
+        amounts = [
+            (line.name or _CATEGORIES.get(line.key, f"Compte {line.ledger_number}"), format_cents(line.amount))
+            for line in lines
+        ]
+        text = format_fields(*amounts, ("Total", format_cents(sum(line.amount for line in lines))))
+        keep_item(_AREA, f"Budget {lines[0].year}\u00a0: {lines[0].action}", text)
+
+
+def _keep_shares() -> None:
+    query = """SELECT action_id, year, task.text AS action, percent, paid_on, description, payment.amount
+        FROM expense_share JOIN task ON task.id = action_id LEFT JOIN payment ON payment.id = expense_id
+        ORDER BY action_id, year, paid_on, expense_share.id"""
+    for lines in _group_by_action(read_rows(query)):
+        text = format_fields(*((_describe_expense(line), f"{line.percent}\u00a0%") for line in lines))
+        keep_item(_AREA, f"Part des dépenses {lines[0].year}\u00a0: {lines[0].action}", text)
+
+
+def _describe_expense(expense: Any) -> str:
+    if expense.amount is None:
+        return "Dépense qui n’est plus dans les comptes"
+    return ", ".join(filter(None, (format_day(expense.paid_on), expense.description, format_cents(-expense.amount))))
+
+
+def _group_by_action(rows: Sequence[Any]) -> list[list[Any]]:
+    return [list(lines) for _key, lines in groupby(rows, key=lambda row: (row.action_id, row.year))]
+
+
+def _keep_required_papers() -> None:
+    for funder in read_rows("SELECT name, papers FROM funder ORDER BY id"):
+        lines = [
+            (f"{_PAPERS[paper]} ({_STEPS[step].lower()})", "pièce demandée" if is_required else "pièce non demandée")
+            for step, papers in json.loads(funder.papers).items()
+            for paper, is_required in papers.items()
+        ]
+        if lines:
+            keep_item(_AREA, f"Pièces à fournir\u00a0: {funder.name}", format_fields(*lines))
+
+
+def _move_former_report_figures() -> None:
+    """Move two figures of finalised reports to the kept items. Those of today that resemble them count other money."""
+    is_former = "\"key\" IN ('budget', 'funding')"
+    query = f"""SELECT figure.*, first_on, last_on, report.number FROM report_figure figure
+        JOIN report ON report.id = report_id WHERE {is_former} ORDER BY report_id, figure.id"""
+    for figure in read_rows(query):
+        is_share = figure.key == "funding"
+        label = "Part des subventions" if is_share else "Dépenses des actions subventionnées"
+        text = format_fields(
+            ("Rapport", f"du {format_day(figure.first_on)} au {format_day(figure.last_on)}, version {figure.number}"),
+            (label, _describe_figure(figure.value, figure.whole if is_share else None)),
+            ("Période précédente", _describe_figure(figure.before, figure.before_whole if is_share else None)),
+        )
+        keep_item("Rapport d’activité", f"Ancien chiffre\u00a0: {label}", text, on=figure.last_on)
+    op.execute(f"DELETE FROM report_figure WHERE {is_former}")
+
+
+def _describe_figure(value: int | None, whole: int | None) -> str:
+    if value is None or not whole:
+        return format_cents(value)
+    percent = (200 * value + whole) // (2 * whole)
+    return f"{percent}\u00a0%, soit {format_cents(value)} sur {format_cents(whole)} de subventions et de cotisations"

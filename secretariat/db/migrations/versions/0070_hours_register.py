@@ -1,10 +1,11 @@
-"""Store on each entry of volunteer hours the hourly rate of its date, and drop the table of rates."""
+"""Store on each entry of volunteer hours the hourly rate of its date, and keep the table of rates as an item."""
 
 from datetime import date
 
 import sqlalchemy as sa
 from alembic import op
 
+from secretariat.db.migration_keeping import format_cents, format_day, format_fields, keep_item
 from secretariat.db.migration_operations import drop_columns, drop_tables
 
 revision = "0070"
@@ -34,6 +35,12 @@ def upgrade() -> None:
     # Each rate overwrites those before it in this order, from its date on.
     for since, amount in (*wages, *own_rates):
         connection.execute(sa.update(_hours).where(_hours.c.given_on >= since).values(hourly_rate=amount))
+
+    if own_rates:
+        lines = (
+            (f"À partir du {format_day(since)}", f"{format_cents(amount)} de l’heure") for since, amount in own_rates
+        )
+        keep_item("Bénévolat", "Valeur de l’heure de bénévolat", format_fields(*lines))
 
     op.execute("DELETE FROM counter WHERE series = 'hours from presences'")
     drop_tables("hour_rate")

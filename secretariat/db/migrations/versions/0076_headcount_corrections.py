@@ -2,6 +2,7 @@
 
 from alembic import op
 
+from secretariat.db.migration_keeping import keep_template
 from secretariat.db.migration_operations import drop_columns
 
 revision = "0076"
@@ -13,4 +14,5 @@ def upgrade() -> None:
     drop_columns("due_line", "former_headcount")
 
     op.execute("UPDATE mailing SET kind = 'dues_call' WHERE kind = 'dues_correction'")
+    keep_template("Cotisations", "dues_correction", "régularisation de cotisation")
     op.execute("DELETE FROM wording WHERE name = 'dues_correction'")

@@ -1,7 +1,8 @@
 """Give each signatory's image to a person, and say which offices sign letters and tax receipts. No mandate is created.
 
 A signatory is the only person of that name, or the only one of them with a mandate. Any other gets a record of her own,
-which the user may merge. The title of an officer is dropped, since the mandates now give it.
+which the user may merge. The mandates now give the title of an officer, so one that says more becomes a kept item, as
+does a second image.
 """
 
 import json
@@ -12,6 +13,7 @@ import sqlalchemy as sa
 from alembic import op
 
 from secretariat.core.text_normalization import name_key, normalize
+from secretariat.db.migration_keeping import format_fields, keep_item, read_rows
 
 revision = "0081"
 down_revision = "0080"
@@ -25,6 +27,7 @@ _OFFICES = {
     r"tresorier|treasurer": "treasurer",
     r"secretaire|secretary": "secretary",
 }
+_BARE_TITLE = r"(l[ae] )?(co.?|vice.?)?(presidente?|tresoriere?|secretaire)"
 _OFFICES_BY_FUNCTION = {
     "president": "president",
     "co_president": "president",
@@ -66,6 +69,10 @@ def upgrade() -> None:
     for signatory in signatories:
         row = _add_signature(rows, signatory.name, signatory.title)
         row["digest"] = row["digest"] or signatory.signature_digest
+        if signatory.signature_digest not in (None, row["digest"]):
+            _keep("Autre signature", signatory.name, signatory.title, row["person_id"], signatory.signature_digest)
+        elif signatory.title != row["title"] and not _is_given_by_mandate(signatory.name, signatory.title):
+            _keep("Fonction d’un signataire", signatory.name, signatory.title, row["person_id"])
 
         office = _find_office(signatory.name, signatory.title)
         if office and signatory.is_default:
@@ -78,10 +85,49 @@ def upgrade() -> None:
         choice = _find_office(name, title) or f"person:{_add_signature(rows, name, title)['person_id']}"
         connection.execute(sa.text("UPDATE tax_entitlement SET signed_by = :choice"), {"choice": choice})
 
+        person_id = _find_person(name)
+        is_on_signature = person_id in rows and rows[person_id]["title"] == title
+        if person_id is None or not (is_on_signature or _is_given_by_mandate(name, title)):
+            _keep("Signataire des reçus fiscaux", name, title, person_id)
+
+    _keep_replaced_images({row["digest"] for row in rows.values()})
     op.bulk_insert(signatures, list(rows.values()))
     if any(signatory.is_default for signatory in signatories):
         association = sa.table("association", sa.column("signing_offices", sa.Text()))
         op.execute(association.update().values(signing_offices=json.dumps(sorted(usual_offices))))
+
+
+def _keep(what: str, name: str, title: str, person_id: int | None, digest: str | None = None) -> None:
+    text = format_fields(("Nom", name), ("Fonction", title))
+    person_name = name if person_id is None else ""
+    keep_item("Signatures", what, text, party_id=person_id, person_name=person_name, digest=digest)
+
+
+def _keep_replaced_images(digests_in_use: set[str | None]) -> None:
+    """Keep the images of the signatories whom an election replaced, which it held in case it was cancelled."""
+    for election in read_rows("SELECT mandate_changes FROM election WHERE mandate_changes IS NOT NULL ORDER BY id"):
+        for former in (json.loads(election.mandate_changes) or {}).get("removed_signatories", ()):
+            digest = former.get("signature_digest")
+            is_stored = digest and read_rows("SELECT 1 FROM attachment WHERE digest = :digest", digest=digest)
+            if is_stored and digest not in digests_in_use:
+                digests_in_use.add(digest)
+                name = former["name"]
+                _keep("Signature d’un ancien signataire", name, former["title"], _find_person(name), digest)
+
+
+def _is_given_by_mandate(name: str, title: str) -> bool:
+    """Return whether a title says no more than the person's mandate does."""
+    if not title:
+        return True
+    mandate = _find_mandate(name)
+    if mandate is None:
+        return False
+
+    folded = normalize(title)
+    if re.sub(r"^l[ae] ", "", folded) == normalize(mandate.title):
+        return True
+    is_same_office = _find_office(name, title) == _OFFICES_BY_FUNCTION.get(mandate.function, "")
+    return is_same_office and re.fullmatch(_BARE_TITLE, folded) is not None
 
 
 def _add_signature(rows: dict[int, dict[str, Any]], name: str, title: str) -> dict[str, Any]:
@@ -101,13 +147,17 @@ def _find_office(name: str, title: str) -> str | None:
     if named and not re.search(_NO_OFFICE, folded):
         return named[0]
 
+    mandate = _find_mandate(name)
+    return None if mandate is None else _OFFICES_BY_FUNCTION.get(mandate.function, "")
+
+
+def _find_mandate(name: str) -> Any:
     query = sa.text(
-        "SELECT mandate.function FROM mandate JOIN body ON body.id = mandate.body_id"
+        "SELECT mandate.function, mandate.title FROM mandate JOIN body ON body.id = mandate.body_id"
         " WHERE person_id = :person_id AND ended_on IS NULL AND body.kind IN ('board', 'bureau')"
         " AND mandate.function NOT IN ('member', 'leader') ORDER BY starts_on DESC, mandate.id"
     )
-    function = op.get_bind().scalar(query, {"person_id": _find_person(name)})
-    return None if function is None else _OFFICES_BY_FUNCTION.get(function, "")
+    return op.get_bind().execute(query, {"person_id": _find_person(name)}).first()
 
 
 def _find_person(name: str) -> int | None:
