@@ -64,7 +64,7 @@ class RepairResult(Struct, frozen=True, kw_only=True):
     copied_at: datetime | None
     kept: Path | None
     skipped: SkippedNumbers
-    erasures: RepeatedErasures
+    erasures: RepeatedErasures = RepeatedErasures()
     lost: Mapping[str, int] = msgspec.field(default_factory=dict)
     """Number of rows that each table may lack; 0 where the loss cannot be counted."""
 
