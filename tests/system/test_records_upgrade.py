@@ -45,8 +45,9 @@ def check_addresses_of_former_contacts(target: Path | str) -> None:
 
     emails = read_upgraded(target, "SELECT email FROM party WHERE kind = 'organisation' ORDER BY id")
     assert [email for (email,) in emails] == ["", "contact@b.fr", "y@c.fr", "", "eve@e.fr"]
+    # The item belongs to the person, so that it goes when her record is deleted.
     kept = read_upgraded(target, "SELECT party_id, person_id, text FROM kept_item ORDER BY id")
-    assert [(*ids, text.split()[-1]) for *ids, text in kept] == [(2, 1, "Yann@a.fr"), (5, None, "luc@d.fr")]
+    assert [(*ids, text.split()[-1]) for *ids, text in kept] == [(1, 2, "Yann@a.fr"), (5, None, "luc@d.fr")]
 
 
 def test_the_address_of_a_former_contact_moves_to_a_table_like_that_of_a_new_file(file: Path) -> None:
@@ -101,6 +102,17 @@ def test_dates_of_the_charter_become_signatures_and_other_answers_a_field(file: 
     assert read_upgraded(file, signatures) == [("Charte (dates reprises des fiches)", 1, "2024-02-03")]
     assert read_upgraded(file, "SELECT extra FROM party ORDER BY id") == [("{}",), ('{"Charte signée le": "oui"}',)]
     assert read_upgraded(file, "SELECT name FROM custom_field") == [("Charte signée le",)]
+
+
+def test_the_accountants_numbers_that_no_account_takes_are_kept(file: Path) -> None:
+    with create_at_revision("0032", file) as old:
+        old.insert("association", enabled_features="[]")
+        for account, number in (("411000", "411ADH"), ("512000", "512CM"), ("580000", "580VIR"), ("890000", "890OUV")):
+            old.insert("books_account", account=account, number=number)
+
+    assert read_upgraded(file, "SELECT text FROM kept_item") == [
+        ("À la place du compte 580000\u00a0: 580VIR\nÀ la place du compte 890000\u00a0: 890OUV",)
+    ]
 
 
 def test_the_dates_that_one_action_wrote_become_a_series(file: Path) -> None:

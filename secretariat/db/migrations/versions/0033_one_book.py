@@ -11,6 +11,8 @@ from typing import Any
 import sqlalchemy as sa
 from alembic import op
 
+from secretariat.db.migration_keeping import format_fields, keep_item
+
 revision = "0033"
 down_revision = "0032"
 branch_labels = None
@@ -60,6 +62,7 @@ _PAYOUT = re.compile(r"\b(?:hello ?asso|stripe|lemon ?way)")
 _CASH = re.compile(r"\b(?:esp|especes?|numeraire|dab)\b")
 _CREDIT = None  # as in the old allocations, the destination of money that pays no due
 _DAY = timedelta(days=1)
+_CONTROL_ACCOUNTS = ("411000", "419100", "445710", "471000", "487000")  # their numbers stay in ``books_account``
 
 
 def upgrade() -> None:
@@ -413,7 +416,12 @@ class _Conversion:
         for category in self._load("finance_category"):
             if category.ledger_number in custom:
                 self._updates["finance_category"][category.id]["ledger_number"] = custom[category.ledger_number]
-        op.execute("DELETE FROM books_account WHERE account NOT IN ('411000', '419100', '445710', '471000', '487000')")
+
+        used = {*_CONTROL_ACCOUNTS, *ranks, *(category.ledger_number for category in self._load("finance_category"))}
+        unused = [(f"À la place du compte {account}", custom[account]) for account in sorted(custom.keys() - used)]
+        if unused:
+            keep_item("Comptes", "Numéros de compte de votre comptable", format_fields(*unused))
+        op.execute(f"DELETE FROM books_account WHERE account NOT IN {_CONTROL_ACCOUNTS}")
 
     def _add_transaction(
         self,

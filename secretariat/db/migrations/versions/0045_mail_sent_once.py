@@ -57,7 +57,10 @@ def _move_email_to_list(firm_id: int, person_id: int | None) -> None:
     if connection.scalar(sa.text("SELECT 1 FROM erasure WHERE party_id = :person_id"), ids) is None:
         email = connection.scalar(sa.text("SELECT email FROM party WHERE id = :firm_id"), ids)
         text = format_fields(("E-mail retiré de la fiche, car son titulaire est parti", email))
-        keep_item("Adhérents", "E-mail d’un ancien contact", text, party_id=firm_id, person_id=person_id)
+        # The item goes with the person's record, if she still has one.
+        has_record = connection.scalar(sa.text("SELECT 1 FROM party WHERE id = :person_id"), ids)
+        owner_id, other_id = (person_id, firm_id) if has_record else (firm_id, None)
+        keep_item("Adhérents", "E-mail d’un ancien contact", text, party_id=owner_id, person_id=other_id)
     connection.execute(sa.text("UPDATE party SET email = '' WHERE id = :firm_id"), ids)
 
 
