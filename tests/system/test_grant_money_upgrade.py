@@ -13,6 +13,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.grants.queries import load_grant
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from tests.helpers.early_books import DATABASES, insert_row, open_upgraded_book
+from tests.helpers.kept_items import read_lines
 
 pytestmark = pytest.mark.gate
 
@@ -84,3 +85,8 @@ def test_grants_keep_their_figures_and_texts_and_the_ledger_gains_only_missing_t
     assert [row.balance for row in app.ledger.receivables(ReceivableFilter())] == [second.awaited]
     assert [row.amount for row in app.ledger.transactions(TransactionFilter())] == [600, 700, -420, 3000]
     assert "Dépense prévue\u00a0: Ligne 68" in titles, "nothing was paid, so it has no transaction"
+
+
+def test_a_funder_whose_payment_is_kept_is_named_but_is_no_person_to_erase(app: Application) -> None:
+    assert "Financeur : Région" in read_lines(app, "Somme reçue hors des comptes")
+    assert not app.privacy.people()

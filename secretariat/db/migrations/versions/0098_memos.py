@@ -44,11 +44,13 @@ def _execute(statement: str, **values: Any) -> None:
 def _keep(memo: Any) -> None:
     """Keep all that was typed of a memo, with the debts that it settled."""
     debts = read_rows(
-        "SELECT reference FROM receivable WHERE id IN (SELECT receivable_id FROM split WHERE transaction_id = :id)"
-        " ORDER BY id",
+        "SELECT kind, reference FROM receivable"
+        " WHERE id IN (SELECT receivable_id FROM split WHERE transaction_id = :id) ORDER BY id",
         id=memo.id,
     )
+    is_from_funder = any(debt.kind == "grant" for debt in debts)  # a funder is no person to erase
     fields = format_fields(
+        ("Financeur", memo.payer if is_from_funder else ""),
         ("Montant", format_cents(abs(memo.amount))),
         ("Moyen de paiement", _METHODS.get(memo.method)),
         ("Déjà réglé sur", ", ".join(debt.reference for debt in debts)),
@@ -66,7 +68,7 @@ def _keep(memo: Any) -> None:
         f"{fields}\nCette somme ne figure ni dans les soldes des comptes, ni dans le rapport financier.",
         on=memo.paid_on,
         party_id=memo.party_id,
-        person_name=memo.payer,
+        person_name="" if is_from_funder else memo.payer,
         digest=memo.receipt_digest,
         file_name=memo.receipt_name,
     )
