@@ -16,12 +16,6 @@ from alembic import op
 from secretariat.core.text_normalization import to_single_line
 
 _ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
-_items = sa.table(
-    "kept_item",
-    *map(sa.column, ("version", "area", "title", "text", "party_id", "person_id", "person_name")),
-    *map(sa.column, ("digest", "file_name")),
-    sa.column("dated_on", sa.Date),
-)
 
 
 def create_kept_item_table() -> None:
@@ -87,7 +81,8 @@ def keep_item(
         "digest": None if stored_name is None else digest,
         "file_name": to_single_line(file_name or stored_name or ""),
     }
-    op.get_bind().execute(sa.insert(_items).values(item))
+    columns = (sa.column(name, sa.Date if name == "dated_on" else None) for name in item)
+    op.get_bind().execute(sa.insert(sa.table("kept_item", *columns)).values(item))
 
 
 def keep_template(area: str, name: str, title: str) -> None:

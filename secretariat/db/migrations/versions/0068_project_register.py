@@ -30,7 +30,7 @@ down_revision = "0067"
 _Row = sa.Row[Any]
 
 _AREA = "Projets"
-_DEFAULT_GRID = {
+_DEFAULT_GRID: dict[str, Any] = {
     "criteria": [
         ["Innovation", 25],
         ["Marché et emplois", 20],
