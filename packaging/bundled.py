@@ -46,8 +46,8 @@ class Report:
         return entries
 
     def write(self, folder: Path) -> None:
-        """Write ``licences/`` and ``sbom.json`` into the built ``folder``; exit if a licence is missing."""
-        target = folder / "licences"
+        """Write ``_internal/licences/`` and ``sbom.json`` into the built ``folder``; exit if a licence is missing."""
+        target = folder / "_internal" / "licences"  # beside the program, a club may have its own « Licences »
         shutil.rmtree(target, ignore_errors=True)
         target.mkdir(parents=True)
         shutil.copy(self._root / "LICENSE", target / "Secretariat.txt")

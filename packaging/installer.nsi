@@ -17,12 +17,13 @@ Unicode true
 !define PLAIN "Secretariat"
 !define KEY "Software\${PLAIN}"
 !define UNINSTALL_KEY "Software\Microsoft\Windows\CurrentVersion\Uninstall\${PLAIN}"
+!define DEFAULT_FOLDER "$LOCALAPPDATA\Programs\${PLAIN}"
 !define KIND "${PLAIN}.Association"
 
 Name "${NAME} ${VERSION}"
 OutFile "${TARGET}"
 RequestExecutionLevel user
-InstallDir "$LOCALAPPDATA\Programs\${PLAIN}"
+InstallDir "${DEFAULT_FOLDER}"
 InstallDirRegKey HKCU "${KEY}" "Folder"
 !ifdef QUICK
   SetCompressor zlib ; for the tests, where only the content counts
@@ -69,6 +70,8 @@ LangString IsOpen ${LANG_FRENCH} "${NAME} est ouvert : terminez ce que sa fenêt
 LangString IsOpen ${LANG_ENGLISH} "${NAME} is open: finish what its window asks and close it, then try again. Nothing was changed."
 LangString IsNewer ${LANG_FRENCH} "Une version plus récente de ${NAME} ($1) est installée : désinstallez-la d’abord pour revenir à la version ${VERSION}. Rien n’a été changé."
 LangString IsNewer ${LANG_ENGLISH} "A newer version of ${NAME} ($1) is installed: uninstall it first to go back to version ${VERSION}. Nothing was changed."
+LangString IsTaken ${LANG_FRENCH} "Le dossier $INSTDIR contient les fichiers d’un autre programme : choisissez un autre dossier. Rien n’a été changé."
+LangString IsTaken ${LANG_ENGLISH} "The folder $INSTDIR holds the files of another program: choose another folder. Nothing was changed."
 LangString DataStay ${LANG_FRENCH} "Vos fichiers d’association (.secretariat) restent où vous les avez enregistrés. Les réglages et les sauvegardes restent dans $LOCALAPPDATA\${PLAIN}."
 LangString DataStay ${LANG_ENGLISH} "Your association files (.secretariat) stay where you saved them. Settings and backups stay in $LOCALAPPDATA\${PLAIN}."
 
@@ -154,9 +157,61 @@ FunctionEnd
 !insertmacro IsRunning ""
 !insertmacro IsRunning "un."
 
+; Sets $0 to 1 if the program is in the folder, or if an installation into it was begun.
+!macro IsOurFolder
+  ReadRegStr $1 HKCU "${KEY}" "Folder"
+  StrCpy $0 0
+  ${If} $INSTDIR == $1
+  ${OrIf} $INSTDIR == "${DEFAULT_FOLDER}"
+  ${OrIf} ${FileExists} "$INSTDIR\secretariat.exe"
+    StrCpy $0 1
+  ${EndIf}
+!macroend
+
+; Versions up to 2.0.0 put their licences in a folder that may also be a club's own « Licences », since Windows ignores
+; case. So each text is deleted by name, and RMDir, without /r, leaves a folder that holds anything else.
+Function RemoveFormerLicences
+  StrCpy $3 "$INSTDIR\licences"
+  ${IfNot} ${FileExists} "$3\Qt-and-PySide6.txt"
+    Return
+  ${EndIf}
+
+  FindFirst $0 $1 "$INSTDIR\_internal\*-*.dist-info" ; each package has a folder, such as python-docx-1.2.0
+  ${DoWhile} $1 != ""
+    StrCpy $1 $1 -10
+    RMDir /r "$3\$1"
+    ${WordReplace} "$1" "_" "-" "+" $2
+    ${If} $2 != ""
+      RMDir /r "$3\$2"
+    ${EndIf}
+    FindNext $0 $1
+  ${Loop}
+  FindClose $0
+
+  Delete "$3\Inter\OFL.txt"
+  RMDir "$3\Inter"
+  Delete "$3\DejaVu\LICENSE.txt"
+  RMDir "$3\DejaVu"
+  Delete "$3\Grammalecte\LICENSE.txt"
+  RMDir "$3\Grammalecte"
+  Delete "$3\Communes\LICENCE.md"
+  RMDir "$3\Communes"
+  Delete "$3\Python\LICENSE.txt"
+  Delete "$3\Python\python-libraries.txt"
+  RMDir "$3\Python"
+  Delete "$3\Apache-2.0.txt"
+  Delete "$3\GPL-3.0.txt"
+  Delete "$3\LGPL-3.0.txt"
+  Delete "$3\Hunspell.txt"
+  Delete "$3\SQLCipher.txt"
+  Delete "$3\Secretariat.txt"
+  Delete "$3\index.txt"
+  Delete "$3\Qt-and-PySide6.txt"
+  RMDir "$3"
+FunctionEnd
+
 !macro RemoveProgram
   RMDir /r "$INSTDIR\_internal"
-  RMDir /r "$INSTDIR\licences"
   Delete "$INSTDIR\secretariat.exe"
   Delete "$INSTDIR\secretariat.com"
   Delete "$INSTDIR\secretariat.pkg"
@@ -176,13 +231,24 @@ Section "Install"
     ${EndIf}
   ${EndIf}
   Call MakeRoom
+  !insertmacro IsOurFolder
+  ${If} $0 = 1
+    Call RemoveFormerLicences
+    !insertmacro RemoveProgram ; nothing of an older version stays behind
+  ${ElseIf} ${FileExists} "$INSTDIR\_internal"
+  ${OrIf} ${FileExists} "$INSTDIR\Uninstall.exe"
+  ${OrIf} ${FileExists} "$INSTDIR\sbom.json"
+    Push "$(IsTaken)"
+    Call Tell
+    SetErrorLevel 2
+    Quit
+  ${EndIf}
+  WriteRegStr HKCU "${KEY}" "Folder" "$INSTDIR" ; first, so that an interrupted installation can be done again
   SetOutPath "$INSTDIR"
-  !insertmacro RemoveProgram ; nothing of an older version stays behind
   File /r "${SOURCE}\*.*"
   WriteUninstaller "$INSTDIR\Uninstall.exe"
   CreateShortcut "$SMPROGRAMS\${NAME}.lnk" "$INSTDIR\secretariat.exe"
 
-  WriteRegStr HKCU "${KEY}" "Folder" "$INSTDIR"
   WriteRegStr HKCU "Software\Classes\.secretariat" "" "${KIND}"
   WriteRegStr HKCU "Software\Classes\${KIND}" "" "$(FileKind)"
   WriteRegStr HKCU "Software\Classes\${KIND}\DefaultIcon" "" "$INSTDIR\secretariat.exe,0"
@@ -205,7 +271,10 @@ SectionEnd
 
 Section "Uninstall"
   Call un.MakeRoom
-  !insertmacro RemoveProgram
+  !insertmacro IsOurFolder ; the uninstaller works in the folder where it is, and may have been moved
+  ${If} $0 = 1
+    !insertmacro RemoveProgram
+  ${EndIf}
   Delete "$INSTDIR\Uninstall.exe"
   RMDir "$INSTDIR" ; only when nothing else is in it
   Delete "$SMPROGRAMS\${NAME}.lnk"

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import shutil
+import subprocess
 import tomllib
 from importlib import metadata
 from pathlib import Path
@@ -147,6 +149,24 @@ def test_the_windows_version_has_three_numbers() -> None:
     assert re.fullmatch(r"\d+\.\d+\.\d+", __version__), "the installer and the version resource need them"
 
 
+def test_the_installer_deletes_whole_folders_only_under_names_that_no_user_gives() -> None:
+    script = (ROOT / "packaging" / "installer.nsi").read_text("utf-8")
+    # The first two are the licences of a package, named with its version.
+    assert re.findall(r'RMDir /r "(.*)"', script) == [r"$3\$1", r"$3\$2", r"$INSTDIR\_internal"]
+    assert not re.search(r"Delete .*[*?]", script)
+
+
+@pytest.mark.skipif(not shutil.which("makensis"), reason="NSIS is not installed here: it is Debian's package nsis")
+def test_the_installer_compiles_without_a_warning(tmp_path: Path) -> None:
+    (tmp_path / "program").mkdir()
+    (tmp_path / "program" / "secretariat.exe").touch()
+    values = ["-DQUICK", "-DVERSION=1.2.3", f"-DSOURCE={tmp_path / 'program'}", f"-DTARGET={tmp_path / 'out.exe'}"]
+
+    command = ["makensis", "-INPUTCHARSET", "UTF8", "-WX", "-V2", *values, ROOT / "packaging" / "installer.nsi"]
+    subprocess.run(command, check=True, env=os.environ | {"LC_ALL": "C.UTF-8"})
+    assert (tmp_path / "out.exe").is_file()
+
+
 def test_the_installer_and_the_built_program_list_the_licences_of_what_was_collected(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -157,9 +177,11 @@ def test_the_installer_and_the_built_program_list_the_licences_of_what_was_colle
     report = Report(SimpleNamespace(pure=modules, binaries=[], datas=[]), ROOT, "1.2.3")
     report.write(tmp_path)
 
-    listed = (tmp_path / "licences" / "index.txt").read_text("utf-8")
+    listed = (tmp_path / "_internal" / "licences" / "index.txt").read_text("utf-8")
     assert f"msal {metadata.version('msal')} — MIT" in listed
     assert "SQLAlchemy" not in listed
+
+    assert {path.name for path in tmp_path.iterdir()} == {"_internal", "sbom.json"}, "the installer deletes no other"
 
     internal = tmp_path / "_internal"
     for name, source, _kind in report.metadata():
