@@ -11,6 +11,7 @@ from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
 from secretariat.core.structs import Struct
+from secretariat.core.time_zones import NOUMEA, detect_french_zone
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind, Territory
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
@@ -23,8 +24,16 @@ from secretariat.features.ledger.rules.invoice_tax import Taxation
 if TYPE_CHECKING:
     from secretariat.application.facade import Application
 
-_ZONES = {Territory.METROPOLE: "Europe/Paris", Territory.CALEDONIE: "Pacific/Noumea"}
 CURRENCIES = {Territory.METROPOLE: "EUR", Territory.CALEDONIE: "XPF"}
+
+
+def _choose_time_zone(territory: Territory) -> str:
+    """Return the computer's French zone, or that of Nouméa for a Caledonian association created elsewhere."""
+    zone = detect_french_zone()
+    # Polynesia and Wallis choose this territory too, for its CFP francs.
+    if territory is Territory.CALEDONIE and not zone.startswith("Pacific/"):
+        return NOUMEA
+    return zone
 
 
 def get_default_start_month(member_kind: MemberKind) -> int:
@@ -63,7 +72,7 @@ class InitialSetup(Struct, frozen=True):
         rates: tuple[Rate, ...],
         accounts_start_month: int | None = None,
     ) -> InitialSetup:
-        """Build the setup, with the territory's currency and time zone. Raises ``UserError``."""
+        """Build the setup, with the territory's currency and the computer's time zone. Raises ``UserError``."""
         association = CreateAssociation(
             name=name,
             member_kind=member_kind,
@@ -72,7 +81,7 @@ class InitialSetup(Struct, frozen=True):
             accounts_start_month=accounts_start_month,
             territory=territory,
             currency=CURRENCIES[territory],
-            time_zone=_ZONES[territory],
+            time_zone=_choose_time_zone(territory),
         )
         return cls(association, rates)
 

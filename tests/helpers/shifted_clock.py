@@ -8,6 +8,9 @@ from __future__ import annotations
 
 import math
 import os
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -27,6 +30,20 @@ def shift_system_clock() -> None:
 def move_system_clock(monkeypatch: pytest.MonkeyPatch, change: timedelta) -> None:
     """Set the program's clock forward or back until the end of a test, as somebody may set a computer's."""
     monkeypatch.setenv(OFFSET_VARIABLE, str(int(os.environ[OFFSET_VARIABLE]) + int(change.total_seconds())))
+
+
+@contextmanager
+def computer_in_zone(zone: str) -> Iterator[None]:
+    """Set this process's time zone for the block, by its IANA name or a POSIX rule. Skips the test on Windows."""
+    if not hasattr(time, "tzset"):
+        pytest.skip("Windows has no time zone per process")
+    try:
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setenv("TZ", zone)
+            time.tzset()
+            yield
+    finally:
+        time.tzset()
 
 
 def compute_offset(now: datetime) -> str:

@@ -8,6 +8,7 @@ import sys
 
 import secretariat.application.backup_manager
 import secretariat.core.clock
+import secretariat.core.time_zones
 import secretariat.db.backups.backup
 import secretariat.db.backups.server_backup
 import secretariat.db.date_guard
@@ -26,6 +27,7 @@ ALLOWED_MODULES = {
     ),
     secretariat.application.backup_manager: "only the file of a kept version says when it was kept",
     secretariat.db.backups.server_backup: "names the backup of a server whose schema is too old to give its time zone",
+    secretariat.core.time_zones: "gives a new association its time zone",
     secretariat.db.date_guard: "quotes the date that the computer shows",
     secretariat.db.store: "names the backup of a file whose schema is too old to give its time zone",
     secretariat.db.backups.backup: "only its name dates a backup whose description is lost",

@@ -34,6 +34,7 @@ from secretariat.shell.ui.main_window import MainWindow
 from secretariat.shell.ui.new_association_dialog import NewAssociationDialog
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.shifted_clock import computer_in_zone
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
@@ -271,6 +272,13 @@ def test_a_failed_creation_leaves_no_file(
     monkeypatch.setattr(InitialSetup, "perform", fail)
     run_creation(_start_club)
     assert not list(home.glob("*.secretariat*"))
+
+
+def test_a_new_association_takes_the_zone_of_the_computer(window: MainWindow, run_creation: RunCreation) -> None:
+    with computer_in_zone("America/Guadeloupe"):
+        run_creation(_start_club)
+
+    assert window.context.opened.association.detail().time_zone == "America/Guadeloupe"
 
 
 def test_a_caledonian_network_gets_its_currency_and_never_replaces_a_file(

@@ -15,6 +15,7 @@ from secretariat.core.phone_validation import check_phone
 from secretariat.core.postcode_lookup import check_postcode, departement_label, find_departement, list_departements
 from secretariat.core.roles import Permission
 from secretariat.core.routes import DeleteDemonstrationRoute
+from secretariat.core.time_zones import FRENCH_ZONES
 from secretariat.core.web_link_validation import check_web_link
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.association.rows import AssociationDetail
@@ -36,21 +37,6 @@ from secretariat.ui.widgets.value_edits import CountEdit
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-
-ZONES = (
-    "Europe/Paris",
-    "Pacific/Noumea",
-    "Indian/Reunion",
-    "Indian/Mayotte",
-    "America/Guadeloupe",
-    "America/Martinique",
-    "America/Cayenne",
-    "America/Miquelon",
-    "Pacific/Tahiti",
-    "Pacific/Wallis",
-    "Pacific/Marquesas",
-    "Pacific/Gambier",
-)
 
 
 class IdentitySection(FormSection):
@@ -110,7 +96,7 @@ class IdentitySection(FormSection):
     def _add_address_fields(self, form: FormWidget) -> None:
         form.add_section(_("Address of the association"))
         form.add("territory", _("Territory"), self.territory, 6)
-        form.add("time_zone", _("Time zone"), ComboField([(zone, zone.replace("_", " ")) for zone in ZONES]), 6)
+        form.add("time_zone", _("Time zone"), ComboField([(zone, zone.replace("_", " ")) for zone in FRENCH_ZONES]), 6)
         form.add_text("street", _("Street"), span=6)
         form.add_text("locality", _("Hamlet or post box"), span=6)
         form.add_text("postcode", _("Postcode"), span=3, check=self._check_postcode)
