@@ -3,6 +3,10 @@
 import re
 import unicodedata
 
+from secretariat.core.i18n import N_
+
+TRIVIAL_PASSWORD_MESSAGE = N_("This password is too easy to guess. Choose a short sentence of four words or more.")
+
 _MIN_DISTINCT_CHARACTERS = 5
 _MIN_UNPREDICTABLE_LENGTH = 6
 _RUN_LENGTH = 4

@@ -8,6 +8,7 @@ from sqlalchemy import Connection, Engine, text
 
 from secretariat.core.errors import InfrastructureError, UserError, ValidationError
 from secretariat.core.i18n import N_
+from secretariat.core.password_strength import TRIVIAL_PASSWORD_MESSAGE, is_trivial_password
 from secretariat.core.roles import Role
 from secretariat.core.structs import Struct
 from secretariat.db.engines import create_server_engine
@@ -111,6 +112,8 @@ def save_login(connection: Connection, login: str, password: str) -> None:
     if len(password) < _SHORTEST_PASSWORD:
         error = UserError(N_("Choose a password of at least {count} characters."), count=_SHORTEST_PASSWORD)
         raise ValidationError({"password": error})
+    if is_trivial_password(password):
+        raise ValidationError({"password": UserError(TRIVIAL_PASSWORD_MESSAGE)})
 
     driver: Any = connection.connection.driver_connection
     verifier = driver.pgconn.encrypt_password(password.encode(), login.encode(), b"scram-sha-256").decode()

@@ -397,7 +397,7 @@ def test_a_plain_copy_in_the_folder_is_asked_about_and_nothing_stays_readable_af
     assert find_readable_files(home, ["Durand"]) == set()
 
 
-def test_a_trivial_password_gets_a_warning_but_is_accepted(window: MainWindow, qtbot: QtBot) -> None:
+def test_a_trivial_password_is_refused_until_a_better_one_is_typed(window: MainWindow, qtbot: QtBot) -> None:
     dialog = KeyStepsDialog(window, "Protéger")
     dialog.begin_step()
     dialog.add_new_password("Mot de passe")
@@ -408,9 +408,12 @@ def test_a_trivial_password_gets_a_warning_but_is_accepted(window: MainWindow, q
 
     qtbot.keyClicks(field.control, "chorale1234")
     dialog.form.focus("again")
-    qtbot.waitUntil(lambda: field.state == "warning")
+    qtbot.waitUntil(lambda: field.state == "error")
 
     submit_step(dialog, qtbot, again="chorale1234")
+    assert dialog.form.invalid_keys() == ("password",)
+
+    submit_step(dialog, qtbot, password=PASSWORD, again=PASSWORD)
     assert not dialog.isVisible()
 
 

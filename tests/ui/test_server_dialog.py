@@ -94,9 +94,9 @@ def test_a_file_moves_to_the_server_and_back(demo_window: MainWindow, office: Of
     section = settings.section("users")
     section.add_button.click()
     card = section.list.cards[-1]
-    for key, text in (("name", "Paul"), ("login", "paul"), ("password", "mot-de-passe")):
+    for key, text in (("name", "Paul"), ("login", "paul"), ("password", "trois chats gris")):
         card.form.fields[key].control.setText(text)
-    assert "mot-de-passe" not in str(card.form.build_draft())
+    assert "trois chats gris" not in str(card.form.build_draft())
     card.save()
     settle(window)
     assert ("paul", Role.READ_ONLY) in [(user.login, user.role) for user in window.context.app.users.users]
@@ -124,7 +124,7 @@ def test_a_file_moves_to_the_server_and_back(demo_window: MainWindow, office: Of
     # The new user can connect, with his role.
     dialog = open_dialog(window)
     dialog.user.setText("paul")
-    dialog.password.setText("mot-de-passe")
+    dialog.password.setText("trois chats gris")
     dialog.main_button.click()
     settle(window)
     assert window.context.app.store.person == "Paul"

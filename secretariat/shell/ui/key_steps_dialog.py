@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 from secretariat.core import key_storage
 from secretariat.core.errors import SecretariatError
 from secretariat.core.i18n import _
-from secretariat.core.password_strength import is_trivial_password
+from secretariat.core.password_strength import TRIVIAL_PASSWORD_MESSAGE, is_trivial_password
 from secretariat.core.progress import Progress
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
@@ -87,7 +87,7 @@ class KeyStepsDialog(ModalDialog):
             if len(typed) < length:
                 return "error", advice
             if is_trivial_password(typed):
-                return "warning", _("This password is easy to guess. A short sentence is safer.")
+                return "error", _(TRIVIAL_PASSWORD_MESSAGE)
             return None
 
         self.add_password("password", text, help=advice, check=check)
