@@ -1,4 +1,4 @@
-"""Keep a restored or repaired file from giving a legal number that is already on a paper. See decision 075."""
+"""Keep a restored or repaired file from giving a number that it holds, or that is on a legal paper (decision 075)."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ from secretariat.db.action_log import SEEN_SUFFIX, read_log
 from secretariat.db.backups.backup import list_backups
 from secretariat.db.backups.verified_copy import translate_copy_error
 from secretariat.db.checksum import ChecksumStatus, invalidate_checksum, mark_altered, verify_checksum, write_checksum
+from secretariat.db.former_names import build_table_subquery
 from secretariat.db.journal_actions import list_legally_numbered_tables
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.sharing.kept_versions import find_versions_folder
@@ -27,6 +28,16 @@ UNKNOWN_NUMBERS_MESSAGE = N_(
 
 # An invoice, a credit note or a tax receipt: its yearly series, which names its counter, then its rank.
 _LEGAL_NUMBER = re.compile(r"((?:FAC|AV|RF)-\d{4})-(\d+)")
+_SERIAL_NUMBER = re.compile(r"([A-Z]+-\d{4}|(?:meeting|decision)-.+|register)-(\d+)")
+# The other numbers that counters give, each as its counter's name and its rank. Those of members and labels are left
+# out: they may be typed, so the next one is always compared with those in the file.
+_OTHER_NUMBERS = {
+    "ledger_transaction": "number",
+    "receivable": "reference",
+    "meeting": "'meeting-' || reference",
+    "meeting_decision": "'decision-' || reference",
+    "seal": "'register-' || number",
+}
 _READ_ERRORS = (OSError, sqlite3.Error, SecretariatError)
 
 _COUNTED_NUMBERS = "SELECT series || '-' || (next - 1) FROM counter"
@@ -63,7 +74,7 @@ def _format_range(series: str, ranks: range) -> str:
 
 
 def skip_issued_numbers(file: Path, replaced: Path | None) -> SkippedNumbers:
-    """Raise the counters of a closed file past its own legal numbers, and those of the file that it replaces.
+    """Raise the counters of a closed file past all its own numbers, and the legal ones of the file that it replaces.
 
     If ``replaced`` is None, missing or damaged, what this computer remembers of the association is used too.
     Raises ``InfrastructureError`` if ``file`` cannot be written.
@@ -76,7 +87,7 @@ def skip_issued_numbers(file: Path, replaced: Path | None) -> SkippedNumbers:
         # A repair may keep a document and lose its counter.
         own, _is_read = _read_numbers(file)
         last_ranks = _find_last_ranks([*issued, *own])
-        _raise_counters(file, last_ranks)
+        _raise_counters(file, _find_last_ranks(_read_other_numbers(file), _SERIAL_NUMBER) | last_ranks)
     except sqlite3.Error as error:
         raise translate_copy_error(error, file, file) from error
 
@@ -100,6 +111,17 @@ def _read_numbers(file: Path) -> tuple[list[str], bool]:
     return numbers, read_count == len(queries)
 
 
+def _read_other_numbers(file: Path) -> list[str]:
+    """Return the numbers of a file's payments, debts, meetings, decisions and seals."""
+    numbers = []
+    for table, number in _OTHER_NUMBERS.items():
+        # A file of an earlier version lacks some of these tables.
+        with suppress_and_log("numbers cannot be read", sqlite3.OperationalError), raw_connection(file) as connection:
+            rows = connection.execute(f"SELECT {number} FROM {build_table_subquery(connection, table)}")
+            numbers += [str(value) for (value,) in rows]
+    return numbers
+
+
 def _iter_remembered_numbers(file: Path) -> Iterator[str]:
     """Yield the numbers in this computer's backups and logs of an association, and in the files that it worked in."""
     folder = find_versions_folder(file)
@@ -116,11 +138,11 @@ def _iter_remembered_numbers(file: Path) -> Iterator[str]:
                 yield from numbers
 
 
-def _find_last_ranks(numbers: Iterable[str]) -> dict[str, int]:
-    """Return the highest rank of each legal series; other numbers are ignored."""
+def _find_last_ranks(numbers: Iterable[str], pattern: re.Pattern[str] = _LEGAL_NUMBER) -> dict[str, int]:
+    """Return the highest rank of each series; numbers that do not match ``pattern`` are ignored."""
     last_ranks: dict[str, int] = {}
     for number in numbers:
-        if match := _LEGAL_NUMBER.fullmatch(number):
+        if match := pattern.fullmatch(number):
             series, rank = match.groups()
             last_ranks[series] = max(int(rank), last_ranks.get(series, 0))
     return last_ranks

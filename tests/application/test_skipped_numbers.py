@@ -13,7 +13,7 @@ from secretariat.core.clock import read_system_time
 from secretariat.db.backups.backup_restore import restore_backup
 from secretariat.db.backups.repair import repair_file
 from secretariat.db.backups.verified_copy import copy_database
-from secretariat.db.checksum import ChecksumStatus, verify_checksum
+from secretariat.db.checksum import ChecksumStatus, invalidate_checksum, verify_checksum, write_checksum
 from secretariat.db.store import Store
 from secretariat.features.gifts.models import TaxReceipt
 from secretariat.features.invoices.commands import CreditInvoice
@@ -135,6 +135,31 @@ def test_a_restore_in_a_shared_folder_skips_the_numbers_of_a_colleagues_unseen_w
     restore_backup(backup.path, marie.file, now=read_system_time().astimezone())
     assert gifts.issue_new_receipt(marie.open()) == "RF-2026-0002"
     assert marie.app.store.check_integrity() == "ok"
+
+
+def read_counters(file: Path) -> dict[str, int]:
+    with closing(sqlite3.connect(file)) as connection:
+        return dict(connection.execute("SELECT series, next FROM counter"))
+
+
+@pytest.mark.parametrize("way", ["repair", "restore"])
+def test_every_lost_counter_is_raised_past_the_numbers_in_the_file(demo: Path, tmp_path: Path, way: str) -> None:
+    expected = read_counters(demo)
+    if way == "repair":
+        zero_counters(demo)
+        repair_file(demo, now=NOW)
+    else:
+        backup = Path(shutil.copy(demo, tmp_path / "backup.secretariat"))
+        with closing(sqlite3.connect(backup)) as connection, connection:
+            connection.execute("DELETE FROM counter")
+            invalidate_checksum(connection.execute, backup)
+        write_checksum(backup)
+        restore_backup(backup, demo, now=NOW)
+
+    # « signed » is only a lock; the numbers of members and labels are compared with the file when they are given.
+    numbering = {name: rank for name, rank in expected.items() if not name.startswith(("signed", "member", "label"))}
+    assert {"PAI", "COT", "meeting", "decision", "register"} <= {name.partition("-")[0] for name in numbering}
+    assert read_counters(demo) == numbering
 
 
 def test_a_repair_that_takes_the_counters_from_a_backup_skips_the_numbers_in_the_file(file: Path) -> None:
