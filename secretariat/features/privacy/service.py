@@ -13,6 +13,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
@@ -129,6 +130,7 @@ class PrivacyService(BaseService):
         from secretariat.db.secure_erase import wipe_file, wipe_server
         from secretariat.db.sharing.seen_actions import rewrite_action_details
 
+        self._store.check_permission(Permission.COMMON)
         file = self._store.file
         if file is None:
             return wipe_server(self._store.engine)

@@ -8,6 +8,7 @@ from typing import Any
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 
@@ -18,7 +19,7 @@ def delete_demonstration(window: Any, context: UiContext) -> bool:
     Returns False if the user declines or no file is open. A real association is never deleted.
     """
     app = context.app
-    if app is None or app.store.file is None:
+    if app is None or app.store.file is None or not context.check_permission(Permission.ADMINISTRATION):
         return False
 
     file = app.store.file

@@ -23,6 +23,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.list_export import ExportableList, preview_list_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row, set_shown
 from secretariat.ui.widgets.table_column import TableColumn
 
@@ -187,6 +188,7 @@ class MissingActionsDialog(ModalDialog):
             _("The list stays in Settings › Backups › Other versions."),
         )
 
+    @needs(Permission.COMMON)
     def delete_version(self) -> None:
         warning = _("The actions of this list will be lost for good. Your file is not changed.")
         if self._window.context.ask(self, _("Delete the other version?"), warning, verb=_("Delete"), is_final=True):
@@ -206,6 +208,7 @@ class MissingActionsDialog(ModalDialog):
         self._close_dialogs()
         self._window.opening.open_read_only_copy(self._version, _("Other version of {when}, read-only", when=when))
 
+    @needs(Permission.ADMINISTRATION)
     def restore_version(self) -> None:
         """Replace the file with the other version, after keeping the file as a version in its turn."""
         window = self._window

@@ -18,6 +18,7 @@ from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date, format_time
 from secretariat.core.lock_preserving_file_reads import read_user_file
+from secretariat.core.roles import Permission
 from secretariat.features.mail.cli.account import add_account_command
 from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES, MessageState, SendingHaltReason
@@ -138,6 +139,7 @@ def send_queued_mail(context: CommandContext, arguments: Namespace) -> None:
         _echo_waiting_emails(app, as_json=arguments.json)
         return
 
+    app.store.check_permission(Permission.COMMON)  # sending is upkeep, which no role hinders once it has begun
     _ask_passwords(app)
     result = app.deliver(ConsoleProgress())
 
@@ -297,6 +299,7 @@ def read_bounces(context: CommandContext, arguments: Namespace) -> None:
     be read.
     """
     app = context.app
+    app.store.check_permission(Permission.COMMON)
     if not any(account.incoming for account in app.list_usable_mail_accounts()):
         raise UserError(N_("Bounce detection is off. Turn it on with “mail account ADDRESS --refusals”."))
 

@@ -14,6 +14,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
 from secretariat.features.meetings.minutes.book_rows import MinuteBookVerification, SealRow
 from secretariat.features.meetings.minutes.rules.hash_chain import (
@@ -28,6 +29,7 @@ from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_output import find_parent_window, preview_print, show_pdf
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, fill_layout, make_placeholder_edit, make_stack, row
 from secretariat.ui.widgets.empty_state import EmptyState
@@ -239,6 +241,7 @@ class MinuteBookView(MeetingSubview):
         self.forget.hide()
         self.result.set_result("warn", str(error))
 
+    @needs(Permission.COMMON)
     def _forget_local_record(self) -> None:
         message = _(
             "Do this only if you know the cause, such as a backup restored on purpose. This computer will not show "

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.db.attachments import load_attachment_content
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.meetings.minutes.book_rows import EvidenceCheck, MinuteBookVerification
@@ -83,6 +84,7 @@ class MinuteBookVerificationActions(BaseService):
 
     def reset_fingerprint_log(self) -> None:
         """Restart this workstation's log from the current file, e.g. after restoring a backup on purpose."""
+        self._store.check_permission(Permission.COMMON)
         record_latest_fingerprint(self._store, reset=True)
 
 
