@@ -104,6 +104,7 @@ def create_server_engine(target: str, password: str = "") -> Engine:
     import ssl  # noqa: F401  # in the Windows program libpq finds its libraries, and has none of its own
 
     from secretariat.core.server_address import ServerAddress
+    from secretariat.db.server_limits import limit_waiting
 
     try:
         from secretariat.db.server_connection import CONNECT_TIMEOUT_S, connect_to_server
@@ -123,6 +124,7 @@ def create_server_engine(target: str, password: str = "") -> Engine:
         query={name: value for name, value in options.items() if value},
     )
     engine = create_engine(url, pool_pre_ping=True, pool_size=5, hide_parameters=True)
+    limit_waiting(engine)
 
     @event.listens_for(engine, "do_connect")
     def _on_connect(_dialect: object, _record: object, _arguments: object, parameters: dict[str, Any]) -> Any:

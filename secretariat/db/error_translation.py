@@ -102,7 +102,11 @@ _SERVER_ERRORS: dict[str, tuple[type[SecretariatError], str]] = {
         InfrastructureError,
         N_("The server has too many connections. Close Secrétariat on another computer, then try again."),
     ),
-    **dict.fromkeys(("40", "53", "55P03", "57014", "57P03"), _SERVER_BUSY),  # deadlock, memory, lock, timeout, start
+    "55P03": (
+        InfrastructureError,
+        N_("Another computer is busy with the association. Wait a minute, then try again: nothing was lost."),
+    ),
+    **dict.fromkeys(("40", "53", "57014", "57P03"), _SERVER_BUSY),  # deadlock, memory, timeout, start
 }
 
 

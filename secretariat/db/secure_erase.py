@@ -62,12 +62,8 @@ def wipe_server(engine: Engine) -> bool:
             if (rights := read_login_rights(connection)) is None or not rights.is_owner:
                 return False  # VACUUM would skip every table with a mere warning
 
-            connection.exec_driver_sql(f"SET lock_timeout = {BUSY_MS}")
-            try:
-                connection.exec_driver_sql(f"VACUUM (FULL, ANALYZE) {tables}")
-                connection.exec_driver_sql("VACUUM FULL pg_statistic")
-            finally:
-                connection.exec_driver_sql("RESET lock_timeout")
+            connection.exec_driver_sql(f"VACUUM (FULL, ANALYZE) {tables}")
+            connection.exec_driver_sql("VACUUM FULL pg_statistic")
     except DBAPIError:
         logger.info("the erased rows of the server were not wiped", exc_info=True)
         return False

@@ -52,7 +52,7 @@ class StatementImporter:
     def __init__(
         self, unit: WriteUnit, file: StatementFile, file_name: str, *, account_id: int | None, may_add_account: bool
     ) -> None:
-        # Serialise concurrent imports, so that the later one sees these lines.
+        # Matching bank lines takes the same lock.
         unit.session.execute(select(Association.id).with_for_update())
 
         self._unit = unit

@@ -14,6 +14,7 @@ from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.i18n import N_, for_screen
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.progress import Progress
+from secretariat.db.server_limits import wait_for_other_imports
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.queries import load_currency, load_financial_years
@@ -214,6 +215,7 @@ class BankService(ReconciliationActions):
 
         try:
             with self._store.write(N_("Bank statement “{file}” imported"), file=name) as write:
+                wait_for_other_imports(write.session.connection(), progress)
                 importer = StatementImporter(write, file, name, account_id=account_id, may_add_account=adds_account)
                 results = importer.import_lines(progress, (answers or {}).get("twins", ""))
                 order_notes, order_advice = importer.record_orders()

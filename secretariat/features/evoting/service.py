@@ -6,6 +6,7 @@ from pathlib import Path
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, document_language
+from secretariat.db.server_limits import wait_for_other_imports
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.evoting.commands import ImportOnlineVotes
@@ -51,6 +52,7 @@ class EvotingService(BaseService):
         Raises ``UserError`` if the meeting cannot have such votes, or if something in the file is still unclear.
         """
         with self._store.write(N_("Online votes imported")) as unit:
+            wait_for_other_imports(unit.session.connection())
             meeting = lock_meeting(unit, command.meeting_id)
             _check_may_import(unit, meeting, command.channel)
             ensure_frozen_roll(unit, meeting, self._today(unit))

@@ -13,6 +13,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.core.structs import Struct
 from secretariat.db.attachments import read_attachment_file, store_attachment
+from secretariat.db.server_limits import wait_for_other_imports
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.members.models import MemberPhoto, Party
@@ -71,6 +72,7 @@ class PhotosService(BaseService):
 
         if portraits:
             with self._store.write(N_("Photos imported: {count}"), count=len(portraits)) as unit:
+                wait_for_other_imports(unit.session.connection(), progress)
                 for party_id, portrait in portraits.items():
                     self._replace_photo(unit, party_id, portrait)
         return PhotoImportReport(count=len(portraits), problems=tuple(problems))

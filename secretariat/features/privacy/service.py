@@ -15,6 +15,7 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.server_limits import allow_long_work
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import BaseService, query_method
@@ -115,6 +116,7 @@ class PrivacyService(BaseService):
         from secretariat.features.privacy.erasure import anonymise
 
         with self._store.write() as unit:
+            allow_long_work(unit.session.connection())  # every document is read
             names, traces = anonymise(
                 unit,
                 person_ids,

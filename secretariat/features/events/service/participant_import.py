@@ -9,6 +9,7 @@ from pathlib import Path
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
+from secretariat.db.server_limits import wait_for_other_imports
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
@@ -125,6 +126,7 @@ class ParticipantImportActions(BaseService):
         with nothing new changes nothing. Raises like ``preview_import``, and also if a value is still unknown.
         """
         with self._store.write() as unit:
+            wait_for_other_imports(unit.session.connection())
             event = _check_not_cancelled(lock_event(unit, command.event_id))
             context = load_participant_import_context(unit.session, event, command, unit.now)
             if unknown := [question for question in context.questions if question.key not in command.values]:
