@@ -6,15 +6,20 @@ import os
 import re
 import sys
 from collections.abc import Mapping
+from contextlib import suppress
 from enum import StrEnum
 from pathlib import Path, PurePath
 
 _SYNCHRONISED = re.compile(
     r"(onedrive|dropbox|google ?drive|drivefs|(mon|my) drive|icloud ?drive|mobile documents|cloudstorage|nextcloud"
-    r"|owncloud|kdrive|pcloud ?drive|pcloud|synology ?drive|megasync|mega|box sync|seafile|proton drive|hubic)"
+    r"|owncloud|kdrive|pcloud ?drive|pcloud|synology ?drive|megasync|box sync|seafile|proton drive|hubic"
+    r"|drives? partagés|shared drives|\.shortcut-targets-by-id"  # what others share through Google Drive
+    r"|mega$)"  # also an ordinary word, as in « Mega loto »
     r"(?![^\W_])"
 )
 _ONEDRIVE_VARIABLES = ("OneDrive", "OneDriveCommercial", "OneDriveConsumer")
+_SYNC_ROOTS_KEY = r"SOFTWARE\Microsoft\Windows\CurrentVersion\Explorer\SyncRootManager"
+_ONEDRIVE_LIBRARIES_KEY = r"Software\SyncEngines\Providers\OneDrive"
 _NETWORK_KINDS = frozenset(
     (
         "afs",
@@ -74,11 +79,31 @@ def find_synchronised_root(file: PurePath, environment: Mapping[str, str] = os.e
         if _SYNCHRONISED.match(parent.name.casefold()):
             return parent
 
-    for variable in _ONEDRIVE_VARIABLES:
-        root = environment.get(variable)
+    roots = [environment.get(variable) for variable in _ONEDRIVE_VARIABLES]
+    for root in (*roots, *_list_registered_roots()):
         if root and file.is_relative_to(root):
-            return PurePath(root)
+            return type(file)(root)
     return None
+
+
+def _list_registered_roots() -> list[str]:
+    """Return the folders that Windows knows to be synchronised. Nothing in a SharePoint library's path says so."""
+    roots: list[object] = []
+    if sys.platform == "win32":
+        import winreg
+
+        def list_subkeys(hive: int, path: str) -> list[str]:
+            with suppress(OSError), winreg.OpenKey(hive, path) as key:
+                return [rf"{path}\{winreg.EnumKey(key, index)}" for index in range(winreg.QueryInfoKey(key)[0])]
+            return []
+
+        for provider in list_subkeys(winreg.HKEY_LOCAL_MACHINE, _SYNC_ROOTS_KEY):
+            with suppress(OSError), winreg.OpenKey(winreg.HKEY_LOCAL_MACHINE, rf"{provider}\UserSyncRoots") as key:
+                roots += [winreg.EnumValue(key, index)[1] for index in range(winreg.QueryInfoKey(key)[1])]
+        for library in list_subkeys(winreg.HKEY_CURRENT_USER, _ONEDRIVE_LIBRARIES_KEY):
+            with suppress(OSError), winreg.OpenKey(winreg.HKEY_CURRENT_USER, library) as key:
+                roots.append(winreg.QueryValueEx(key, "MountPoint")[0])
+    return [root for root in roots if isinstance(root, str)]
 
 
 def is_network_path(file: PurePath) -> bool:

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import sys
+from contextlib import nullcontext
 from pathlib import Path, PurePosixPath, PureWindowsPath
+from types import SimpleNamespace
+from typing import Any
 
 import pytest
 
@@ -39,6 +42,10 @@ tmpfs /mnt/asso\040bis tmpfs rw 0 0
         r"C:\Users\Léa\iCloudDrive",
         r"C:\Users\Léa\MEGA",
         r"C:\kDrive",
+        r"C:\Nextcloud chorale",
+        r"G:\Drive partagés\Chorale",
+        r"G:\Shared drives\Chorale",
+        r"G:\.shortcut-targets-by-id\1aB2\Bureau",
     ],
 )
 def test_synchronised_folders_are_known_by_their_names(folder: str) -> None:
@@ -53,10 +60,60 @@ def test_synchronised_folders_are_known_by_their_names(folder: str) -> None:
         r"C:\Asso\Megaphone",
         r"C:\Asso\Dropboxes",
         r"C:\Boxe",
+        r"C:\Users\Léa\Documents\Mega loto",
+        r"C:\Users\Léa\Documents\Mega-loto",
+        r"C:\Users\Léa\Documents\Club - Documents",
     ],
 )
 def test_folder_with_a_merely_similar_name_is_not_synchronised(folder: str) -> None:
     assert not is_synchronised(PureWindowsPath(folder, "onedrive.secretariat"), {})
+
+
+def _build_winreg(hives: dict[str, Any]) -> SimpleNamespace:
+    """Stand in for Windows' registry module. A dictionary is a key, and a text is a value."""
+
+    def open_key(hive: str, path: str) -> nullcontext[dict[str, Any]]:
+        key = hives.get(hive, {})
+        for name in path.split("\\"):
+            if name not in key:
+                raise FileNotFoundError(path)
+            key = key[name]
+        return nullcontext(key)
+
+    def list_items(key: dict[str, Any], kind: type) -> list[tuple[str, Any]]:
+        return [(name, value) for name, value in key.items() if isinstance(value, kind)]
+
+    return SimpleNamespace(
+        HKEY_LOCAL_MACHINE="machine",
+        HKEY_CURRENT_USER="user",
+        OpenKey=open_key,
+        QueryInfoKey=lambda key: (len(list_items(key, dict)), len(list_items(key, str)), 0),
+        EnumKey=lambda key, index: list_items(key, dict)[index][0],
+        EnumValue=lambda key, index: (*list_items(key, str)[index], 1),
+        QueryValueEx=lambda key, name: (key[name], 1),
+    )
+
+
+LIBRARY = r"C:\Users\odile\Chorale\Bureau - Documents"
+SYNC_ROOTS = {"Removed!S-1-5-21!1": {}, "OneDrive!S-1-5-21!Business1": {"UserSyncRoots": {"S-1-5-21": LIBRARY}}}
+EXPLORER = {"CurrentVersion": {"Explorer": {"SyncRootManager": SYNC_ROOTS}}}
+
+
+@pytest.mark.parametrize(
+    "hives",
+    [
+        {"machine": {"SOFTWARE": {"Microsoft": {"Windows": EXPLORER}}}},
+        {"user": {"Software": {"SyncEngines": {"Providers": {"OneDrive": {"4f2a": {"MountPoint": LIBRARY}}}}}}},
+    ],
+    ids=["sync root", "library of OneDrive"],
+)
+def test_sharepoint_library_is_synchronised_because_windows_has_registered_it(
+    hives: dict[str, Any], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setitem(sys.modules, "winreg", _build_winreg(hives))
+    monkeypatch.setattr(unsafe_locations, "sys", SimpleNamespace(platform="win32"))
+    assert is_synchronised(PureWindowsPath(LIBRARY.lower(), "Gestion", "amis.secretariat"), {})
+    assert not is_synchronised(PureWindowsPath(r"C:\Users\odile\Chorale\amis.secretariat"), {})
 
 
 def test_folder_in_a_onedrive_variable_is_synchronised_whatever_its_name() -> None:
