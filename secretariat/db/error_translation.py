@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shutil
 import sqlite3
@@ -18,6 +19,7 @@ from secretariat.core.i18n import N_
 from secretariat.db.errors import MissingDatabaseError, ReadOnlyError, WrongPasswordError
 
 DAMAGED_FILE_MESSAGE = N_("“{name}” is damaged. Open it in Secrétariat to repair it, or run “secretariat repair FILE”.")
+MISSING_FILE_MESSAGE = N_("“{name}” was moved or deleted. Put it back or reconnect its disk, then try again.")
 _DAMAGE_MARKERS = ("malformed", "not a database", "corrupt", "could not decode", "ioerr_read", "ioerr_short_read")
 _MIN_FREE_BYTES = 32_768  # the index of the write-ahead log, without which nothing can be read
 _ACCESS_MESSAGES = (
@@ -151,7 +153,11 @@ def translate_database_error(error: DBAPIError, target: str) -> SecretariatError
         file = Path(target)
         if is_corruption_error(error.orig):
             return ReopenRequiredError(DAMAGED_FILE_MESSAGE, name=file.name)
-        return translate_access_error(error.orig, file)
+        fault = translate_access_error(error.orig, file)
+        # SQLite has the same words for a file that is gone as for one that it may not open.
+        if fault is not None and not os.path.exists(file):
+            return InfrastructureError(MISSING_FILE_MESSAGE, name=file.name)
+        return fault
     if error.connection_invalidated or isinstance(error, OperationalError):
         return InfrastructureError(_SERVER_LOST_MESSAGE)
     return None

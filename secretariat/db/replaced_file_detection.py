@@ -31,7 +31,7 @@ from secretariat.db.checksum import (
     is_marked_altered,
     verify_checksum,
 )
-from secretariat.db.error_translation import is_corruption_error
+from secretariat.db.error_translation import MISSING_FILE_MESSAGE, is_corruption_error
 from secretariat.db.file_lineage_check import (
     JournalEntryKey,
     get_file_signature,
@@ -44,7 +44,6 @@ from secretariat.db.raw_sqlite import connect_to_file, raw_connection
 if TYPE_CHECKING:
     from sqlalchemy import Engine
 
-_MISSING = N_("“{name}” was moved or deleted. Put it back or reconnect its disk, then try again.")
 _REPLACED = N_("“{name}” was replaced while it was open. Nothing was saved. Open it again.")
 _BUSY = N_("“{name}” is being written by another window. Wait a moment, then try again.")
 _TIMEOUT_S = 8.0
@@ -135,7 +134,7 @@ class OpenFileGuard:
         Raises ``InfrastructureError`` if it was moved or deleted, ``FileAbandonedError`` if replaced or overwritten.
         """
         if self._abandoned is None and _get_identity(self.file) is None:
-            raise InfrastructureError(_MISSING, name=self.file.name)
+            raise InfrastructureError(MISSING_FILE_MESSAGE, name=self.file.name)
         if not self._is_renamed_over():
             self.recover_deleted_wal()
 
