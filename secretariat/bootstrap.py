@@ -22,10 +22,11 @@ from secretariat.db.file_checks import read_file_revision
 from secretariat.db.file_encryption import confirm_file_protection
 from secretariat.db.key_history import remember_file_key
 from secretariat.db.migrate import list_revisions
+from secretariat.db.sharing.joining_questions import ONLY_A_COPY_MESSAGE, STRAY_COPY_MESSAGE, FolderDeclinedError
 from secretariat.db.sharing.seen_actions import keep_backups_of_other_computers
 from secretariat.db.sharing.shared_folder import SharedFolder
 from secretariat.db.sharing.sharing_links import (
-    STRAY_COPY_MESSAGE,
+    announce_due_departure,
     find_shared_original,
     has_stopped_sharing,
     list_links,
@@ -35,11 +36,6 @@ from secretariat.db.sharing.sharing_mark import is_marked_shared, update_sharing
 from secretariat.db.store import Store
 from secretariat.features.meetings.minutes.fingerprint_log import record_latest_fingerprint
 from secretariat.features.members.mutations.membership_states import apply_scheduled_states
-
-_ONLY_A_COPY = N_(
-    "This association is shared through a folder. This file is only a copy of it: the others will not see what you "
-    "enter here. To work with them, open the file in the shared folder, without downloading it."
-)
 
 
 def get_actor_name(settings: Settings) -> str:
@@ -65,7 +61,8 @@ def open_association(
 
     A shared copy is not opened itself: this computer's file is brought up to date and opened. It can only be read while
     someone else is working, unless ``takes_over``. For a copy that was taken out of its shared folder, asks whether to
-    go on alone, unless ``leaves_sharing``. Errors carry a message meant for the user.
+    go on alone, unless ``leaves_sharing``. For a folder that this computer does not use, asks whether to use it, and
+    otherwise only reads its file. Errors carry a message meant for the user.
     """
     read_only = read_only or is_backup(Path(target))
     shared = None
@@ -73,8 +70,11 @@ def open_association(
     if read_only and not is_server(target):
         refusal = _find_older_file_refusal(Path(target))
     elif not is_server(target):
-        shared = _prepare_file(Path(target), settings, clock, takes_over)
-        if shared is None:
+        try:
+            shared = _prepare_file(Path(target), settings, clock, takes_over)
+        except FolderDeclinedError as error:
+            refusal = error
+        if shared is None and refusal is None:
             refusal = _find_stray_copy_refusal(Path(target), settings, leaves_sharing=leaves_sharing)
 
     try:
@@ -153,11 +153,13 @@ def _mark_doubtful_mail(application: Application, shared: SharedFolder | None) -
 def _prepare_file(file: Path, settings: Settings, clock: Clock | None, takes_over: bool) -> SharedFolder | None:
     """Check that a file has kept its protection; if it is shared, bring it up to date and return its folder."""
     now = (clock or SystemClock()).now
-    if (link := resolve_link(file)) is None:
-        confirm_file_protection(file, now=now(), actor=get_actor_name(settings), workstation=settings.seat)
+    actor = get_actor_name(settings)
+    if (link := resolve_link(file, actor)) is None:
+        confirm_file_protection(file, now=now(), actor=actor, workstation=settings.seat)
+        announce_due_departure(file, actor)
         return None
 
-    shared = SharedFolder(link, workstation=settings.seat, name=get_actor_name(settings), now=now)
+    shared = SharedFolder(link, workstation=settings.seat, name=actor, now=now)
     shared.open(takes_over=takes_over)
     return shared
 
@@ -178,11 +180,11 @@ def _find_stray_copy_refusal(file: Path, settings: Settings, *, leaves_sharing: 
         return None
     question = ActionQuestion(
         title=_("“{name}” is only a copy", name=file.name),
-        text=_(_ONLY_A_COPY),
+        text=_(ONLY_A_COPY_MESSAGE),
         proposed=_("Only look"),
         alternative=_("Work alone in this copy"),
     )
-    return None if chooses_alternative(question) else ReadOnlyError(_ONLY_A_COPY)
+    return None if chooses_alternative(question) else ReadOnlyError(ONLY_A_COPY_MESSAGE)
 
 
 def new_association(target: str | Path, settings: Settings, *, clock: Clock | None = None) -> Application:

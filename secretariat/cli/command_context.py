@@ -7,13 +7,14 @@ import getpass
 import sys
 from collections.abc import Callable
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import msgspec
 
 from secretariat.cli.console import echo_error
-from secretariat.cli.terminal_questions import ask_on_terminal
+from secretariat.cli.terminal_questions import ask_while_opening
 from secretariat.core.credentials import save_password
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import DuplicatePaymentError, InfrastructureError, SecretariatError, UserError
@@ -46,6 +47,7 @@ class CommandContext(Struct, kw_only=True):
     creator: Callable[..., Application]
     has_screen: Callable[[], bool]
     user: str = ""  # replaces the person whom this computer remembers
+    consents: bool = False  # ``--yes``
     open_target: str = ""  # the association that the window opens after the command
     fill_target: Callable[[Application, Progress], None] | None = None  # if set, the window creates it first
     _opened: list[Application] = msgspec.field(default_factory=list)  # the current association comes first
@@ -70,7 +72,7 @@ class CommandContext(Struct, kw_only=True):
         from secretariat.db.errors import WrongPasswordError
 
         try:
-            with answering(ask_on_terminal):
+            with answering(partial(ask_while_opening, consents=self.consents)):
                 return self.opener(self.target, self.settings)
         except WrongPasswordError:
             if not sys.stdin.isatty():
@@ -86,6 +88,7 @@ class CommandContext(Struct, kw_only=True):
             echo_error(f"{warning.title}. {warning.detail}")
             if warning.key_identifier:
                 echo_error(_("Commands read the key from SECRETARIAT_KEY."))
+        _warn_of_departures(app)
         app.store.changes.subscribe(_print_notices)
 
         if self.user:
@@ -148,6 +151,11 @@ class CommandContext(Struct, kw_only=True):
 
             if isinstance(error, UnknownUserError):
                 return _("To change anything, first say who you are: “users use NAME”, or --user NAME.")
+        if self._opened and error is self._opened[0].store.read_only_error:
+            from secretariat.db.sharing.joining_questions import NotJoinedError
+
+            if isinstance(error, NotJoinedError):
+                return _("{refusal} To join it, start the command with “secretariat --yes”.", refusal=error)
         if isinstance(error, DuplicatePaymentError):
             return _("{refusal} If this is another one: --again.", refusal=error)
         return str(error)
@@ -185,6 +193,13 @@ def _warn_of_missing_actions(app: Application) -> None:
         echo_error(_("Enter again what is missing. Then “check --acknowledge” stops this warning."))
     if others := select_reports(app.store, reports, is_own=False):
         echo_error(f"{text.format_authors(others)}. {text.format_colleague_advice()}")
+
+
+def _warn_of_departures(app: Application) -> None:
+    notes = app.shared_folder.departures if app.shared_folder else []
+    if notes:
+        echo_error(" ".join([*(note.headline for note in notes), notes[0].advice]))
+        echo_error(_("“check --acknowledge” stops this warning."))
 
 
 def add_command_group(commands: Subparsers, name: str, help_text: str) -> Subparsers:

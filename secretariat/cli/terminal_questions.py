@@ -40,6 +40,21 @@ def ask_consent_on_terminal(question: ActionQuestion) -> bool:
     raise UserError(message, answer=question.proposed)
 
 
+def ask_while_opening(question: ActionQuestion, *, consents: bool) -> bool:
+    """Return whether the alternative is chosen: by the user or, if the question allows it, by ``--yes`` or its absence.
+
+    Raises ``UserError`` if nobody answers.
+    """
+    has_terminal = sys.stdin is not None and sys.stdin.isatty()
+    if question.unattended_answer is None or (has_terminal and not consents):
+        return ask_on_terminal(question)
+
+    is_alternative = question.unattended_answer and not consents
+    echo_error(f"{question.title}\n{question.text}")
+    echo_error(_("Answer taken: {answer}", answer=question.alternative if is_alternative else question.proposed))
+    return is_alternative
+
+
 def ask_on_terminal(question: ActionQuestion) -> bool:
     """Return whether the user chooses the alternative. Raises ``UserError`` if nobody answers."""
     echo_error(f"{question.title}\n{question.text}")

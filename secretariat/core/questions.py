@@ -18,6 +18,9 @@ class ActionQuestion(Struct, frozen=True, kw_only=True):
     With ``highlights_alternative``, the window puts the alternative forward: it is the likelier answer, but must not
     be taken unless somebody chooses it. Without ``has_default``, it puts neither forward. With ``needs_consent``, the
     proposed answer cannot be undone or may give wrong accounts or papers, so the command line asks too.
+
+    A question asked while an association opens stops a script, unless it has an ``unattended_answer``: True for the
+    alternative, False for the proposed answer. ``--yes`` then takes the proposed answer.
     """
 
     title: str
@@ -27,6 +30,7 @@ class ActionQuestion(Struct, frozen=True, kw_only=True):
     highlights_alternative: bool = False
     has_default: bool = True
     needs_consent: bool = False
+    unattended_answer: bool | None = None
 
     def __post_init__(self) -> None:
         # A question is built during an action, whose other texts are in the language of documents.

@@ -25,6 +25,8 @@ from tests.helpers.shared_association import Volunteer, create_club, list_amount
 
 pytestmark = pytest.mark.gate
 
+JOIN = False  # the proposed answer to the question that a newcomer is asked
+
 
 def open_and_close(volunteer: Volunteer, *answers: bool) -> Path:
     """Open and close the association, which must ask one question per answer, and return the local file."""
@@ -49,7 +51,7 @@ def remove_protection_as_colleague(marie: Volunteer, paul: Volunteer) -> Encrypt
     """Let Marie protect the file, then Paul decrypt it and record a payment of 1. Return Marie's key."""
     key = encrypt_file(open_and_close(marie))
     open_and_close(marie)
-    decrypt_file(open_and_close(paul))
+    decrypt_file(open_and_close(paul, JOIN))
     pay(paul.open(), 1)
     paul.close()
     return key
@@ -97,7 +99,7 @@ def test_a_former_key_never_comes_back_even_to_a_computer_that_joined_later(
     forged = Path(shutil.copy(marie.file, tmp_path / "forged"))
     key = encrypt_file(marie.file)
     open_and_close(marie)
-    open_and_close(paul)
+    open_and_close(paul, JOIN)
 
     decrypt_file(forged)
     change_file_key(forged, former, now=read_system_time(), actor="Marie", workstation="Marie")
@@ -116,7 +118,7 @@ def test_a_computer_that_missed_a_change_of_key_still_takes_the_newer_key(
 ) -> None:
     encrypt_file(open_and_close(marie))
     open_and_close(marie)
-    open_and_close(paul)
+    open_and_close(paul, JOIN)
 
     newer_key = encrypt_file(marie.file)
     decrypted = Path(shutil.copy(marie.file, tmp_path / "decrypted"))
@@ -163,7 +165,7 @@ def test_a_restored_plain_backup_is_published_under_the_key_of_the_folder(
     marie: Volunteer, paul: Volunteer, shared_file: Path, tmp_path: Path
 ) -> None:
     backup = Path(shutil.copy(shared_file, tmp_path / "backup.secretariat"))
-    restore_backup(backup, open_and_close(paul), now=read_system_time().astimezone())
+    restore_backup(backup, open_and_close(paul, JOIN), now=read_system_time().astimezone())
     key = encrypt_file(open_and_close(marie))
     open_and_close(marie)
     assert read_file_key(open_and_close(paul)) == read_file_key(shared_file) == key

@@ -144,11 +144,14 @@ def test_work_done_without_the_stick_is_published_at_the_next_opening(
     assert list_amounts(paul.open()) == [1]
 
 
-def test_a_stick_is_recognised_under_another_drive_letter(marie: Volunteer, paul: Volunteer, shared_file: Path) -> None:
+def test_a_stick_under_another_drive_letter_is_used_once_she_agrees(
+    marie: Volunteer, paul: Volunteer, shared_file: Path
+) -> None:
     local_file = paul.open().store.file
     paul.close()
     paul.file = shared_file.parent.rename(shared_file.parent.with_name("F")) / shared_file.name
-    assert paul.open().store.file == local_file
+    with answering(lambda question: question.alternative == "Utiliser désormais ce dossier"):
+        assert paul.open().store.file == local_file
     pay(paul.app, 1)
 
 

@@ -40,10 +40,10 @@ class Volunteer:
     def activate(self) -> None:
         self._monkeypatch.setenv("SECRETARIAT_HOME", str(self._home))
 
-    def open(self, *, takes_over: bool = False) -> Application:
-        """Open the association, after closing it if it is open."""
+    def open(self, *, takes_over: bool = False, file: Path | None = None) -> Application:
+        """Open the association, or another file of it, after closing it if it is open."""
         self.close()
-        self.app = bootstrap.open_association(self.file, self.settings, takes_over=takes_over)
+        self.app = bootstrap.open_association(file or self.file, self.settings, takes_over=takes_over)
         return self.app
 
     def refresh(self) -> None:

@@ -39,6 +39,8 @@ import secretariat.db.engines
 import secretariat.db.key_history
 import secretariat.db.private_copy
 import secretariat.db.replaced_file_detection
+import secretariat.db.sharing.departure_notes
+import secretariat.db.sharing.folder_visits
 import secretariat.db.sharing.kept_versions
 import secretariat.db.sharing.shared_copy_transfer
 import secretariat.db.sharing.shared_folder
@@ -149,6 +151,8 @@ OPENERS = {
     secretariat.core.atomic_write: "a temporary file that it has just created",
     secretariat.ui.dialogs.problem_report_dialog: "a new file, made by replacing",
     secretariat.core.user_guide: "the guide of the program",
+    secretariat.db.sharing.departure_notes: "the notes beside the shared copy",
+    secretariat.db.sharing.folder_visits: "the counts beside the shared copy",
     secretariat.db.sharing.shared_copy_transfer: "the shared copy, which SQLite never opens",
     secretariat.db.sharing.shared_folder: "a new copy",
     secretariat.db.sharing.sharing_links: "the links of this computer",

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
-from secretariat.db.sharing.sharing_links import start_sharing
+from secretariat.db.sharing.sharing_links import list_links, start_sharing
 from secretariat.features.tasks.ui.shared.note_composer import NoteComposer
+from secretariat.shell.ui.departure_banner import DepartureBanner
 from secretariat.shell.ui.main_window import MainWindow
 from secretariat.shell.ui.missing_actions_dialog import MissingActionsDialog
 from secretariat.shell.ui.read_only_banner import ReadOnlyBanner
@@ -59,6 +61,7 @@ def this_computer(home: Path, monkeypatch: pytest.MonkeyPatch) -> Volunteer:
 
 def _join(window: MainWindow, this_computer: Volunteer, home: Path) -> None:
     this_computer.activate()
+    window.context.choose = lambda _parent, question: question.proposed != "Rejoindre le partage"
     window.open_target(str(home / "Dossier" / "Club.secretariat"))
     settle(window)
 
@@ -224,3 +227,70 @@ def test_escape_on_joining_keeps_the_typed_name_or_still_asks_for_one(
     assert window.context.opened.store.person == typed
     notice = window.overlay.notice
     assert (notice.isVisible() and "nom" in notice.text.text()) == (not typed)
+
+
+def _close_viewers(window: MainWindow) -> None:
+    for viewer in list(window.backup_viewers):
+        settle(viewer)
+        runner = viewer.context.runner
+        viewer.close()
+        runner.wait_idle()
+    settle(window)
+
+
+@pytest.mark.parametrize("answer", [True, None], ids=["only look", "close"])
+def test_a_folder_that_she_does_not_join_is_not_remembered(
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path, answer: bool | None
+) -> None:
+    this_computer.activate()
+    window.context.choose = lambda _parent, _question: answer
+    window.open_target(str(home / "Dossier" / "Club.secretariat"))
+    settle(window)
+
+    assert [viewer.context.opened.store.is_read_only for viewer in window.backup_viewers] == ([True] if answer else [])
+    assert window.context.app is None
+    assert window.settings.recent_files == []
+    assert list_links() == []
+    _close_viewers(window)
+
+
+@pytest.mark.parametrize("moves", [False, True])
+def test_opening_a_copy_of_the_folder_moves_the_open_association_only_if_she_chooses_to(
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path, moves: bool
+) -> None:
+    _join(window, this_computer, home)
+    copy = shutil.copytree(home / "Dossier", home / "Clé") / "Club.secretariat"
+    pay(window.context.opened, 1)
+
+    window.context.choose = lambda _parent, _question: moves
+    window.open_target(str(copy))
+    settle(window)
+
+    folder = copy.parent if moves else home / "Dossier"
+    assert [Path(link.shared_file).parent for link in list_links()] == [folder]
+    assert window.context.opened.shared_folder.shared_file.parent == folder
+    assert len(window.backup_viewers) == (not moves)
+    _close_viewers(window)
+    pay(window.context.opened, 2)
+    assert list_amounts(window.context.opened) == [1, 2]
+
+
+def test_a_colleague_who_stops_sharing_is_announced_until_the_banner_is_dismissed(
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path
+) -> None:
+    _join(window, this_computer, home)
+    assert not window.findChild(DepartureBanner).isVisible()
+    paul.open().shared_folder.stop_sharing()
+    paul.close()
+
+    _refresh(window, this_computer)
+    banner = window.findChild(DepartureBanner)
+    assert banner.isVisible()
+    assert banner.text.text() == "Paul travaille désormais sans ce dossier partagé."
+
+    banner.dismiss_button.click()
+    settle(window)
+    assert not banner.isVisible()
+    window.opening.reopen()
+    settle(window)
+    assert not any(banner.isVisible() for banner in window.findChildren(DepartureBanner))

@@ -44,6 +44,13 @@ from secretariat.db.journal_actions import JournalAction
 from secretariat.db.key_history import remember_file_key, weakens_protection
 from secretariat.db.legal_numbers import skip_issued_numbers
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
+from secretariat.db.sharing.departure_notes import (
+    DepartureNote,
+    read_departure_notes,
+    reencrypt_departure_notes,
+    remove_departure_note,
+)
+from secretariat.db.sharing.folder_visits import read_visit_count, write_visit_count
 from secretariat.db.sharing.kept_versions import (
     acknowledge_entries,
     find_version_file,
@@ -62,7 +69,12 @@ from secretariat.db.sharing.shared_copy_transfer import (
     read_copy_signature,
     upload_copy,
 )
-from secretariat.db.sharing.sharing_links import NOT_ARRIVED_MESSAGE, SharingLink
+from secretariat.db.sharing.sharing_links import (
+    NOT_ARRIVED_MESSAGE,
+    SharingLink,
+    announce_departure,
+    find_association_link,
+)
 from secretariat.db.sharing.work_notes import (
     WorkNote,
     clean_author_name,
@@ -76,6 +88,10 @@ from secretariat.db.sharing.writer_note import build_busy_error, get_note_file
 logger = logging.getLogger(__name__)
 
 _UNREACHABLE = N_("The shared folder “{folder}” cannot be reached. Plug in the stick, or check the connection.")
+_OTHER_FOLDER = N_(
+    "“{folder}” is not the shared folder that this computer used last, and may be an old copy of it. Plug in the right"
+    " stick or, to use this folder from now on, open “{name}” in it."
+)
 _OUTDATED = N_("A newer version of the association has arrived in the shared folder.")
 _MOVED = N_("The association was moved to {server}. Use File › Connect to a server.")
 _OTHER_ASSOCIATION = N_("“{name}”, in the shared folder, holds another association.")
@@ -144,6 +160,7 @@ class SharedFolder:
         is_writer: This computer started working at opening, and has not had to stop since.
         on_stopped: Called with the obstacle when a writer has to stop, before her last changes are published.
         is_outdated: The folder has a version that will replace the local file at its next opening.
+        departures: The notes of those who now work without the folder, less those that the user has dismissed.
     """
 
     def __init__(self, link: SharingLink, *, workstation: str, name: str, now: Callable[[], datetime]) -> None:
@@ -154,6 +171,7 @@ class SharedFolder:
         self.obstacle: ReadOnlyError | None = None
         self.is_writer = False
         self.is_outdated = False
+        self.departures: list[DepartureNote] = []
         self.on_stopped: Callable[[ReadOnlyError], object] = lambda _obstacle: None
 
         self._workstation = workstation
@@ -166,6 +184,8 @@ class SharedFolder:
         self._signature: str | None = None  # of the shared copy that was last examined
         self._shared_entry: JournalEntryKey | None = None  # how far that copy follows the local file; None if damaged
         self._is_publication_due = False
+        self._is_visit_due = not link.has_visited
+        self._is_folder_foreign = False  # something else was at the folder's path, and must receive nothing
         self._is_closed = False
         self._is_copy_exposed = False  # the shared copy is less protected than the local file
         self._has_refused_copy = False
@@ -186,6 +206,7 @@ class SharedFolder:
                 self._confirm_protection()
                 self._receive(can_replace=True)
                 notes = self._read_notes()
+                self._read_departures()
                 self.obstacle = self._find_obstacle(notes)
             except FolderUnreachableError as error:
                 self.obstacle = error
@@ -208,6 +229,12 @@ class SharedFolder:
                 if self.is_writer:
                     for file in notes.keys() - {self._note_file}:
                         file.unlink(missing_ok=True)
+
+            with suppress_and_log("the departure notes were not updated", OSError, InfrastructureError):
+                if self.link.is_folder_present() and not self._is_folder_foreign:
+                    remove_departure_note(self._notes_folder, self.link.computer_id)
+                    if self.is_writer:
+                        reencrypt_departure_notes(self._notes_folder, self.local_file)
 
             if not self.link.is_restored:  # the caller first records the restoring in the journal
                 self.publish()
@@ -232,6 +259,7 @@ class SharedFolder:
 
             try:
                 self._receive(can_replace=False)
+                self._read_departures()
                 self.obstacle = self._find_obstacle(self._read_notes())
                 if self.obstacle is not None and self.is_writer:
                     self.is_writer = False
@@ -242,6 +270,7 @@ class SharedFolder:
                 if self._is_publication_due or (self.is_writer and self._is_copy_exposed):
                     self._publish()
                 self._update_note()
+                self._record_visit()
             except FolderUnreachableError as error:
                 logger.info("the shared folder is unreachable", exc_info=True)
                 self.obstacle = error
@@ -288,17 +317,59 @@ class SharedFolder:
                 self.on_stopped(reason)
                 self.publish()
 
-    def stop_sharing(self) -> None:
-        """Make the local file an ordinary one from its next opening. The others go on sharing."""
-        self.update_link(is_active=False)
+    def stop_sharing(self) -> bool:
+        """Make the local file an ordinary one from its next opening, and return whether the others could be told.
+
+        If not, each opening of that file tries again. They go on sharing among themselves.
+        """
+        with self._lock:
+            self.update_link(is_active=False, is_departure_due=True)
+            is_announced = not self._is_folder_foreign and announce_departure(self.link, self.name)
+            self.update_link(is_departure_due=not is_announced)
+            return is_announced
+
+    def dismiss_departures(self, notes: list[DepartureNote]) -> None:
+        """Stop reporting these notes on this computer. Raises ``InfrastructureError``."""
+        with self._lock:
+            self.update_link(dismissed_departures=[*self.link.dismissed_departures, *(note.key for note in notes)])
+            self.departures = [note for note in self.departures if note not in notes]
 
     def update_link(self, **values: Any) -> None:
-        """Change and save the link. Raises ``InfrastructureError``."""
-        if (link := replace(self.link, **values)) != self.link:
-            self.link = link.save()
+        """Change and save the link, unless it now names another folder. Raises ``InfrastructureError``."""
+        link = replace(self.link, **values)
+        if link == self.link:
+            return
+        # A command, or the opening of another folder, may have changed the link while this association was open.
+        saved = find_association_link(link.identity) or link
+        if saved.shared_file == link.shared_file:
+            replace(saved, computer_id=link.computer_id, **values).save()
+        self.link = link
+
+    def _record_visit(self) -> None:
+        """Raise this computer's count in the folder, so that the copies made of it until now can be told from it."""
+        if not self._is_visit_due:
+            return
+        # Someone who may only read the folder must still receive the others' work.
+        with suppress_and_log("the visit was not recorded", InfrastructureError):
+            computer_id = self.link.computer_id
+            count = 1 + max(self.link.visit_count, read_visit_count(self._notes_folder, computer_id) or 0)
+            self._is_visit_due = False
+            write_visit_count(self._notes_folder, computer_id, count, self.local_file)
+            self.update_link(visit_count=count, has_visited=True)
+
+    def _read_departures(self) -> None:
+        self.departures = [
+            note
+            for note in read_departure_notes(self._notes_folder)
+            if note.computer_id != self.link.computer_id and note.key not in self.link.dismissed_departures
+        ]
+
+    @property
+    def _folder_name(self) -> str:
+        return self.shared_file.parent.name or self.shared_file.anchor
 
     def _build_unreachable_error(self) -> FolderUnreachableError:
-        return FolderUnreachableError(_UNREACHABLE, folder=self.shared_file.parent.name or self.shared_file.anchor)
+        return FolderUnreachableError(_UNREACHABLE, folder=self._folder_name)
 
     def _read_local_entry(self) -> JournalEntryKey | None:
         with raw_connection(self.local_file) as connection:
@@ -309,6 +380,9 @@ class SharedFolder:
         try:
             if not self._notes_folder.is_dir():
                 raise self._build_unreachable_error()
+            self._is_folder_foreign = not self.link.is_folder_present()
+            if self._is_folder_foreign:
+                raise FolderUnreachableError(_OTHER_FOLDER, folder=self._folder_name, name=self.shared_file.name)
             if not self.is_outdated:
                 self._receive_shared_copy(can_replace=can_replace)
             for file in list_conflicted_copies(self.shared_file):
@@ -347,6 +421,7 @@ class SharedFolder:
     def _apply_shared_copy(self, copy: Path, *, can_replace: bool) -> JournalEntryKey | None:
         """Take, keep or ignore a download of the shared copy, and return the value for ``_shared_entry``."""
         if read_association_identity(copy) != self.link.identity:
+            self._is_folder_foreign = True
             raise FolderUnreachableError(_OTHER_ASSOCIATION, name=self.shared_file.name)
         with raw_connection(copy) as connection:
             last_entry = read_last_entry_key(connection)
@@ -494,6 +569,7 @@ class SharedFolder:
         is_key_changed = self.local_file.exists() and read_file_key(self.local_file) != read_file_key(copy)
         move_database_into_place(copy, self.local_file)
         self.update_link(is_repaired=False)
+        self._is_visit_due = True
         if is_key_changed:
             remember_file_key(self.local_file)
             rewrite_action_details(self.local_file)
@@ -553,6 +629,7 @@ class SharedFolder:
                 return
             logger.info("published the file in the shared folder")
             self._signature, self._shared_entry = published
+            self._is_visit_due = True
             self._is_copy_exposed = False
             self.update_link(is_restored=False, is_repaired=False)
         self._is_publication_due = False
@@ -596,7 +673,7 @@ class SharedFolder:
 
     def _update_note(self) -> None:
         """Write this computer's note, working or finished, if it has changed."""
-        if self._note is None:
+        if self._note is None or not self.link.is_folder_present() or self._is_folder_foreign:
             return
         name = clean_author_name(self.name) or "?"
         note = replace(self._note, name=name, last_entry=None if self.is_writer else self._read_local_entry())

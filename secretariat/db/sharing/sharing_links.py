@@ -10,6 +10,7 @@ from contextlib import suppress
 from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
 import msgspec
 
@@ -20,6 +21,7 @@ from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder, safe_file_name
 from secretariat.core.i18n import N_
 from secretariat.core.structs import Struct
+from secretariat.core.tempfiles import ensure_private_temp_folder
 from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import shared_root
 from secretariat.db.backups.verified_copy import copy_database
@@ -28,13 +30,15 @@ from secretariat.db.errors import WrongFileError
 from secretariat.db.file_checks import check_file_not_open
 from secretariat.db.file_lineage_check import read_association_identity
 from secretariat.db.key_history import read_expected_identifier
+from secretariat.db.sharing.departure_notes import DepartureNote, write_departure_note
+from secretariat.db.sharing.folder_visits import read_visit_count
+from secretariat.db.sharing.joining_questions import STRAY_COPY_MESSAGE, confirm_joining, confirm_moving
 from secretariat.db.sharing.kept_versions import keep_version, list_conflicted_copies
 from secretariat.db.sharing.shared_copy_transfer import NO_FILE_SIGNATURE, describe_copy, download_copy, upload_copy
 from secretariat.db.sharing.work_notes import build_move_note, get_notes_folder, write_work_note
 
 _LINK_FILE = "link.json"
 NOT_ARRIVED_MESSAGE = N_("The latest version of the association has not arrived in the shared folder yet.")
-STRAY_COPY_MESSAGE = N_("“{name}” is a copy of your shared association. To work, open “{shared}” in the shared folder.")
 
 
 class SharingLink(Struct, frozen=True, kw_only=True):
@@ -45,6 +49,11 @@ class SharingLink(Struct, frozen=True, kw_only=True):
         is_repaired: The local file may lack rows although its journal is whole, so the shared copy must replace it.
         has_diverged: A version was set aside, in which mail that is still queued may have been sent.
         seen_copies: The conflicted copies already examined, as « name size time ».
+        computer_id: Names this computer's visit count and departure note in the folder.
+        visit_count: The last count that this computer wrote in a folder of this association.
+        has_visited: That folder is the present one. False from the moment the user chooses a folder until then.
+        is_departure_due: The user has stopped sharing, and the folder could not be told yet.
+        dismissed_departures: The keys of the departure notes that the user has read.
     """
 
     identity: str
@@ -55,6 +64,19 @@ class SharingLink(Struct, frozen=True, kw_only=True):
     is_repaired: bool = False
     has_diverged: bool = False
     seen_copies: list[str] = msgspec.field(default_factory=list)
+    computer_id: str = msgspec.field(default_factory=lambda: uuid4().hex)
+    visit_count: int = 0
+    has_visited: bool = False
+    is_departure_due: bool = False
+    dismissed_departures: list[str] = msgspec.field(default_factory=list)
+
+    def is_folder_present(self) -> bool:
+        """Return whether the shared folder is at its path, rather than nothing, an earlier copy or another disk."""
+        notes_folder = get_notes_folder(Path(self.shared_file))
+        if not os.path.isdir(notes_folder):
+            return False
+        count = read_visit_count(notes_folder, self.computer_id) if self.has_visited else None
+        return count is None or count >= self.visit_count
 
     def save(self) -> SharingLink:
         """Write the link and return it. Raises ``InfrastructureError``."""
@@ -72,6 +94,11 @@ def list_links() -> list[SharingLink]:
     return links
 
 
+def find_association_link(identity: str) -> SharingLink | None:
+    """Return the link of an association, active or not."""
+    return next((link for link in list_links() if link.identity == identity), None)
+
+
 def find_local_link(file: Path) -> SharingLink | None:
     """Return the active link whose local file is ``file``, unless another association has taken its place."""
     for link in list_links():
@@ -87,47 +114,63 @@ def has_stopped_sharing(file: Path) -> bool:
     return any(not link.is_active and _is_same_path(link.local_file, file) for link in list_links())
 
 
-def resolve_link(file: Path) -> SharingLink | None:
-    """Return the link for a local file or a shared copy, which this computer joins if needed; None if not shared.
+def resolve_link(file: Path, actor: str = "?") -> SharingLink | None:
+    """Return the link for a local file or a shared copy; None if it is not shared.
 
-    A newcomer who picks another copy in the shared folder, such as a conflicted one, joins the shared copy.
-    Raises ``KeyRequiredError``, and ``InfrastructureError`` for a shared copy that cannot be read yet.
+    Asks before it joins a folder, or moves the sharing to another, which tells the former one that ``actor`` has left.
+    A newcomer who picks another copy in the shared folder, such as a conflicted one, is asked about the shared copy.
+    Raises ``FolderDeclinedError``, ``KeyRequiredError``, and ``InfrastructureError`` if the copy cannot be read yet.
     """
     if link := find_local_link(file):
         return link
 
-    for link in list_links():
-        # Whatever was put in the place of a protected association must not be opened instead of it.
-        if link.is_active and _is_same_path(link.shared_file, file) and read_expected_identifier(Path(link.local_file)):
-            return link
+    known = next((link for link in list_links() if link.is_active and _is_same_path(link.shared_file, file)), None)
+    has_notes = os.path.isdir(get_notes_folder(file))
+    # Whatever was put in the place of a protected association must not be opened instead of it.
+    is_protected = known is not None and bool(read_expected_identifier(Path(known.local_file)))
+    if known is not None and is_protected and (not has_notes or known.is_folder_present()):
+        return known
 
-    if not os.path.isdir(get_notes_folder(file)):
+    if not has_notes:
         neighbour = _find_shared_neighbour(file)
         if neighbour and find_shared_original(file) is None:
-            return resolve_link(neighbour)
-        return next((link for link in list_links() if _is_offline(link, file)), None)
+            return resolve_link(neighbour, actor)
+        return None if os.path.exists(file) else known
 
-    return _join_shared_copy(file)
-
-
-def _join_shared_copy(file: Path) -> SharingLink:
-    """Save and return the link to a shared copy; while that copy cannot be read, only a former link will do."""
-    known = next((link for link in list_links() if _is_same_path(link.shared_file, file)), None)
-    try:
-        with download_copy(file) as copy:
-            identity = read_association_identity(copy) if copy else None
-    except OSError:
-        identity = None
-
-    if identity:
-        return _save_link(identity, _choose_local_file(identity, file), file)
-    if known is None:
+    identity = _identify_shared_copy(file)
+    if known is not None and (identity is None or (is_protected and identity != known.identity)):
+        return known
+    if identity is None:
         raise InfrastructureError(NOT_ARRIVED_MESSAGE)
-    return replace(known, is_active=True).save()
+    return _join_shared_copy(file, identity, actor)
 
 
-def _is_offline(link: SharingLink, file: Path) -> bool:
-    return link.is_active and _is_same_path(link.shared_file, file) and not os.path.exists(file)
+def _identify_shared_copy(file: Path) -> str | None:
+    """Return the identity of the association in a shared copy, or None while that copy cannot be read."""
+    try:
+        with download_copy(file, ensure_private_temp_folder("looks")) as copy:
+            return read_association_identity(copy) if copy else None
+    except OSError:
+        return None
+
+
+def _join_shared_copy(file: Path, identity: str, actor: str) -> SharingLink:
+    """Return the link to a shared copy. A new or changed one is saved only once the user has agreed."""
+    file = Path(os.path.abspath(file))
+    known = find_association_link(identity)
+    if known is None or not known.is_active:
+        confirm_joining(file, has_worked_alone=known is not None)
+        return _save_link(identity, _choose_local_file(identity, file), file)
+
+    is_known_present = known.is_folder_present()
+    if is_known_present and _is_same_file(known.shared_file, file):
+        link = replace(known, local_file=os.path.abspath(_choose_local_file(identity, file)))  # hers may be lost
+        return link if link == known else link.save()
+
+    confirm_moving(file, Path(known.shared_file), is_known_reachable=is_known_present)
+    link = _save_link(identity, _choose_local_file(identity, file), file)
+    announce_departure(replace(known, computer_id=link.computer_id), actor)
+    return link
 
 
 def _find_shared_neighbour(file: Path) -> Path | None:
@@ -222,6 +265,24 @@ def announce_move(file: Path, server: str) -> None:
         write_work_note(get_notes_folder(Path(link.shared_file)), build_move_note(server), file)
 
 
+def announce_departure(link: SharingLink, actor: str) -> bool:
+    """Leave a note that ``actor`` now works without the folder of a link, and return whether that was possible."""
+    with suppress_and_log("the departure was not announced", InfrastructureError, OSError):
+        if link.is_folder_present():
+            note = DepartureNote(computer_id=link.computer_id, key=uuid4().hex, name=actor)
+            write_departure_note(get_notes_folder(Path(link.shared_file)), note, Path(link.local_file))
+            return True
+    return False
+
+
+def announce_due_departure(file: Path, actor: str) -> None:
+    """If the sharing of a local file was stopped while its folder could not be reached, try again to tell it."""
+    for link in list_links():
+        if link.is_departure_due and _is_same_path(link.local_file, file) and announce_departure(link, actor):
+            with suppress_and_log("the sharing link was not saved", InfrastructureError):
+                replace(link, is_departure_due=False).save()
+
+
 def _choose_local_file(identity: str, shared_file: Path) -> Path:
     for link in list_links():
         if link.identity == identity and not _is_same_path(link.local_file, shared_file):
@@ -232,14 +293,20 @@ def _choose_local_file(identity: str, shared_file: Path) -> Path:
 
 
 def _save_link(identity: str, local_file: Path, shared_file: Path) -> SharingLink:
-    known = next((link for link in list_links() if link.identity == identity), None)
-    link = replace(
-        known or SharingLink(identity=identity, local_file="", shared_file=""),
+    """Save and return the link to a folder that the user has chosen."""
+    return replace(
+        find_association_link(identity) or SharingLink(identity=identity, local_file="", shared_file=""),
         local_file=os.path.abspath(local_file),
         shared_file=os.path.abspath(shared_file),
         is_active=True,
-    )
-    return link if link == known else link.save()
+        has_visited=False,
+        is_departure_due=False,
+    ).save()
+
+
+def _is_same_file(first: str | Path, second: str | Path) -> bool:
+    """Return whether two paths lead to one file, as through a link or a network drive's letter."""
+    return os.path.normcase(os.path.realpath(first)) == os.path.normcase(os.path.realpath(second))
 
 
 def _is_same_path(first: str | Path, second: str | Path) -> bool:

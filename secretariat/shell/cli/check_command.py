@@ -62,6 +62,8 @@ def check_database(context: CommandContext, arguments: Namespace) -> None:
         if own_reports := select_reports(store, missing, is_own=True):
             mark_reentered(store, own_reports)
         acknowledge_reports(store.file, select_reports(store, missing, is_own=False))
+        if shared := context.app.shared_folder:
+            shared.dismiss_departures(shared.departures)
 
     report = build_integrity_report(context.app)
     if arguments.json:

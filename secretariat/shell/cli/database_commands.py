@@ -89,7 +89,11 @@ def _add_creation_commands(commands: Subparsers) -> None:
 
 def _add_maintenance_commands(commands: Subparsers) -> None:
     check = add_command(commands, "check", check_database, _("check the file and show its main figures"), has_json=True)
-    check.add_argument("--acknowledge", action="store_true", help=_("stop the warning about missing actions"))
+    check.add_argument(
+        "--acknowledge",
+        action="store_true",
+        help=_("stop the warnings about missing actions and about who has stopped sharing"),
+    )
 
     backup = add_command(commands, "backup", back_up_database, _("make a verified backup"))
     backup.add_argument("copy", metavar="TARGET")

@@ -136,6 +136,7 @@ def run(
         creator=new_association,
         has_screen=has_screen,
         user=arguments.present_user,
+        consents=arguments.consents,
     )
 
     if not hasattr(arguments, "run"):  # ``open``, or no command

@@ -35,6 +35,7 @@ from secretariat.shell.ui.opening_refusals import (
     StrayCopyError,
     check_not_a_copy,
     open_explaining_errors,
+    resolve_link_or_view,
 )
 from secretariat.ui.actions import act
 
@@ -119,9 +120,7 @@ class AssociationOpener(QObject):
 
         def work(_progress: Progress) -> OpenedAssociation:
             nonlocal target, is_joining
-            from secretariat.db.sharing.sharing_links import resolve_link
-
-            if link := resolve_link(Path(target)):
+            if link := resolve_link_or_view(Path(target), settings):
                 is_joining = target != link.local_file and not os.path.exists(link.local_file)
                 target = link.local_file
                 if open_app is not None and open_app.store.target == target:

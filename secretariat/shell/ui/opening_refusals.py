@@ -12,6 +12,7 @@ from secretariat.shell.ui.association_summary_loader import OpenedAssociation, l
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.core.workstation_settings import Settings
+    from secretariat.db.sharing.sharing_links import SharingLink
 
 
 class PasswordRequiredError(UserError):
@@ -31,18 +32,31 @@ class FileIsCopyError(UserError):
 
 
 class StrayCopyError(UserError):
-    """Raised for a third file of an association that this computer shares, such as a conflicted copy."""
+    """Raised for a file of a shared association that is only to be looked at, such as a conflicted copy."""
 
 
 class SharedFileAlreadyOpenError(UserError):
     """Raised for the shared association that is open, whose file must be closed to be brought up to date."""
 
 
+def resolve_link_or_view(file: Path, settings: Settings) -> SharingLink | None:
+    """Return the sharing link of a file, or None. Raises ``StrayCopyError`` if the user only wants to look at it."""
+    from secretariat.bootstrap import get_actor_name
+    from secretariat.db.sharing.joining_questions import FolderDeclinedError
+    from secretariat.db.sharing.sharing_links import resolve_link
+
+    try:
+        return resolve_link(file, get_actor_name(settings))
+    except FolderDeclinedError as error:
+        raise StrayCopyError(error.message, **error.values) from error
+
+
 def check_not_a_copy(file: Path, settings: Settings) -> None:
     """Raise ``StrayCopyError`` or ``FileIsCopyError`` for a file that should only be viewed."""
     from secretariat.db.backups.backup import is_backup
     from secretariat.db.backups.earlier_copies import find_original_database
-    from secretariat.db.sharing.sharing_links import STRAY_COPY_MESSAGE, find_shared_original
+    from secretariat.db.sharing.joining_questions import STRAY_COPY_MESSAGE
+    from secretariat.db.sharing.sharing_links import find_shared_original
 
     if shared_file := find_shared_original(file, settings.moved_files):
         raise StrayCopyError(STRAY_COPY_MESSAGE, name=file.name, shared=shared_file.name)

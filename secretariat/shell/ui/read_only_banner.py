@@ -14,6 +14,7 @@ from secretariat.core.roles import Role
 from secretariat.db.errors import ReadOnlyError
 from secretariat.db.sharing.shared_folder import CopyNotArrivedError, FolderUnreachableError
 from secretariat.db.sharing.writer_note import FileInUseError, build_busy_error, find_other_writer
+from secretariat.shell.ui.departure_banner import DepartureBanner
 from secretariat.shell.ui.missing_actions import show_missing_actions
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import button
@@ -36,6 +37,7 @@ class ReadOnlyBanner(ResultStrip):
         self._follows_note = self._app.shared_folder is None and isinstance(self._obstacle, FileInUseError)
         shared = self._app.shared_folder
         self._seen_copies = 0 if shared is None else len(shared.link.seen_copies)
+        self._departure_banner = None if shared is None else DepartureBanner(window, shared)
 
         self.update_button = button(_("See the latest changes"), "secondary", compact=True, on=self._reopen)
         self.work_button = button(_("Start working"), "primary", compact=True, on=self._reopen)
@@ -51,8 +53,10 @@ class ReadOnlyBanner(ResultStrip):
     def dismiss(self) -> None:
         """Remove the banner when its association is closed."""
         self._timer.stop()
-        self.hide()
-        self.deleteLater()
+        for banner in (self, self._departure_banner):
+            if banner is not None:
+                banner.hide()
+                banner.deleteLater()
 
     def refresh(self) -> None:
         """Look at the folder outside the GUI thread, since it may be slow, and show what has changed."""
@@ -147,6 +151,8 @@ class ReadOnlyBanner(ResultStrip):
             else:
                 store.read_only_error = obstacle or ReadOnlyError()
 
+        if self._departure_banner is not None:
+            self._departure_banner.refresh()
         self.work_button.setVisible(is_free)
         self.update_button.setVisible(is_outdated and not is_free)
         self.take_over_button.setVisible(is_reading and can_take_over)

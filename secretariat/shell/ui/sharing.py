@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -147,14 +148,20 @@ def _show_shared_folder(window: Any, title: str, *, can_stop: bool = False) -> N
         return
 
     warning = _(
-        "You keep the association as it is now. You will no longer get the others’ changes, nor they yours. The "
-        "shared folder is left as it is."
+        "You keep the association as it is now. You will no longer get the others’ changes, nor they yours. They "
+        "will be told that you have stopped sharing."
     )
     if window.context.ask(window, _("Stop sharing on this computer?"), warning, verb=_("Stop sharing")):
-        window.opening.reopen(
-            lambda _file: shared.stop_sharing(),
-            on_done=lambda _none: window.context.notify(_("This computer no longer shares the association.")),
-        )
+        window.opening.reopen(lambda _file: shared.stop_sharing(), on_done=partial(_report_stopped, window))
+
+
+def _report_stopped(window: Any, is_announced: bool) -> None:
+    message = _("This computer no longer shares the association.")
+    if is_announced:
+        window.context.notify(message)
+    else:
+        advice = _("The shared folder cannot be reached, so the others have not been told yet. Tell them yourself.")
+        window.context.notify(f"{message} {advice}", kind="warning")
 
 
 def welcome_to_shared_association(window: Any) -> None:
