@@ -7,7 +7,7 @@ from collections.abc import Callable
 from functools import cache
 from typing import Any, Literal
 
-from PySide6.QtCore import QCoreApplication, QEventLoop, QObject, Qt, QThreadPool, QTimer, Signal, Slot
+from PySide6.QtCore import QCoreApplication, QEvent, QEventLoop, QObject, Qt, QThreadPool, QTimer, Signal, Slot
 from shiboken6 import isValid
 
 from secretariat.core.errors import InfrastructureError, OperationCancelledError
@@ -229,6 +229,17 @@ class JobRunner(QObject):
             pool.waitForDone(1000)
         QCoreApplication.sendPostedEvents()
         return done
+
+    def finish_unattended(self, timeout_ms: int = 30_000) -> None:
+        """Finish the jobs, and those that they trigger, without the event loop. A question cancels its job."""
+        waited: tuple[Job, ...] = ()
+        while waited != self.jobs():  # a job that is already waiting in a dialog never ends
+            waited = self.jobs()
+            for job in waited:
+                job.obtain_answer = lambda _question: False
+            for pool in self._pools.values():
+                pool.waitForDone(timeout_ms)
+            QCoreApplication.sendPostedEvents(_get_dispatcher(), QEvent.Type.MetaCall)
 
     def _start_next_background_job(self) -> None:
         self._background_job = next((job for job in self._jobs if job.lane == "background"), None)

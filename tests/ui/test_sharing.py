@@ -7,8 +7,11 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from PySide6.QtCore import QMetaObject
 from PySide6.QtWidgets import QApplication, QLabel
 
+from secretariat.core.draft_storage import drafts_file, read_drafts
+from secretariat.db.backups.backup import list_backups
 from secretariat.db.sharing.sharing_links import list_links, start_sharing
 from secretariat.features.tasks.ui.shared.note_composer import NoteComposer
 from secretariat.shell.ui.departure_banner import DepartureBanner
@@ -294,3 +297,59 @@ def test_a_colleague_who_stops_sharing_is_announced_until_the_banner_is_dismisse
     window.opening.reopen()
     settle(window)
     assert not any(banner.isVisible() for banner in window.findChildren(DepartureBanner))
+
+
+def _shut_down() -> None:
+    """Do what Qt does when Windows ends the session. The process may be ended at once, so no event is handled."""
+    QMetaObject.invokeMethod(QApplication.instance(), "aboutToQuit")
+
+
+@pytest.mark.gate
+def test_shutting_down_publishes_backs_up_keeps_the_draft_and_lets_the_others_work(
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path
+) -> None:
+    _join(window, this_computer, home)
+    app = window.context.opened
+    pay(app, 7)
+    composer = NoteComposer(window.context)
+    composer.setParent(window.current_page())
+    composer.set_party(1)
+    composer.text.setPlainText("Rappeler demain")
+
+    _shut_down()
+
+    assert "Rappeler demain" in str(read_drafts(drafts_file(app.store.target)))
+    assert len(list_backups(Path(app.store.target))) == 1
+    pay(paul.open(), 8)
+    assert list_amounts(paul.app) == [7, 8]
+
+
+def test_shutting_down_without_the_folder_asks_nothing(
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path
+) -> None:
+    _join(window, this_computer, home)
+    file = Path(window.context.opened.store.target)
+    pay(window.context.opened, 7)
+    (home / "Dossier").rename(home / "débranché")
+    window.context.ask = lambda _parent, title, *_args, **_options: pytest.fail(title)
+
+    _shut_down()
+
+    assert len(list_backups(file)) == 1
+
+
+@pytest.mark.parametrize("step", ["opening", "closing"])
+def test_shutting_down_in_the_middle_of_a_job_lets_the_others_work(
+    window: MainWindow, paul: Volunteer, this_computer: Volunteer, home: Path, step: str
+) -> None:
+    _join(window, this_computer, home)
+    target = window.context.opened.store.target
+    window.close_association()
+    if step == "opening":
+        settle(window)
+        window.open_target(target)
+
+    _shut_down()
+
+    pay(paul.open(), 8)
+    assert list_amounts(paul.app) == [8]

@@ -68,6 +68,7 @@ class AssociationOpener(QObject):
         self.open_with = open_association
         self.new_with = new_association
         self._main: AssociationOpener | None = None
+        self._is_shutting_down = False
         self._left_demonstrations: dict[str, Path] = {}  # by profile; the command line may put one in any folder
         self._file_warning: (
             UnsafeLocationBanner
@@ -537,6 +538,8 @@ class AssociationOpener(QObject):
                 title = _("The backup could not be made")
                 verb = _("Close without a backup")
 
+            if self._is_shutting_down:  # a backup or a publication that failed is tried again next time
+                return
             if fault is None or window.context.ask(window, title, str(fault), verb=verb, safe=_("Go back")):
                 # Deferred until this job has ended, because closing the window waits for all jobs.
                 QTimer.singleShot(0, then)
@@ -547,6 +550,13 @@ class AssociationOpener(QObject):
             self.open_target(target).ended.connect(lambda: self._show_welcome_if_failed(target))
 
         act(window.context, work, on_done=on_closed, title=_("Closing and backing up"), owner=self)
+
+    def close_for_shutdown(self) -> None:
+        """Back up and close whatever is open, opening or closing before returning, and ask nothing."""
+        self._is_shutting_down = True
+        if self._window.context.app is not None:
+            self.close_current(then=lambda: None)
+        self._window.context.runner.finish_unattended()
 
     def _on_opened(self, opened: OpenedAssociation) -> None:
         window = self._window

@@ -114,6 +114,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         install_scan_filter()
         self.context.feed.changed.connect(self._on_changed)
         self.context.notices.posted.connect(self._on_notice)
+        if (application := QApplication.instance()) is not None:
+            application.aboutToQuit.connect(self._close_for_shutdown)
         self._is_built = True
 
     def _build(self) -> None:
@@ -681,17 +683,26 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             return
 
         event.ignore()
-        self._is_closing = True
-        self._poll_timer.stop()
-        from secretariat.shell.ui.window_geometry import encode_window_geometry
-
-        self.settings.ui["window"] = encode_window_geometry(self)
-        self.settings.save()
+        self._begin_closing()
         if self.context.app is None:
             self.context.runner.close()
             event.accept()  # nothing to wait for, and Qt ignores close() inside closeEvent
         else:
             self.opening.close_current(then=self.close, failed=self._stay_open)
+
+    def _close_for_shutdown(self) -> None:
+        """Close the association now: when Windows shuts down, Qt sends no close event, and the process then ends."""
+        if not self._is_closing:
+            self._begin_closing()
+        self.opening.close_for_shutdown()
+
+    def _begin_closing(self) -> None:
+        from secretariat.shell.ui.window_geometry import encode_window_geometry
+
+        self._is_closing = True
+        self._poll_timer.stop()
+        self.settings.ui["window"] = encode_window_geometry(self)
+        self.settings.save()
 
     @property
     def is_closing(self) -> bool:
