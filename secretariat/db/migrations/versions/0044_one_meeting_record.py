@@ -144,7 +144,7 @@ def _end_undo_of_signatures() -> None:
 
 
 def _record_listed_proxies() -> None:
-    """Turn the holders typed in attendance lists into proxies, except where finished minutes cover the list."""
+    """Turn the holders typed in attendance lists into proxies, except where the list has given a quorum."""
     op.add_column("proxy", sa.Column("overruled_at", UtcDateTime()))
     op.add_column("meeting", sa.Column("counts_video", sa.Boolean()))
     for name in ("quorum_counts_list_only", "went_ahead"):
@@ -153,10 +153,11 @@ def _record_listed_proxies() -> None:
         "meeting.id NOT IN (SELECT meeting_id"
         " FROM sitting WHERE opened_at IS NOT NULL AND meeting_id IN (SELECT meeting_id FROM movement))"
     )
-    op.execute(
-        "UPDATE meeting SET quorum_counts_list_only = TRUE"
-        f" WHERE minutes_state IN ('signed', 'approved', 'sealed') AND {is_listed}"
+    was_held = (
+        "minutes_state IN ('signed', 'approved', 'sealed') OR state IN ('closed', 'quorum_failed')"
+        " OR minutes_state = 'draft' AND id IN (SELECT meeting_id FROM attendance WHERE presence = 'present')"
     )
+    op.execute(f"UPDATE meeting SET quorum_counts_list_only = TRUE WHERE ({was_held}) AND {is_listed}")
     query = sa.text(
         "SELECT meeting_id, party_id, represented_by, held_on, proxies_due_on, statutes FROM attendance"
         " JOIN meeting ON meeting.id = meeting_id WHERE presence = 'represented' AND party_id IS NOT NULL"

@@ -17,6 +17,8 @@ from zoneinfo import ZoneInfo
 import sqlalchemy as sa
 from alembic import op
 
+from secretariat.db.migration_keeping import keep_item
+
 revision = "0091"
 down_revision = "0090"
 
@@ -52,6 +54,11 @@ _END_OF_TIME = datetime.max.replace(tzinfo=UTC)
 # A generated passage was stored as "{{item 3}}". If the user reworded it, a digest and her quoted lines followed.
 _REFERENCE = re.compile(r"\{\{(?P<key>\w+(?: \w+)*)\}\}(?P<digest>\n\{\{[0-9a-f]{8}\}\}(?P<quoted>(?:\n>.*)*))?")
 _WRITTEN_OPENING = "L’an deux mille"
+_WRITTEN_VOTE = re.compile(r"### (?:(?P<election>Élection\b)|(?:\S+ r|R)ésolution\b)")
+_WRITTEN_RESULT = re.compile(
+    r"Cette résolution, mise aux voix, est |Vote [^.]+majorité requise|.*sièges? (est|sont) à pourvoir|Candidat\w*\s: "
+    r"|\*\*\w+ tour\*\*\s: \d|\| Candidat \||Sièges pourvus à ce tour"
+)
 _MARKS = re.compile(r"([\\`*_\[\]<>#|]|&(?=#?\w+;)|\{(?=\{))")
 
 # The sentences of the page's opening that each passage held.
@@ -334,9 +341,10 @@ def _convert_draft(records: _Records) -> None:
     if minutes is None and not (records.opened_at or events or chair or secretary):
         return
 
-    # The first version wrote every fact into the text. The votes get their blocks when the page is opened.
+    # The first version wrote every fact into the text.
     is_written_out = len(typed) == 1 and _WRITTEN_OPENING in body
     if is_written_out:
+        typed[""] = _replace_written_votes(records, typed[""])
         passages = [note for note in _iter_notes(records) if any(text not in body for text in note.paragraphs)]
     else:
         passages = _list_passages(records, events, list(typed)) if is_generated else events
@@ -361,6 +369,35 @@ def _convert_draft(records: _Records) -> None:
         records.update("meeting", records.meeting, minutes_state="draft")
     else:
         records.update("minutes", minutes, **values)
+
+
+def _replace_written_votes(records: _Records, paragraphs: list[str]) -> list[str]:
+    """Put blocks in place of the accounts of votes. Somebody may have typed inside these, so keep the whole draft."""
+    resolutions = list(records.resolutions)
+    elections = list(records.elections)
+    converted = []
+    wording: list[str] | None = None  # None outside the account of a vote
+    for paragraph in paragraphs:
+        if paragraph.startswith("#"):
+            wording = None
+        heading = _WRITTEN_VOTE.match(paragraph)
+        title = paragraph.replace("\\", "")
+        resolution = next((row for row in resolutions if title.endswith(row.title)), None)
+
+        if heading and heading["election"] and len(elections) == 1:
+            converted.append("{{" + f"election {elections.pop().id}" + "}}")
+            wording = []
+        elif heading and not heading["election"] and resolution:
+            resolutions.remove(resolution)
+            converted.append("{{" + _get_block_key(resolution) + "}}")
+            wording = resolution.text.splitlines()
+        elif wording is None or not (paragraph in wording or _WRITTEN_RESULT.match(paragraph)):
+            converted.append(paragraph)
+
+    if converted != paragraphs:
+        title = f"Brouillon du procès-verbal, avant la mise à jour ({records.meeting.title})"
+        keep_item("Réunions", title, "\n\n".join(paragraphs), on=records.meeting.held_on)
+    return converted
 
 
 def _split_paragraphs(text: str) -> list[str]:

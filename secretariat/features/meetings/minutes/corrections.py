@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.questions import ActionQuestion, chooses_alternative, obtains_consent
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.letterhead_data import format_registered_address
@@ -78,7 +78,7 @@ def _confirm_unlocking() -> None:
         alternative=_("Do not correct"),
         needs_consent=True,
     )
-    if chooses_alternative(question):
+    if not obtains_consent(question):
         raise UserError(N_("The minutes were not changed."))
 
 

@@ -42,7 +42,9 @@ ALL_OPENING_SENTENCES = (*chain(*_OPENING_SENTENCES.values()), "online", "excuse
 
 # What the versions before 1.2.0 wrote. These patterns must not follow later changes of wording.
 _WRITTEN_OPENING = re.compile(
-    r"L’an deux mille|In the year |^Le \d\w*\s\w+\s\d{4}[^,]*, les membres d.+ se sont réunis", re.MULTILINE
+    r"L’an deux mille|In the year |^Le \d\w*\s\w+\s\d{4}[^,]*, les membres d.+ se sont réunis"
+    r"|^À l’ouverture, on compte ",
+    re.MULTILINE,
 )
 _WRITTEN_LABEL = re.compile(r"(\*\*|### )(?P<name>([\w-]+ r|R)ésolution)\b")
 _WRITTEN_RESULT = re.compile(

@@ -124,7 +124,7 @@ class MeetingAttendance:
             room=list_present(ParticipationMode.ROOM),
             remote=list_present(ParticipationMode.REMOTE),
             represented=tuple(
-                (names.format_party(giver), names.format_party(represented[giver]))
+                (names.format_party(giver), self._format_holder(giver, represented[giver]))
                 for giver in names.sort_ids(represented)
             ),
             excused=list_marked(AttendanceStatus.EXCUSED),
@@ -142,6 +142,12 @@ class MeetingAttendance:
             online_count=self._opening_quorum.online_count,
             postal_count=self._opening_quorum.postal_count,
         )
+
+    def _format_holder(self, giver_id: int, holder_id: int) -> FormattedName:
+        """Name the holder of a proxy. The giver stands in for one who is known only by the name typed on her line."""
+        if holder_id != giver_id:
+            return self.names.format_party(holder_id)
+        return FormattedName(text=next((row.represented_by for row in self._rows if row.party_id == giver_id), ""))
 
     def _format_row(self, row: Attendance, roll_ids: Collection[int]) -> FormattedName:
         """Name a party as the roll does if she is among ``roll_ids``, else as her line was typed."""

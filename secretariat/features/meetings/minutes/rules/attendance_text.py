@@ -127,7 +127,7 @@ def _format_names(attendance: AttendanceFact) -> str:
 
 
 def _format_proxy(holder: FormattedName) -> str:
-    return _("proxy to {name}", name=holder.text)
+    return _("proxy to {name}", name=holder.text) if holder.text else ""
 
 
 def format_movement(fact: MovementFact) -> str:
