@@ -165,7 +165,9 @@ def _read_entry_records(connection: sqlite3.Connection, entry_id: int, limit: in
 
 def count_sent_mail(connection: sqlite3.Connection, entry_id: int) -> tuple[int, int]:
     """Count the e-mails and the letters that an entry queued and that have left."""
-    by_is_email = dict(connection.execute(_SENT_MAIL, (entry_id,)).fetchall())
+    by_is_email = {}
+    with suppress(sqlite3.Error):  # an older schema lacks the outbox
+        by_is_email = dict(connection.execute(_SENT_MAIL, (entry_id,)).fetchall())
     emails = by_is_email.get(True, 0)
     letters = by_is_email.get(False, 0)
     return emails, letters

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import sqlite3
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from datetime import UTC, date, datetime, time
 from decimal import Decimal
 from typing import Any, NamedTuple
@@ -135,11 +136,12 @@ def read_typed_values(version: sqlite3.Connection, entry_id: int) -> tuple[Typed
 
     An action on too many rows gives none. An erasure gives the members' numbers, which alone still say who it was.
     """
-    typed: list[TypedValue] = []
-    with suppress_and_log("the values of a missing action cannot be read", sqlite3.Error, ValueError, LookupError):
+    with suppress(sqlite3.Error):  # an older schema has no erasures
         if numbers := version.execute(_ERASED_NUMBERS, (entry_id,)).fetchall():
             return tuple(TypedValue(_("Member number"), number) for (number,) in numbers)
 
+    typed: list[TypedValue] = []
+    with suppress_and_log("the values of a missing action cannot be read", sqlite3.Error, ValueError, LookupError):
         reader = _ValueReader(version)
         tables_by_value: dict[TypedValue, Table] = {}
         for index, (table, values) in enumerate(reader.iter_rows(entry_id)):
