@@ -106,11 +106,12 @@ def test_no_copy_holds_a_readable_name_after_reencryption(file: Path, tmp_path: 
     sync_backup_mirror(file)
     restore_backup(backup.path, file, now=NOW)
     keep_version(backup.path, file)
+    copy_database(file, file.with_stem("amis-avant-0037"))
 
     key = encrypt_file(file)
     assert sorted(list_outdated_copies(file)) == sorted(_find_readable(tmp_path, SECRET))
 
-    assert len(reencrypt_copies(file)) == 4
+    assert len(reencrypt_copies(file)) == 5
     assert _find_readable(tmp_path, SECRET) == []
     assert list_outdated_copies(file) == []
     assert verify_newest_backup(file).path == backup.path

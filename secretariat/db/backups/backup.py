@@ -36,7 +36,7 @@ from secretariat.db.file_lineage_check import (
 )
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.server_lineage import ServerDatabase
-from secretariat.db.sharing.kept_versions import find_versions_folder
+from secretariat.db.sharing.kept_versions import BEFORE_UPGRADE_ENDING, find_versions_folder
 
 logger = logging.getLogger(__name__)
 
@@ -48,7 +48,7 @@ BACKUP_TIME_FORMAT = "%Y-%m-%d_%H-%M-%S"
 BEFORE_RESTORING = "avant-restauration"
 BEFORE_REPAIR = "abîmé"
 _FOLDER_NAME = re.compile(r".+-([0-9a-f]{8}){1,2}")  # the association's identity or, in 0.1.0, a hash of the path
-_SET_ASIDE_ENDING = rf"-({BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*"
+_SET_ASIDE_ENDING = rf"(-({BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*|{BEFORE_UPGRADE_ENDING})"
 _FOLDER_INFO_FILE = "about.json"  # cannot collide with a backup's name
 
 BackupSource = Path | ServerDatabase
@@ -366,7 +366,7 @@ def list_latest_backups(folder: Path) -> list[Backup]:
 
 
 def list_set_aside_files(file: Path) -> list[Path]:
-    """List the files beside a file that are named like those that a restore or a repair leaves."""
+    """List the files beside a file that are named like those that a restore, a repair or an upgrade leaves."""
     name = re.compile(re.escape(file.stem) + _SET_ASIDE_ENDING + re.escape(file.suffix))
     return sorted(path for path in file.parent.glob("*") if name.fullmatch(path.name))
 

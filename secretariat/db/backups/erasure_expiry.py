@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import sqlite3
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -29,6 +30,7 @@ from secretariat.db.file_lineage_check import (
     read_last_entry_key,
 )
 from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.sharing.kept_versions import BEFORE_UPGRADE_ENDING
 
 _DELAY = timedelta(days=365)
 _STAMP_LENGTH = len("2027-01-31_12-00-00")
@@ -92,11 +94,14 @@ def _has_newer_backup(backups: list[Backup], erasure: ErasureEntry) -> bool:
 
 
 def _date_set_aside_files(file: Path) -> dict[Path, datetime]:
-    """Return the time in the name of each file that a restore or a repair left. One that was renamed is the user's."""
+    """Return when each file was set aside. One that was renamed is the user's."""
     times = {}
     for path in list_set_aside_files(file):
-        with suppress_and_log("a set-aside file has no date", ValueError):
-            times[path] = datetime.strptime(path.stem[-_STAMP_LENGTH:], BACKUP_TIME_FORMAT).astimezone(UTC)
+        with suppress_and_log("a set-aside file has no date", ValueError, OSError):
+            if re.search(f"{BEFORE_UPGRADE_ENDING}$", path.stem):
+                times[path] = datetime.fromtimestamp(path.stat().st_mtime, UTC)
+            else:
+                times[path] = datetime.strptime(path.stem[-_STAMP_LENGTH:], BACKUP_TIME_FORMAT).astimezone(UTC)
     return times
 
 

@@ -28,7 +28,8 @@ from secretariat.db.file_lineage_check import (
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 
 OTHER_COMPUTER_PREFIX = "autre-ordinateur-"  # starts the origin of a backup that another computer left in the mirror
-_SET_ASIDE_NAME = re.compile(r".+-(avant-restauration|abîmé)-.*")  # by a restore or a repair
+BEFORE_UPGRADE_ENDING = r"-avant-00\d\d(-\d+)?"  # versions up to 1.1.0 left a copy beside the file that they upgraded
+_SET_ASIDE_NAME = re.compile(rf".+(-(avant-restauration|abîmé)-.*|{BEFORE_UPGRADE_ENDING})")
 _ACKNOWLEDGED_FILE = "acknowledged.txt"
 _MAX_ORIGIN_LENGTH = 80
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -282,12 +283,14 @@ def test_the_automatic_copies_older_than_an_erasure_go_a_year_after_it(club: Clu
     club.work()
     given_up = club.back_up(is_manual=False)
     set_aside = club.restore(manual).replaced
+    before_upgrade = shutil.copy(manual, club.file.with_stem(f"{club.file.stem}-avant-0041"))  # as 1.0.0 left it
+    os.utime(before_upgrade, (club.clock.now().timestamp(),) * 2)
     club.erase()
     club.back_up(is_manual=False)
 
     club.wait(360)
     club.app.backup_manager.back_up_if_due()
-    assert {given_up, set_aside} < _list_copies_with_her(club)
+    assert {given_up, set_aside, before_upgrade} < _list_copies_with_her(club)
 
     club.wait(5)  # with no change, and so no new backup
     club.app.backup_manager.back_up_if_due()
