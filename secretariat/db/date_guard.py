@@ -5,8 +5,9 @@ from __future__ import annotations
 import json
 import threading
 from collections.abc import Callable
+from contextlib import AbstractContextManager
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from sqlalchemy import Connection, select
 
@@ -18,9 +19,7 @@ from secretariat.db.change_journal import journal_entry
 from secretariat.db.errors import DoubtfulDateError
 from secretariat.db.idempotency import RetryableOperation
 from secretariat.db.journal_actions import KEY_CHANGED_MESSAGE, PROTECTED_MESSAGE, RESTORED_MESSAGE
-
-if TYPE_CHECKING:
-    from secretariat.db.store import Store
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 
 CLOCK_TOLERANCE = timedelta(days=1)  # two computers never agree exactly
 _LONGEST_PAUSE = timedelta(days=731)  # two years, one of which may be a leap year
@@ -31,6 +30,17 @@ _AUTOMATIC_MESSAGES = ("", KEY_CHANGED_MESSAGE, PROTECTED_MESSAGE, RESTORED_MESS
 _CORRECT_THE_DATE = N_("Nothing was changed. Correct the date in the computer’s settings, then try again.")
 
 
+class _GuardedStore(Protocol):
+    clock: Clock
+
+    @property
+    def is_read_only(self) -> bool: ...
+
+    def read(self) -> AbstractContextManager[ReadUnit]: ...
+
+    def write_upkeep(self, message: str, **values: object) -> AbstractContextManager[WriteUnit]: ...
+
+
 class DateGuard:
     """Compare the computer's date with a store's last action, and hold back whatever would be dated while in doubt.
 
@@ -38,7 +48,7 @@ class DateGuard:
     demonstration writes its past.
     """
 
-    def __init__(self, store: Store) -> None:
+    def __init__(self, store: _GuardedStore) -> None:
         self._store = store
         self._watched_clock: Clock | None = None
         self._last_action_at: datetime | None = None

@@ -37,12 +37,17 @@ def unpack_file(
     file.write_bytes(lzma.decompress(_ARCHIVES[name].read_bytes()))
 
     if statements:
-        with closing(sqlite3.connect(file)) as connection, connection:
-            for statement in statements:
-                connection.execute(statement)
-            connection.execute("PRAGMA user_version=0")  # otherwise the former checksum is taken to be up to date
-        write_checksum(file)
+        edit_file(file, *statements)
     return file
+
+
+def edit_file(file: Path, *statements: str) -> None:
+    """Run SQL statements on a closed file, and give it a valid checksum again."""
+    with closing(sqlite3.connect(file)) as connection, connection:
+        for statement in statements:
+            connection.execute(statement)
+        connection.execute("PRAGMA user_version=0")  # otherwise the former checksum is taken to be up to date
+    write_checksum(file)
 
 
 def unpack_file_of_1_1_0(folder: Path) -> Path:
@@ -52,15 +57,15 @@ def unpack_file_of_1_1_0(folder: Path) -> Path:
     return file
 
 
-def restore_dump(server: str, *statements: str) -> str:
-    """Load the cluster of 1.2.0 into a new database of the ``server`` fixture, run SQL on it, and return its URL."""
+def restore_dump(server: str, *statements: str, archive: Path = _FOLDER / "cluster.sql.xz") -> str:
+    """Load a dump, by default of 1.2.0, into a new database of the ``server`` fixture, run SQL, and return its URL."""
     name = f"cluster_{uuid4().hex[:8]}"
     postgresql.execute_on(server.format(name="postgres"), f"CREATE DATABASE {name} TEMPLATE template0")
     url = server.format(name=name)
 
     bin_folder = postgresql.find_bin_folder()
     assert bin_folder is not None
-    dump = lzma.decompress((_FOLDER / "cluster.sql.xz").read_bytes())
+    dump = lzma.decompress(archive.read_bytes())
     command = [bin_folder / "psql", "--no-psqlrc", "--set=ON_ERROR_STOP=1", "--single-transaction", "--file=-", url]
     subprocess.run(command, input=dump, stdout=subprocess.DEVNULL, check=True)
 

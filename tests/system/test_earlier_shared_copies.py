@@ -17,10 +17,13 @@ from secretariat.core.user_dirs import shared_root
 from secretariat.db.checksum import NO_CHECKSUM, write_checksum
 from secretariat.db.file_checks import read_file_revision
 from secretariat.db.file_lineage_check import read_association_identity, read_last_entry_key
+from secretariat.db.journal_actions import count_sent_mail
 from secretariat.db.migrate import list_revisions
 from secretariat.db.sharing.missing_actions import list_missing_actions
+from secretariat.db.sharing.typed_values import read_typed_values
 from secretariat.features.members.commands import SaveCategory
 from tests.helpers.shared_association import Volunteer
+from tests.helpers.stored_formats import unpack_stored_file
 
 OLD_FILE = Path(__file__).parents[1] / "data" / "1.1.0" / "choir.secretariat.xz"
 
@@ -109,3 +112,12 @@ def test_work_that_the_old_version_did_not_publish_is_listed_after_the_upgrade(
     (report,) = list_missing_actions(marie.file)
     assert [action.actor for action in report.actions] == ["Marie"]
     assert report.current_actors == ("Léa",)
+
+
+def test_an_action_is_read_from_a_copy_that_has_no_table_of_erasures_or_of_mail(tmp_path: Path) -> None:
+    with closing(sqlite3.connect(unpack_stored_file("cluster-0004", tmp_path))) as connection:
+        query = "SELECT max(entry_id) FROM journal_change WHERE table_name = 'payment' AND operation = 'insert'"
+        (entry_id,) = connection.execute(query).fetchone()
+
+        assert count_sent_mail(connection, entry_id) == (0, 0)
+        assert read_typed_values(connection, entry_id)

@@ -1,4 +1,4 @@
-"""Test that an interrupted upgrade leaves the file of 1.2.0 or the upgraded one, whole."""
+"""Test that an interrupted upgrade leaves the file of 1.0.0 or the upgraded one, whole."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from pathlib import Path
 import pytest
 
 from tests.helpers.random_kills import open_with_fixed_clock
+from tests.helpers.stored_formats import unpack_stored_file
 from tests.helpers.stress_rounds import long_timeout
 from tests.helpers.tables import dump_tables
-from tests.helpers.version_1_2_0 import unpack_file
 from tests.helpers.writer_process import run_then_kill
 
 INTERRUPTION_COUNT = 30
@@ -54,7 +54,7 @@ def _open_and_dump(file: Path) -> object:
 
 def _unpack(folder: Path) -> Path:
     folder.mkdir()
-    return unpack_file("cluster", folder)
+    return unpack_stored_file("cluster-0041", folder)
 
 
 def test_interrupted_upgrade_leaves_the_old_file_or_the_new_one(tmp_path: Path) -> None:

@@ -10,6 +10,8 @@ import secretariat.application.backup_manager
 import secretariat.core.clock
 import secretariat.core.time_zones
 import secretariat.db.backups.backup
+import secretariat.db.backups.erasure_carryover
+import secretariat.db.backups.erasure_expiry
 import secretariat.db.backups.server_backup
 import secretariat.db.date_guard
 import secretariat.db.store
@@ -30,6 +32,8 @@ ALLOWED_MODULES = {
     secretariat.core.time_zones: "gives a new association its time zone",
     secretariat.db.date_guard: "quotes the date that the computer shows",
     secretariat.db.store: "names the backup of a file whose schema is too old to give its time zone",
+    secretariat.db.backups.erasure_carryover: "a restore may come while no association is open",
+    secretariat.db.backups.erasure_expiry: "only its name or its file dates a copy that was set aside",
     secretariat.db.backups.backup: "only its name dates a backup whose description is lost",
 }
 

@@ -91,7 +91,7 @@ class KeptItemsSection(SettingsSection):
         self._select_an_item()
 
     def _select_an_item(self) -> None:
-        if self.view.current_row() is None and self.model.shown_count:
+        if self.view.current_row() is None and self.model.shown_count():
             self.view.select_id(self.model.id_at(0))
         self._show_current_item()
 

@@ -80,7 +80,7 @@ def build_chain(count: int, kind: str) -> list[ChainLink]:
 
     for number in range(1, count + 1):
         stated = {"number": number, "meeting_id": number, "title": f"{kind} {number}"}
-        content = to_canonical_json({**stated, "previous_pdf": previous_pdf})
+        content = to_canonical_json({**stated, "format": 2, "previous_pdf": previous_pdf})
         pdf = f"pdf{number}"
 
         link = ChainLink(

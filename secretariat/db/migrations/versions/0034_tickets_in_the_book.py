@@ -11,6 +11,8 @@ from zoneinfo import ZoneInfo
 import sqlalchemy as sa
 from alembic import op
 
+from secretariat.core.clock import read_system_time
+
 revision = "0034"
 down_revision = "0033"
 branch_labels = None
@@ -140,7 +142,7 @@ class _Converter:
         self._update("registration", "id", row.id, receivable_id=receivable_id)
         if (kept := min(row.kept, paid - owed)) > 0:
             self._insert("due_line", receivable_id=receivable_id, kind="complement", amount=kept, noted_on=called_on)
-        if not is_tracked and day < datetime.now(UTC).date():
+        if not is_tracked and day < _to_local_date(read_system_time(), row.time_zone):
             self._notes["tickets_unpaid", row.title, day] += owed
         for index, line in enumerate(lines):
             transaction_id = line.row.transaction_id

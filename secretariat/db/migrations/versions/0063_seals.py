@@ -86,7 +86,7 @@ def _load_last_versions(table: str) -> list[sa.Row[Any]]:
     A damaged one is left out, since its fingerprint reports it.
     """
     connection = op.get_bind()
-    last_digests = {}
+    last_digests: dict[int, str] = {}
     for name in ("signed_paper", "seal"):
         versions = sa.text(f"SELECT meeting_id, pdf_digest FROM {name} WHERE kind <> 'erratum' ORDER BY id")
         last_digests |= {row.meeting_id: row.pdf_digest for row in connection.execute(versions)}

@@ -22,19 +22,27 @@ _INTRODUCTION = (
     "aujourd’hui n’ont pas changé. Le rapport financier d’une année passée peut différer de celui que vous aviez "
     "imprimé. Les dossiers créés pour le comptable sont conservés."
 )
+_SELECT_DEBTS = """
+    SELECT starts_on, amount + coalesce((SELECT sum(amount) FROM due_line WHERE receivable_id = due.id), 0) AS amount
+    FROM due WHERE
+"""
+_SELECT_ADVANCES = """
+    SELECT starts_on, split.amount FROM due
+    JOIN split ON split.receivable_id = due.id JOIN payment ON payment.id = split.transaction_id
+    WHERE NOT allows_advance AND booked_on < coalesce(earned_on, starts_on)
+"""
 _MARKS = (
-    ("kind = 'ticket' AND NOT is_accrued", "Inscriptions aux événements, comptées seulement une fois payées"),
-    ("kind != 'ticket' AND NOT is_accrued", "Subventions, comptées seulement une fois reçues"),
-    ("NOT allows_advance", "Cotisations payées avant leur saison, comptées dès leur paiement"),
     (
-        "earned_on IS NOT NULL OR former_rules_until IS NOT NULL",
+        f"{_SELECT_DEBTS} kind = 'ticket' AND NOT is_accrued",
+        "Inscriptions aux événements, comptées seulement une fois payées",
+    ),
+    (f"{_SELECT_DEBTS} kind != 'ticket' AND NOT is_accrued", "Subventions, comptées seulement une fois reçues"),
+    (_SELECT_ADVANCES, "Cotisations payées avant leur saison, comptées dès leur paiement"),
+    (
+        f"{_SELECT_DEBTS} earned_on IS NOT NULL OR former_rules_until IS NOT NULL",
         "Cotisations d’une période verrouillée, comptées dès le début de leur année et sans créance abandonnée",
     ),
 )
-_SELECT_MARKED = """
-    SELECT starts_on, amount + coalesce((SELECT sum(amount) FROM due_line WHERE receivable_id = due.id), 0) AS amount
-    FROM due WHERE {condition}
-"""
 _SELECT_EARLY_OPENINGS = """
     SELECT name, opening_balance, opened_on FROM bank_account WHERE shows_opening_early AND opening_balance != 0
     ORDER BY id
@@ -86,9 +94,9 @@ def upgrade() -> None:
 
 def _describe_marked_debts() -> Iterator[str]:
     """Yield a paragraph for each former rule in use, with its sums by calendar year."""
-    for condition, title in _MARKS:
+    for query, title in _MARKS:
         amounts_by_year = defaultdict(list)
-        for debt in read_rows(_SELECT_MARKED.format(condition=condition)):
+        for debt in read_rows(query):
             amounts_by_year[str(debt.starts_on)[:4]].append(debt.amount)
 
         sums = [f"{year}\u00a0: {format_cents(sum(amounts))}" for year, amounts in sorted(amounts_by_year.items())]

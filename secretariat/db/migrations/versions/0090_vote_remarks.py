@@ -59,7 +59,7 @@ def _select(query: str, **values: Any) -> list[Any]:
 def _mark_changed_corrections() -> None:
     """Leave no hash to a correction that changed only the text, and one that nothing matches to the others."""
     op.execute("UPDATE minutes SET correction_hash = NULL")
-    contents = {}
+    contents: dict[int, str] = {}
     for table in ("seal", "signed_paper"):  # Only the first seals had no signed document.
         query = (
             f"SELECT meeting_id, content FROM {table} JOIN meeting ON meeting.id = meeting_id"
