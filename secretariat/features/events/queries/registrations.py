@@ -91,6 +91,7 @@ def load_registration_rows(
     for row, civility, sort_key, mobile, phone, _time_zone, _starts_at in records:
         left = amounts_left.get(row.id, AmountLeft())
         debtor_name = "" if row.receivable_id is None else debtor_names.get(row.receivable_id, "")
+        settled_amount = ZERO if row.receivable_id is None else settled.get(row.receivable_id, ZERO)
         rows.append(
             RegistrationRow(
                 id=row.id,
@@ -120,9 +121,7 @@ def load_registration_rows(
                 options=tuple((row.options or {}).items()),
                 receivable_id=row.receivable_id,
                 payments=tuple(payments.get(row.id, ())),
-                paid=sum(
-                    (payment.amount for payment in payments.get(row.id, ())), settled.get(row.receivable_id, ZERO)
-                ),
+                paid=sum((payment.amount for payment in payments.get(row.id, ())), settled_amount),
                 left=left.balance,
                 held=left.held,
             )
