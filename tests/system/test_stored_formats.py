@@ -228,7 +228,7 @@ def test_seal_changed_before_the_upgrade_is_detected(run: Run, tmp_path: Path, n
 
     verification = run("--db", file, "register", "verify")
     assert verification.code != 0
-    assert "Le document n°\u00a02 du registre" in verification.err
+    assert "Le document n° 2 du registre" in verification.err
     assert "le contenu a changé" in verification.err
 
 
