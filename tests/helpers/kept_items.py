@@ -12,6 +12,12 @@ FORMER_SIGNATORY = {"name": "Zoé Quillec", "title": "Trésorière", "signature_
 _GRID = {"criteria": [["Audace", 60], ["Sobriété", 40]], "floors": [405, 300, 150]}
 _TEMPLATES = ("pledge_request", "pledge_certificate", "project_opinion", "project_news", "dues_correction")
 
+# The club of 1.2.0 used only these two former fields.
+NOTHING_TYPED = (
+    "UPDATE candidate SET received_on = NULL",
+    "DELETE FROM statute_parameter WHERE name = 'secret_if_asked_by'",
+)
+
 # The content of each file is its digest.
 EVERYTHING_TYPED = (
     *(

@@ -21,7 +21,7 @@ from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.merge.field_comparison_queries import NAME
 from secretariat.features.privacy.access_request import has_attached_files, load_subject_files
 from secretariat.formats.text_extraction import extract_pdf_or_email_pages
-from tests.helpers.kept_items import list_items
+from tests.helpers.kept_items import NOTHING_TYPED, list_items
 from tests.helpers.services.full_export import export, read_column
 from tests.helpers.services.privacy_sample import find_person
 from tests.helpers.version_1_2_0 import unpack_file
@@ -29,7 +29,7 @@ from tests.helpers.version_1_2_0 import unpack_file
 
 @pytest.fixture
 def club(tmp_path: Path) -> Iterator[Application]:
-    with closing(Application(Store.open(unpack_file("club", tmp_path)))) as app:
+    with closing(Application(Store.open(unpack_file("club", tmp_path, *NOTHING_TYPED)))) as app:
         yield app
 
 

@@ -13,7 +13,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.kept_items.service import KeptItemService
-from tests.helpers.kept_items import EVERYTHING_TYPED, EVERYTHING_TYPED_ON_SERVER, list_items, read_lines
+from tests.helpers.kept_items import EVERYTHING_TYPED, EVERYTHING_TYPED_ON_SERVER, NOTHING_TYPED, list_items, read_lines
 from tests.helpers.version_1_2_0 import restore_dump, unpack_file
 
 pytestmark = pytest.mark.gate(postgresql=True)
@@ -28,7 +28,7 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
 
 @pytest.mark.parametrize("name", ["empty", "club"])
 def test_an_association_that_used_no_former_feature_has_no_item(tmp_path: Path, name: str) -> None:
-    with closing(Store.open(unpack_file(name, tmp_path))) as store:
+    with closing(Store.open(unpack_file(name, tmp_path, *NOTHING_TYPED))) as store:
         assert not Application(store).service(KeptItemService).has_items()
 
 

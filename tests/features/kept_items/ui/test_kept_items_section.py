@@ -10,7 +10,7 @@ from PySide6.QtGui import QDesktopServices, QGuiApplication
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.shell.ui.main_window import MainWindow
-from tests.helpers.kept_items import EVERYTHING_TYPED
+from tests.helpers.kept_items import EVERYTHING_TYPED, NOTHING_TYPED
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.windows import open_on_blank_page, settle
 from tests.helpers.version_1_2_0 import unpack_file
@@ -25,7 +25,7 @@ def find_entry(window: MainWindow) -> QPushButton | None:
 
 
 def test_the_list_is_not_offered_when_nothing_was_kept(window: MainWindow, home: Path) -> None:
-    open_on_blank_page(window, str(unpack_file("club", home)))
+    open_on_blank_page(window, str(unpack_file("club", home, *NOTHING_TYPED)))
     assert find_entry(window) is None
     window.show_settings().close()
 
