@@ -81,7 +81,7 @@ def test_computer_asks_for_its_user_once_and_remembers_for_any_copy_of_the_file(
     marie: Application, tmp_path: Path
 ) -> None:
     settings = Settings(actor="paul")
-    with closing(open_association(marie.store.target, settings)) as paul:
+    with closing(open_association(marie.store.target, settings, clock=marie.clock)) as paul:
         assert paul.users.must_ask
         assert paul.users.suggest_user() == paul.users.find("Paul")
         with pytest.raises(UnknownUserError):
@@ -93,7 +93,7 @@ def test_computer_asks_for_its_user_once_and_remembers_for_any_copy_of_the_file(
 
     marie.close()
     copy = shutil.copy(marie.store.target, tmp_path / "newer.secretariat")
-    with closing(open_association(copy, settings)) as paul:
+    with closing(open_association(copy, settings, clock=marie.clock)) as paul:
         assert not paul.users.must_ask
         assert paul.store.role == Role.MONEY
 
