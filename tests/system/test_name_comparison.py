@@ -9,6 +9,7 @@ from importlib import import_module
 import pytest
 
 import secretariat.core.name_comparison
+import secretariat.db.sharing.joining_questions
 import secretariat.features.association.export_archive
 import secretariat.features.bank.cli.statements
 import secretariat.features.bank.rules.line_text_parsing
@@ -72,6 +73,7 @@ ALLOWED = {
     secretariat.features.dues.cli.scales: 1,
     secretariat.features.dues.cli.never_reduced: 2,
     secretariat.features.events.rules.participant_import.table_parser: 1,
+    secretariat.db.sharing.joining_questions: 1,  # the name of a folder
     secretariat.formats.worksheet_choice: 1,  # the name of a sheet
     secretariat.formats.worksheet_limits: 1,
     secretariat.features.association.export_archive: 1,  # the name of a file
