@@ -19,6 +19,7 @@ from secretariat.db.backups.verified_copy import translate_copy_error
 from secretariat.db.checksum import ChecksumStatus, invalidate_checksum, mark_altered, verify_checksum, write_checksum
 from secretariat.db.former_names import build_table_subquery
 from secretariat.db.journal_actions import list_legally_numbered_tables
+from secretariat.db.model_base import Base, Record
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.sharing.kept_versions import find_versions_folder
 
@@ -29,15 +30,6 @@ UNKNOWN_NUMBERS_MESSAGE = N_(
 # An invoice, a credit note or a tax receipt: its yearly series, which names its counter, then its rank.
 _LEGAL_NUMBER = re.compile(r"((?:FAC|AV|RF)-\d{4})-(\d+)")
 _SERIAL_NUMBER = re.compile(r"([A-Z]+-\d{4}|(?:meeting|decision)-.+|register)-(\d+)")
-# The other numbers that counters give, each as its counter's name and its rank. Those of members and labels are left
-# out: they may be typed, so the next one is always compared with those in the file.
-_OTHER_NUMBERS = {
-    "ledger_transaction": "number",
-    "receivable": "reference",
-    "meeting": "'meeting-' || reference",
-    "meeting_decision": "'decision-' || reference",
-    "seal": "'register-' || number",
-}
 _READ_ERRORS = (OSError, sqlite3.Error, SecretariatError)
 
 _COUNTED_NUMBERS = "SELECT series || '-' || (next - 1) FROM counter"
@@ -114,7 +106,10 @@ def _read_numbers(file: Path) -> tuple[list[str], bool]:
 def _read_other_numbers(file: Path) -> list[str]:
     """Return the numbers of a file's payments, debts, meetings, decisions and seals."""
     numbers = []
-    for table, number in _OTHER_NUMBERS.items():
+    models = [mapper.class_ for mapper in Base.registry.mappers if issubclass(mapper.class_, Record)]
+    for table, number in {model.__tablename__: model.__serial_number__ for model in models}.items():
+        if not number:
+            continue
         # A file of an earlier version lacks some of these tables.
         with suppress_and_log("numbers cannot be read", sqlite3.OperationalError), raw_connection(file) as connection:
             rows = connection.execute(f"SELECT {number} FROM {build_table_subquery(connection, table)}")

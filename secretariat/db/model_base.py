@@ -69,6 +69,7 @@ class Record(Base):
     __details__: ClassVar[str] = ""
     __number_label__: ClassVar[str] = ""
     __has_legal_number__: ClassVar[bool] = False  # the law forbids giving the same number twice
+    __serial_number__: ClassVar[str] = ""  # SQL that gives a number from a counter, as "series-rank"
     __is_derived__: ClassVar[bool] = False  # the program fills the table from what was typed elsewhere
     __extra__: ClassVar[tuple[Any, ...]] = ()
     __identity__: ClassVar[str | None] = None

@@ -124,6 +124,7 @@ class Receivable(Record):
     """
 
     __tablename__ = "receivable"
+    __serial_number__ = "reference"
     __caused_by__ = (Membership, MembershipState)
     __label__ = N_("Dues")
     __extra__ = (UniqueConstraint("reference"), UniqueConstraint("payment_id"))
@@ -269,6 +270,7 @@ class Transaction(Record):
     """
 
     __tablename__ = "ledger_transaction"
+    __serial_number__ = "number"
     __label__ = N_("Payments")
     __details__ = (
         "t.kind, t.number, coalesce(party.name, t.payer), t.amount, t.paid_on, t.description, t.method, t.cheque_number"

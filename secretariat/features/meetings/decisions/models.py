@@ -19,6 +19,7 @@ class MeetingDecision(Record):
     """
 
     __tablename__ = "meeting_decision"
+    __serial_number__ = "'decision-' || reference"
     __label__ = N_("Decisions")
     __extra__ = (UniqueConstraint("reference"),)
 

@@ -40,6 +40,7 @@ class Seal(Record):
     """
 
     __tablename__ = "seal"
+    __serial_number__ = "'register-' || number"
     __is_derived__ = True
     __extra__ = (UniqueConstraint("number"), UniqueConstraint("fingerprint"))
 

@@ -31,6 +31,7 @@ class Meeting(Record):
     """Store a meeting with its local date and time. Convening it stores a snapshot of the statutes."""
 
     __tablename__ = "meeting"
+    __serial_number__ = "'meeting-' || reference"
     __label__ = N_("Meetings")
     __extra__ = (UniqueConstraint("reference"),)
 
