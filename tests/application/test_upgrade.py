@@ -115,7 +115,8 @@ def test_the_backup_before_an_upgrade_is_kept_for_a_year(
         old_file, now=clock.now() + timedelta(minutes=1), member_count=0
     )  # the usual retention prefers this one
 
-    for days, count in ((300, 1), (400, 0)):
+    # A single day, such as the one of a wrong clock, does not end the year.
+    for days, count in ((300, 1), (400, 1), (401, 1), (402, 0)):
         make_backup(old_file, now=clock.now() + timedelta(days=days), member_count=0)
         assert len(list_upgrade_backups(old_file)) == count
 

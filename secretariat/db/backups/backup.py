@@ -44,6 +44,7 @@ DAILY_BACKUPS = 7
 WEEKLY_BACKUPS = 4
 MONTHLY_BACKUPS = 12
 _UPGRADE_BACKUP_LIFETIME = timedelta(days=365)
+_DAYS_TO_TRUST_A_DATE = 3
 BACKUP_TIME_FORMAT = "%Y-%m-%d_%H-%M-%S"
 BEFORE_RESTORING = "avant-restauration"
 BEFORE_REPAIR = "abîmé"
@@ -454,11 +455,19 @@ def _prune(folder: Path, new_backup: Backup, content: sqlite3.Connection) -> Non
     retained.update(first_by_hour.values())
 
     for backup in earlier:
-        age = new_backup.created_at - backup.created_at
-        if backup.is_before_upgrade and age < _UPGRADE_BACKUP_LIFETIME:
-            continue
-        if backup.created_at not in retained:
+        if backup.created_at not in retained and not is_kept_since_upgrade(backup, earlier):
             delete_backup(backup)
+
+
+def is_kept_since_upgrade(backup: Backup, neighbours: Iterable[Backup]) -> bool:
+    """Return whether a backup was made before an upgrade, and its year is not known to be over.
+
+    It may be the only copy of some texts, so one wrong clock must not end it: the backups of several days must agree.
+    """
+    if not backup.is_before_upgrade:
+        return False
+    expiry = backup.created_at + _UPGRADE_BACKUP_LIFETIME
+    return len({other.created_at.date() for other in neighbours if other.created_at >= expiry}) < _DAYS_TO_TRUST_A_DATE
 
 
 def delete_backup(backup: Backup) -> None:

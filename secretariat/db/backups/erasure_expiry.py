@@ -15,6 +15,7 @@ from secretariat.db.backups.backup import (
     BackupSource,
     delete_backup,
     find_backup_folder,
+    is_kept_since_upgrade,
     list_folder_backups,
     list_latest_backups,
     list_set_aside_files,
@@ -53,7 +54,8 @@ def delete_copies_of_erased_data(source: BackupSource, now: datetime) -> None:
         return
 
     for folder, listed in backups.items():
-        outdated = [backup for backup in listed if not backup.is_manual and _is_older(backup, erasure)]
+        older = [backup for backup in listed if not backup.is_manual and _is_older(backup, erasure)]
+        outdated = [backup for backup in older if not is_kept_since_upgrade(backup, listed)]
         files = []
         if folder == local_folder and isinstance(source, Path):
             files = [file for file, at in set_aside.items() if _is_outdated(file, at, source, erasure)]
