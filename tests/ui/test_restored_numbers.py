@@ -8,7 +8,7 @@ import pytest
 from secretariat.shell.ui import unsafe_database_location_banner
 from secretariat.shell.ui.backup_recovery import adopt_backup
 from secretariat.shell.ui.main_window import MainWindow
-from secretariat.ui.context import Notice
+from secretariat.shell.ui.restore_report_banner import RestoreReportBanner
 from tests.helpers.cli.runner import Run
 from tests.helpers.services.gifts import issue_new_receipt
 from tests.helpers.ui.screens import get_app
@@ -27,8 +27,6 @@ def test_going_back_to_a_backup_skips_and_names_the_numbers(
     latest = get_app(window).backup_now().path
     backup = Path(shutil.copy(latest, latest.with_stem("2026-01-01_00-00-00")))  # closing may overwrite the latest
     issue_new_receipt(get_app(window))
-    notices: list[Notice] = []
-    window.context.notices.posted.connect(notices.append)
 
     if way == "restore":
         window.opening.restore(backup)
@@ -41,7 +39,9 @@ def test_going_back_to_a_backup_skips_and_names_the_numbers(
         adopt_backup(window, Path(shutil.copy(backup, home / "copie.secretariat")))
     settle(window)
 
-    assert "RF-2026-0001" in notices[-1].text
-    assert notices[-1].kind == "warning"
     assert get_app(window).store.check_integrity() == "ok"
     assert issue_new_receipt(get_app(window)) == "RF-2026-0002"
+    settle(window)
+    report = window.findChild(RestoreReportBanner)
+    assert "RF-2026-0001" in report.text.text()
+    assert report.isVisibleTo(window), "the report outlives the notices of later actions"

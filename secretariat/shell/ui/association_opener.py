@@ -428,6 +428,7 @@ class AssociationOpener(QObject):
             return
 
         file = app.store.file
+        from secretariat.shell.ui.restore_report_banner import show_restore_report
         from secretariat.shell.ui.unlock import unlock_file
 
         if not unlock_file(window, backup):
@@ -460,9 +461,8 @@ class AssociationOpener(QObject):
                 return
 
             kept = result.replaced or file
-            message = _("Backup restored. The former file is kept as {name}", name=kept.name)
-            notices = result.list_notices()
-            window.context.notify("\n".join([message, *notices]), kind="warning" if notices else "done")
+            window.context.notify(_("Backup restored. The former file is kept as {name}", name=kept.name))
+            show_restore_report(window, result.list_notices())
 
         window.leave_association()
         act(window.context, work, on_done=on_done, title=_("Restoring"), owner=self)

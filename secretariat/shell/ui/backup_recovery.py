@@ -10,6 +10,7 @@ from secretariat.core.clock import read_system_time
 from secretariat.core.file_names import find_unused_path
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.shell.ui.restore_report_banner import show_restore_report
 from secretariat.ui.actions import act
 
 if TYPE_CHECKING:
@@ -70,8 +71,8 @@ def adopt_backup(window: Any, source: Path, *, leaves_sharing: bool = False) -> 
         window.settings.remember_file(str(file))
         message = _("You work in {file} from now on.", file=file)
         numbering_warning = _("Note that payment and member numbers assigned since this backup will be reused.")
-        text = " ".join([message, numbering_warning, *restored.list_notices()])
-        notify = partial(window.context.notify, text, kind="warning")
+        show_restore_report(window, restored.list_notices())
+        notify = partial(window.context.notify, f"{message} {numbering_warning}", kind="warning")
         job = window.opening.open_target(str(file), leaves_sharing=leaves_sharing)
         job.finished.connect(lambda _opened: notify())
 

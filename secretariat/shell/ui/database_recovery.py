@@ -14,6 +14,7 @@ from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import SecretariatError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
+from secretariat.shell.ui.restore_report_banner import show_restore_report
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.result_strip import ResultStrip
@@ -57,7 +58,8 @@ def offer_repair(window: Any, file: Path) -> None:
             is_certain = False
         else:
             notices = repaired.list_notices()
-            message = " ".join([format_repair_summary(repaired), *notices])
+            show_restore_report(window, notices)
+            message = format_repair_summary(repaired)
             is_certain = not (repaired.lost or repaired.unsure or notices)
 
         def notify_result() -> None:
