@@ -17,6 +17,7 @@ from secretariat.core.cloud_folders import CloudDestination, find_cloud_destinat
 from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import InfrastructureError
+from secretariat.core.i18n import _
 from secretariat.core.structs import Struct
 from secretariat.core.user_dirs import backups_root
 from secretariat.db.backups import backup_mirror
@@ -24,6 +25,7 @@ from secretariat.db.backups.backup import (
     Backup,
     BackupSource,
     find_backup_folder,
+    find_source_folder,
     list_backups,
     list_set_aside_files,
     make_backup,
@@ -34,8 +36,9 @@ from secretariat.db.backups.earlier_copies import export_database_copy
 from secretariat.db.backups.erasure_expiry import delete_copies_of_erased_data
 from secretariat.db.backups.server_key import accept_plain_copies
 from secretariat.db.backups.verified_copy import translate_copy_error
-from secretariat.db.file_encryption import protect_backups_of_other_computers
+from secretariat.db.file_encryption import protect_mirrored_backups
 from secretariat.db.file_lineage_check import (
+    JournalEntryKey,
     has_journal_entry,
     may_hold_association,
     read_association_identity,
@@ -213,6 +216,18 @@ class BackupManager:
             mirrored_at=mirrored_at.astimezone(self._zone()) if mirrored_at is not None else None,
         )
 
+    def describe_unplugged_mirrors(self) -> str:
+        """Return a sentence about the absent disks whose backups a new key has not reached; "" if there is none."""
+        source = self._source
+        mirrors = [backup_mirror.get_backup_mirror(source), *backup_mirror.list_former_mirrors(source)]
+        absent = [mirror for mirror in mirrors if mirror and not find_source_folder(mirror, source).is_dir()]
+        if not absent:
+            return ""
+        return _(
+            "The backups in “{place}” are not protected by this key yet. Plug that disk in, then make a backup.",
+            place=", ".join(mirror.name or str(mirror) for mirror in absent),
+        )
+
     def are_protected(self) -> bool:
         """Return whether the next backups are encrypted."""
         return backup_mirror.are_backups_protected(self._source)
@@ -278,13 +293,15 @@ class BackupManager:
             raise translate_copy_error(error, file, file) from error
 
     def set_mirror(self, folder: Path | None) -> None:
-        """Set the backup mirror folder and copy a backup to it at once; None disables the mirror."""
+        """Set the backup mirror folder and copy the present data to it at once; None disables the mirror."""
         backup_mirror.set_backup_mirror(self._source, folder)
         if folder is None:
             return
 
-        mirrored = self._sync_mirror()
-        if mirrored is None and not self.list_mirrored():
+        newest = next((backup for backup in list_backups(self._source) if backup.is_verified), None)
+        is_current = newest is not None and newest.last == self._read_last_entry()
+        # Even a current backup is not mirrored if it is under a former key.
+        if not (is_current and (self._sync_mirror() or self.list_mirrored())):
             self.create_backup()
 
     def find_cloud_offer(self) -> CloudDestination | None:
@@ -322,7 +339,7 @@ class BackupManager:
         """Update the mirror, and the details of the association that are recorded there."""
         mirrored = backup_mirror.sync_backup_mirror(self._source)
         if self._store.file is not None:
-            protect_backups_of_other_computers(self._store.file, self._store.workstation)
+            protect_mirrored_backups(self._store.file, self._store.workstation)
             link = find_local_link(self._store.file)
             backup_mirror.record_mirror_info(self._source, "shared", Path(link.shared_file).name if link else "")
             if mirrored is not None and self._exists():
@@ -345,15 +362,19 @@ class BackupManager:
         if any(backup.created_at.date() == now.astimezone(backup.created_at.tzinfo).date() for backup in verified):
             return False
 
-        with self._store.read() as unit:
-            last = read_last_server_entry(unit.session.connection())
+        last = self._read_last_entry()
         return self._exists() and all(backup.last != last for backup in verified)
+
+    def _read_last_entry(self) -> JournalEntryKey | None:
+        if self._store.file is None:
+            with self._store.read() as unit:
+                return read_last_server_entry(unit.session.connection())
+        with raw_connection(self._store.file) as connection:
+            return read_last_entry_key(connection)
 
     def _is_due(self, file: Path) -> bool:
         """Return whether the file's last action has no verified backup, and there is a reason to make one now."""
-        with raw_connection(file) as connection:
-            last = read_last_entry_key(connection)
-
+        last = self._read_last_entry()
         local_backups = self.list_local()
         verified = [backup for backup in local_backups if backup.is_verified]
         if any(backup.last == last for backup in verified):

@@ -115,6 +115,8 @@ class CommandContext(Struct, kw_only=True):
         forget_signers(self.settings)
         if not keeps_backups:
             echo_error(_("Older backups converted: {count}", count=len(reencrypt_copies(file))))
+            if self.app.store.key is not None and (unplugged := self.app.backup_manager.describe_unplugged_mirrors()):
+                echo_error(unplugged)
 
         for copy in list_outdated_copies(file):
             echo_error(_("Backup not changed: {file}", file=copy))

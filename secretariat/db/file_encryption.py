@@ -19,13 +19,19 @@ from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_ke
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import InfrastructureError, SecretariatError
 from secretariat.core.i18n import N_, _
-from secretariat.core.lock_preserving_file_reads import read_encrypted_header
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import cache_folder
-from secretariat.db.backups.backup import list_backups, list_set_aside_files
-from secretariat.db.backups.backup_mirror import list_known_mirror_backups, list_mirrored_backups
+from secretariat.db.backups.backup import (
+    Backup,
+    find_backup_folder,
+    list_backups,
+    list_set_aside_files,
+    read_backup_folder_info,
+    update_backup_folder_info,
+)
+from secretariat.db.backups.backup_mirror import list_known_mirror_backups
 from secretariat.db.backups.verified_copy import copy_database_under_key, is_intact, translate_copy_error
 from secretariat.db.change_journal import journal_entry
 from secretariat.db.checksum import write_checksum
@@ -50,6 +56,7 @@ ONLINE_VERSIONS_WARNING = N_(
     "OneDrive and similar services keep earlier versions, which stay readable. Delete them from the online history "
     "and recycle bin."
 )
+_LEFT_UNDER = "left_under"  # in the backup folder's information: the key that older backups were not put under
 _OPEN_ELSEWHERE = N_("“{name}” is open in another window. Close it there, then try again.")
 
 
@@ -167,19 +174,31 @@ def reencrypt_kept_versions(file: Path) -> None:
                 _reencrypt(version, key)
 
 
-def protect_backups_of_other_computers(file: Path, workstation: str) -> None:
-    """Encrypt the plain backups with work of their own that other computers left in the mirror of a protected file."""
+def leave_older_backups(file: Path) -> None:
+    """Record that the user wants her older backups left as they are, until the file's key changes again."""
+    key = read_file_key(file)
+    update_backup_folder_info(find_backup_folder(file), **{_LEFT_UNDER: key.identifier.hex() if key else ""})
+
+
+def protect_mirrored_backups(file: Path, workstation: str) -> None:
+    """Put under a protected file's key the backups in its mirrors that are plain or under a former key.
+
+    They come from a stick that was unplugged when the key changed, or from a computer that lacked the key.
+    """
     key = read_file_key(file)
     if key is None:
         return
-    for backup in list_mirrored_backups(file):
-        if backup.workstation == workstation or read_encrypted_header(backup.path) is not None:
-            continue
-        with suppress_and_log("a plain backup was not encrypted", SecretariatError, sqlite3.Error):
-            with raw_connection(file) as connection:
-                is_own_history = has_journal_entry(connection, backup.last)
-            if not is_own_history:  # whether older backups are converted is the user's choice
+    leaves_own = read_backup_folder_info(find_backup_folder(file)).get(_LEFT_UNDER) == key.identifier.hex()
+
+    for backup in list_known_mirror_backups(file):
+        with suppress_and_log("a mirrored backup was not encrypted", SecretariatError, sqlite3.Error):
+            if weakens_protection(backup.path, file) and not (leaves_own and _is_own_backup(backup, file, workstation)):
                 _reencrypt(backup.path, key)
+
+
+def _is_own_backup(backup: Backup, file: Path, workstation: str) -> bool:
+    with raw_connection(file) as connection:
+        return backup.workstation == workstation or has_journal_entry(connection, backup.last)
 
 
 def _reencrypt(copy: Path, key: EncryptionKey | None) -> None:

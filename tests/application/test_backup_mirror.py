@@ -22,6 +22,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.backups import verified_copy
 from secretariat.db.backups.backup_restore import restore_backup
 from secretariat.db.file_encryption import change_file_key, reencrypt_copies
+from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.table_copy import copy_tables
 from secretariat.features.association.commands import SetTemplate
 from tests.helpers.encrypted_files import encrypt_file
@@ -209,6 +210,51 @@ def test_a_plain_backup_left_by_another_computer_is_encrypted(laptop: Computer, 
     desktop.open().close()
 
     assert _list_plain(stick) == []
+
+
+def test_a_stick_that_was_unplugged_when_the_key_changed_is_protected_when_it_comes_back(
+    laptop: Computer, stick: Path
+) -> None:
+    laptop.work()
+    for _change in ("first key", "new key"):
+        drawer = stick.rename(stick.with_name("drawer"))
+        key = encrypt_file(laptop.file)
+        reencrypt_copies(laptop.file)
+        assert "«\u00a0E\u00a0»" in laptop.read("describe_unplugged_mirrors")
+
+        drawer.rename(stick)
+        laptop.open().close()
+
+        assert len(_list_backups(stick)) > 1
+        assert {read_file_key(backup) for backup in _list_backups(stick)} == {key}
+        assert laptop.read("describe_unplugged_mirrors") == ""
+
+
+def test_the_backups_that_a_command_was_told_to_keep_stay_plain_on_the_stick(
+    laptop: Computer, stick: Path, run: Any
+) -> None:
+    pytest.importorskip("sqlcipher3")
+    laptop.activate()
+    plain = _list_plain(stick)
+
+    assert run("--yes", "--db", laptop.file, "encrypt", "--keep-backups").code == 0
+    laptop.work()
+
+    assert plain
+    assert plain[-1] in _list_plain(stick)
+
+
+def test_a_stick_that_is_chosen_receives_the_present_data(laptop: Computer, tmp_path: Path) -> None:
+    other_stick = tmp_path / "F"
+    other_stick.mkdir()
+    app = laptop.open()
+    app.association.set_template(SetTemplate(name="convocation", body="Saisi à l’instant"))
+
+    app.backup_manager.set_mirror(other_stick)
+
+    (backup,) = app.backup_manager.list_mirrored()
+    assert backup.last.id == app.history()[0].id
+    app.close_without_backup()
 
 
 def test_backups_go_on_once_the_user_has_removed_the_protection(desktop: Computer, stick: Path) -> None:

@@ -23,6 +23,7 @@ def encrypt_database(context: CommandContext, arguments: Namespace) -> None:
     """
     from secretariat.core.encryption import EncryptionKey, check_encryption_available
     from secretariat.core.key_storage import mark_conversion_done
+    from secretariat.db.file_encryption import leave_older_backups
 
     check_encryption_available()
     file = _close_for_key_change(context)
@@ -45,6 +46,8 @@ def encrypt_database(context: CommandContext, arguments: Namespace) -> None:
 
     echo_error(_("The file is encrypted with this key."))
     mark_conversion_done(key.identifier)  # otherwise reopening would convert the backups that are to be kept
+    if arguments.keep_backups:
+        leave_older_backups(file)
     context.app.backup_manager.create_backup()
     context.convert_copies(file, keeps_backups=arguments.keep_backups)
 

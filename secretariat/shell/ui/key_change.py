@@ -40,16 +40,17 @@ def change_association_key(window: Any, key: EncryptionKey | None, message: str)
     for viewer in list(window.backup_viewers):
         viewer.close()
 
-    is_readable_online = key is not None and app.backup_manager.has_been_online()
+    warnings = []
+    if key is not None and app.backup_manager.has_been_online():
+        warnings.append(_(ONLINE_VERSIONS_WARNING))
+    if key is not None and (unplugged := app.backup_manager.describe_unplugged_mirrors()):
+        warnings.append(unplugged)
 
     def change(file: Path) -> None:
         change_file_key(file, key, now=now, actor=store.actor, workstation=store.workstation)
 
     def on_done(_result: object) -> None:
-        if is_readable_online:
-            window.context.notify(message + " " + _(ONLINE_VERSIONS_WARNING), kind="warning")
-        else:
-            window.context.notify(message)
+        window.context.notify(" ".join([message, *warnings]), kind="warning" if warnings else "done")
 
     window.opening.reopen(change, on_done=on_done, title=_("Changing the protection"))
 

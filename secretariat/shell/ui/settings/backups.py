@@ -17,6 +17,8 @@ from secretariat.core.tones import Tone
 from secretariat.core.unsafe_locations import find_synchronised_root
 from secretariat.db.backups.backup import Backup
 from secretariat.db.engines import get_database_name
+from secretariat.db.history_row import HistoryRow
+from secretariat.db.journal_actions import ERASED_MESSAGE, KEY_CHANGED_MESSAGE, MANY_ERASED_MESSAGE, PROTECTED_MESSAGE
 from secretariat.db.sharing.missing_actions import MissingActionsReport, list_other_versions
 from secretariat.shell.ui.cloud_backups import ask_online_backups
 from secretariat.ui.backup_status_text import format_backup_time, format_mirror_status
@@ -39,6 +41,7 @@ if TYPE_CHECKING:
 _SAME_DISK = N_("This backup is on the same disk as your file. Make one on a USB stick too.")
 
 _COPY_DAYS_SETTING = "copies"  # by target, the ISO day of the last copy to another disk
+_KEPT_BY_A_RESTORE = (PROTECTED_MESSAGE, KEY_CHANGED_MESSAGE, ERASED_MESSAGE, MANY_ERASED_MESSAGE)
 _LATEST_ACTION_COUNT = 5
 
 
@@ -205,7 +208,7 @@ class BackupsSection(SettingsSection):
         popup_under_button(build_grouped_menu(self, destinations), self.backup_button)
 
     def choose_mirror(self) -> None:
-        """Ask for the backup mirror folder, and copy the latest backup to it."""
+        """Ask for the backup mirror folder, and back up to it."""
         mirror = ask_folder(self, _("Folder for the backups"))
         if mirror is not None and self._confirm_destination(mirror):
             self._set_mirror(mirror)
@@ -318,6 +321,12 @@ def _describe_mirror(status: BackupStatus) -> tuple[Tone, str]:
     return "warn", _("Backups are no longer copied to the second location")
 
 
+def _describe_action(entry: HistoryRow) -> str:
+    if entry.message in _KEPT_BY_A_RESTORE:
+        return _("{action} (this stays)", action=entry.sentence)
+    return entry.sentence
+
+
 def _format_restore_warning(backup: Backup, state: _BackupsState) -> str:
     """Compare a backup with the current file, and list the latest actions that restoring it would remove."""
     if backup.is_before_upgrade:  # its members were not counted
@@ -353,7 +362,7 @@ def _load_state(app: Application, _progress: Progress | None = None) -> _Backups
         member_count=app.overview.counts().members,
         target=app.store.target,
         versions=tuple(list_other_versions(app.store.file)) if app.store.file is not None else (),
-        latest={entry.id: entry.sentence for entry in app.history(limit=_LATEST_ACTION_COUNT)},
+        latest={entry.id: _describe_action(entry) for entry in app.history(limit=_LATEST_ACTION_COUNT)},
         copies=app.backup_manager.status(),
         are_protected=app.backup_manager.are_protected(),
     )
