@@ -228,6 +228,10 @@ class BackupManager:
             place=", ".join(mirror.name or str(mirror) for mirror in absent),
         )
 
+    def find_cloud_name(self) -> str:
+        """Return the name of the synchronised folder that holds the mirror, without counting the members."""
+        return BackupStatus(mirror=backup_mirror.get_backup_mirror(self._source)).cloud_name
+
     def are_protected(self) -> bool:
         """Return whether the next backups are encrypted."""
         return backup_mirror.are_backups_protected(self._source)

@@ -103,7 +103,7 @@ class ProtectionDialog(KeyStepsDialog):
             "Anyone who has the file or a new backup will be able to read it. Keep the recovery sheet: the older"
             " backups stay protected."
         )
-        if place := self.context.opened.backup_manager.status().cloud_name:
+        if place := self.context.opened.backup_manager.find_cloud_name():
             text += " " + _("The next backups in {place} will not be encrypted either.", place=place)
         if self.context.opened.shared_folder is not None:
             text += " " + _("Tell your colleagues: each of them will be asked to accept this.")
