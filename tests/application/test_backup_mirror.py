@@ -234,7 +234,7 @@ def test_the_backups_that_a_command_was_told_to_keep_stay_plain_on_the_stick(
     laptop: Computer, stick: Path, run: Any
 ) -> None:
     pytest.importorskip("sqlcipher3")
-    laptop.activate()
+    laptop.work()
     plain = _list_plain(stick)
 
     assert run("--yes", "--db", laptop.file, "encrypt", "--keep-backups").code == 0
