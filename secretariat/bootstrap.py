@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 
 from secretariat.application import Application
-from secretariat.application.collisions import confirm_numbered_documents
+from secretariat.application.collisions import NUMBER_CONFIRMATION
 from secretariat.application.folder_following import follow_shared_folder, release_shared_folder_if_reader
 from secretariat.core.clock import Clock, SystemClock
 from secretariat.core.i18n import N_, _
@@ -99,7 +99,7 @@ def open_association(
         application.shared_folder = shared
         follow_shared_folder(store, shared)
     if takes_over:
-        store.commit_validators += (confirm_numbered_documents,)
+        store.pipeline.add(NUMBER_CONFIRMATION)
     if server := settings.moved_files.get(store.target):
         store.read_only_error = ReadOnlyError(
             N_("You can only read this old file: the association was moved to {server}."),

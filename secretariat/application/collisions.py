@@ -11,6 +11,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.roles import Permission
 from secretariat.db.file_lineage_check import hash_name
 from secretariat.db.journal_actions import REENTERED_MESSAGE, JournalAction, list_legally_numbered_tables
+from secretariat.db.pipeline import EVERY_MODEL, CommitStep, StepKind
 from secretariat.db.sharing.missing_actions import MissingActionsReport, acknowledge_reports
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
@@ -50,7 +51,7 @@ def mark_reentered(store: Store, reports: Sequence[MissingActionsReport]) -> Non
     acknowledge_reports(store.file, reports)
 
 
-def confirm_numbered_documents(unit: WriteUnit) -> None:
+def _confirm_numbered_documents(unit: WriteUnit) -> None:
     """Ask before an invoice or a tax receipt is issued while somebody else may be giving the same number.
 
     Raises ``OperationCancelledError`` if the user prefers to wait.
@@ -71,3 +72,11 @@ def confirm_numbered_documents(unit: WriteUnit) -> None:
     )
     if chooses_alternative(question):
         raise OperationCancelledError
+
+
+NUMBER_CONFIRMATION = CommitStep(
+    name="application.confirm_numbered_documents",
+    kind=StepKind.QUESTION,
+    follows=EVERY_MODEL,  # each model says itself whether it is numbered
+    run=_confirm_numbered_documents,
+)

@@ -22,6 +22,7 @@ from secretariat.db.change_feed import ChangeFeed
 from secretariat.db.change_journal import load_journal_history
 from secretariat.db.history_row import HistoryRow
 from secretariat.db.idempotency import make_idempotent
+from secretariat.db.pipeline import Pipeline
 from secretariat.db.sharing.kept_versions import list_version_files
 from secretariat.db.sharing.shared_folder import NotPublishedError, SharedFolder
 from secretariat.db.store import Store
@@ -29,7 +30,7 @@ from secretariat.db.undo import UndoLog
 from secretariat.features.association.queries import load_enabled_features, load_member_kind
 from secretariat.features.association.user_accounts import UserAccountsService
 from secretariat.features.mail.account_storage import MailAccountStorage
-from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
+from secretariat.hookspecs.database import COMMIT_STEPS, UNDO_GUARDS, UNDO_HANDLERS
 
 if TYPE_CHECKING:
     from secretariat.features.annual_report.service import AnnualReportService
@@ -80,9 +81,7 @@ class Application:
 
     def __init__(self, store: Store) -> None:
         self.store = store
-        store.notice_hooks = tuple(NOTICES.all())
-        store.before_commit_hooks = tuple(BEFORE_COMMIT.all())
-        store.commit_validators = tuple(COMMIT_VALIDATORS.all())
+        store.pipeline = Pipeline(COMMIT_STEPS.all())
 
         self.backup_manager = BackupManager(
             store,

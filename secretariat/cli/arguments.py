@@ -5,14 +5,10 @@ from __future__ import annotations
 import argparse
 import re
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.lock_preserving_file_reads import check_not_database
-
-if TYPE_CHECKING:
-    pass
 
 
 def parse_year_argument(text: str) -> int:

@@ -22,6 +22,7 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.events.commands.tickets import ImportParticipants
+from tests.helpers.commit_steps import run_before_commits
 from tests.helpers.services.bank_sample import BRUME, CAILLOU, import_bank_lines
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.online_orders import import_members_list
@@ -85,7 +86,7 @@ def test_the_server_ends_a_silent_action_which_saves_nothing_and_says_so(
 def test_an_import_may_compute_for_minutes_and_a_copy_or_an_upgrade_without_limit(app: Application) -> None:
     prepare_with_dues(app)
     limits = []
-    app.store.commit_validators += (lambda unit: limits.append(unit.session.scalar(SILENCE)),)
+    run_before_commits(app, lambda unit: limits.append(unit.session.scalar(SILENCE)))
     import_members_list(app, MEMBERS)
     assert limits == ["30min"]
 
@@ -106,7 +107,7 @@ def import_twice_at_once(app: Application, other: Application, run: Callable[[Ap
                 assert not second[0].done(), "it did not wait"
 
     with ThreadPoolExecutor() as pool:
-        app.store.commit_validators += (start_second,)
+        run_before_commits(app, start_second)
         run(app)
         second[0].result()
 

@@ -77,7 +77,7 @@ _NOT_FOR_THE_LIST = (
 )
 
 # Tables take the types of their columns from ``rules`` or ``records``, and hooks name their ``routes``.
-_DECLARATIONS = {"models", "rules", "hooks", "commit_hooks", "routes"}
+_DECLARATIONS = {"models", "rules", "hooks", "commit_steps", "routes"}
 # The reminder to erase personal data also counts the people held by a feature that is off.
 _RETENTION_QUERIES = {"charters.queries", "charters.rows", "gifts.queries", "gifts.rows", "press.queries", "press.rows"}
 

@@ -28,11 +28,11 @@ ALLOWED = {
     "the season query and its history": (
         "members/queries/season_members.py",
         "members/mutations/former_choices.py",
-        "members/hooks.py",
+        "members/commit_steps.py",
         "dues/queries/season_enrolments.py",
     ),
     "enrolling, and what it would charge": (
-        "dues/commit_hooks.py",
+        "dues/commit_steps.py",
         "dues/queries/enrolment_form.py",
         "dues/queries/enrolment_plan.py",
         "dues/queries/enrolments.py",

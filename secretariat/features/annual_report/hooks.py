@@ -8,23 +8,14 @@ from secretariat.core.i18n import N_
 from secretariat.core.routes import YearReportRoute
 from secretariat.features.annual_report import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.database import BEFORE_COMMIT
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from secretariat.db.unit_of_work import WriteUnit
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
-
-
-@BEFORE_COMMIT.implement(FEATURE, order=110)  # after the hook of meetings, whose results it reads
-def _before_commit(unit: WriteUnit) -> None:
-    from secretariat.features.annual_report.approval_sync import sync_report_approvals
-
-    sync_report_approvals(unit)
 
 
 def _add_commands(commands: Subparsers) -> None:

@@ -9,24 +9,14 @@ from secretariat.core.routes import FeatureSettingsRoute
 from secretariat.features.association import FEATURE
 from secretariat.features.association.routes import IdentitySettingsRoute, SignatoriesRoute, UsersRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.database import COMMIT_VALIDATORS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.window import MENU_ENTRIES, SETTINGS_SECTIONS, Menu, MenuEntry, SectionSpec
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from secretariat.db.unit_of_work import WriteUnit
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
-
-
-@COMMIT_VALIDATORS.implement(FEATURE)
-def _validate_commit(unit: WriteUnit) -> None:
-    from secretariat.features.association.user_accounts import check_full_user_remains, update_server_rights
-
-    check_full_user_remains(unit)
-    update_server_rights(unit)
 
 
 def _add_commands(commands: Subparsers) -> None:

@@ -8,21 +8,12 @@ from secretariat.core.i18n import N_
 from secretariat.features.association.hookspecs import SEASON_CHANGE_CHECKS
 from secretariat.features.closing import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.database import COMMIT_VALIDATORS
 from secretariat.hookspecs.window import SETTINGS_SECTIONS, SectionSpec, Tab
 
 if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.features.association.rules import MembershipYearKind
     from secretariat.features.closing.ui import ClosingDateSection
-
-
-@COMMIT_VALIDATORS.implement(FEATURE)
-def _validate_commit(unit: WriteUnit) -> None:
-    from secretariat.features.closing.commit_hooks import check_locked_years_unmoved, check_period_unlocked
-
-    check_locked_years_unmoved(unit)
-    check_period_unlocked(unit)
 
 
 @SEASON_CHANGE_CHECKS.implement(FEATURE)

@@ -13,7 +13,6 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.date_warnings import format_date_warning
-from secretariat.features.events.commit_hooks import list_updated_event_ids
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.registrations import load_registration_states
 from secretariat.features.events.rules.events import (
@@ -24,6 +23,7 @@ from secretariat.features.events.rules.events import (
     RegistrationState,
     local_time_to_utc,
 )
+from secretariat.features.events.ticket_following import list_updated_event_ids
 from secretariat.features.ledger.models import Split, Transaction
 from secretariat.features.ledger.queries.conditions import select_splits
 from secretariat.features.members.queries.departures import find_departures

@@ -18,9 +18,9 @@ from secretariat.features.association.queries import (
     load_today,
 )
 from secretariat.features.association.signers import select_signers
-from secretariat.features.gifts.commit_hooks import UNDO_RECEIPTS
 from secretariat.features.gifts.declaration_queries import load_entitlement
 from secretariat.features.gifts.models import TaxEntitlement, TaxReceipt, TaxReceiptLine
+from secretariat.features.gifts.receipt_checks import UNDO_RECEIPTS
 from secretariat.features.gifts.rows import (
     DonorDetails,
     Gift,

@@ -8,7 +8,6 @@ import socket
 from contextlib import suppress
 from dataclasses import replace
 from itertools import product
-from typing import TYPE_CHECKING
 
 from secretariat.features.mail.accounts import MailAccount, extract_domain
 from secretariat.features.mail.rules.smtp import (
@@ -18,9 +17,6 @@ from secretariat.features.mail.rules.smtp import (
     find_provider_by_mx,
 )
 from secretariat.net.mail_results import MailConnectionError
-
-if TYPE_CHECKING:
-    pass
 
 logger = logging.getLogger(__name__)
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
@@ -15,9 +14,6 @@ from secretariat.features.mail.rules.smtp import (
 )
 from secretariat.net.imap_mailbox_reader import PORT
 from secretariat.net.mail_results import MailConnectionError, MailConnectionFault
-
-if TYPE_CHECKING:
-    pass
 
 _HTTPS_PORT = 443
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from sqlalchemy import select
 
@@ -16,12 +16,15 @@ from secretariat.features.members.queries.addressees import load_addressees
 _PENDING_STATES = QUEUED_STATES | {MessageState.DRAFTED}
 
 
-def build_mailing_notices(unit: WriteUnit) -> Iterator[str]:
-    """Redirect queued e-mails and drafts to a corrected address and yield a notice for each address.
+def redirect_pending_emails(unit: WriteUnit) -> None:
+    """Redirect queued e-mails and drafts to a corrected address, with a notice for each address.
 
     If another record still uses the old address, only the e-mails that now go to the new one as a whole are redirected,
     such as those to a child whose record repeats the guardian's old address.
     """
+    if unit.kind == "undo":  # it restores the messages itself
+        return
+
     corrected = [*unit.find_changed_rows(Party, "email").values(), *unit.find_changed_rows(Contact, "email").values()]
     # Somebody who changes employer does not take the former one's mail along.
     former_contact_emails = {change.before["email"] for change in unit.find_deleted_rows(Contact)}
@@ -36,12 +39,13 @@ def build_mailing_notices(unit: WriteUnit) -> Iterator[str]:
         unit.session.flush()
 
         if messages:
-            yield ngettext(
+            notice = ngettext(
                 "{count} pending e-mail will be sent to {address}.",
                 "{count} pending e-mails will be sent to {address}.",
                 len({_identify_email(message) for message in messages}),
                 address=new,
             )
+            unit.notices.append(notice)
 
 
 def _lock_messages_to_redirect(unit: WriteUnit, old: str, new: str) -> Sequence[Message]:

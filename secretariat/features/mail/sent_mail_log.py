@@ -4,16 +4,13 @@ from __future__ import annotations
 
 from contextlib import suppress
 from hashlib import sha256
-from typing import TYPE_CHECKING, BinaryIO
+from typing import BinaryIO
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.user_dirs import sent_mail_log_file
-
-if TYPE_CHECKING:
-    pass
 
 _MAX_LOG_ENTRIES = 20_000
 

@@ -6,19 +6,11 @@ from typing import TYPE_CHECKING
 
 from secretariat.features.merge import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.database import COMMIT_VALIDATORS, UNDO_HANDLERS
+from secretariat.hookspecs.database import UNDO_HANDLERS
 from secretariat.hookspecs.window import Tab
 
 if TYPE_CHECKING:
     from secretariat.db.undo import UndoHandler
-    from secretariat.db.unit_of_work import WriteUnit
-
-
-@COMMIT_VALIDATORS.implement(FEATURE)
-def _validate_commit(unit: WriteUnit) -> None:
-    from secretariat.features.merge.merged_record_write_check import check_no_write_to_absorbed
-
-    check_no_write_to_absorbed(unit)
 
 
 @UNDO_HANDLERS.implement(FEATURE)

@@ -4,16 +4,13 @@ from __future__ import annotations
 
 from argparse import Namespace
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from secretariat.cli.command_context import CommandContext
 from secretariat.cli.console import echo, echo_error, echo_json, echo_table
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_number
-
-if TYPE_CHECKING:
-    pass
 
 
 class FileAlteredError(UserError):

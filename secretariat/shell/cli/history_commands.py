@@ -3,15 +3,11 @@
 from __future__ import annotations
 
 from argparse import Namespace
-from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import CommandContext
 from secretariat.cli.console import echo, echo_json_rows, echo_table
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date, format_time
-
-if TYPE_CHECKING:
-    pass
 
 
 def show_history(context: CommandContext, arguments: Namespace) -> None:

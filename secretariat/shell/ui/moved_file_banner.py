@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from PySide6.QtCore import QObject
 
 from secretariat.core.i18n import _
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.result_strip import ResultStrip
-
-if TYPE_CHECKING:
-    pass
 
 
 class MovedFileBanner(QObject):

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from functools import partial
-from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
@@ -13,9 +12,6 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.filter_chips import format_counted_label
 from secretariat.ui.widgets.subtabs import SubTabs
-
-if TYPE_CHECKING:
-    pass
 
 TAB_ICONS = {
     Tab.HOME: "home",

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QWidget
@@ -18,9 +18,6 @@ from secretariat.ui.widgets.filter_chips import format_counted_label
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.search_field import SearchField
 from secretariat.ui.widgets.segmented_control import SegmentedControl
-
-if TYPE_CHECKING:
-    pass
 
 
 class ListGroupPage(Page):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import UTC, date, datetime, time
 from pathlib import Path
 from typing import Any
@@ -30,6 +31,7 @@ from secretariat.features.events.commands.events import BulkEvent, BulkRegistrat
 from secretariat.features.events.rules.events import EventKind, EventState, RegistrationState
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.rules.agenda_titles import parse_report_year
+from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.members.commands import ChangeState, NewMemberData, SaveCategory, SetHeadcount
 from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.members import Purpose, State
@@ -41,6 +43,7 @@ from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.holding import record_vote, tick
 from tests.helpers.services.meetings_sample import build_assembly
 from tests.helpers.services.privacy_sample import find_person
+from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.statutes import record_usual_statutes
 
 pytestmark = [pytest.mark.release, pytest.mark.both_databases]  # scenarios across features
@@ -424,6 +427,29 @@ def test_the_assembly_approves_the_attached_version(app: Application, clock: Fix
 
     add_event(app, date(2026, 4, 4), [build_attendee("Ana", firms[0])])
     assert app.annual_report.report(2026, number=1) == approved
+
+
+@pytest.mark.gate
+def test_a_report_is_approved_when_moving_its_item_makes_its_vote_adopted(
+    app: Application, clock: FixedClock, firms: list[int]
+) -> None:
+    record_usual_statutes(app)
+    set_rule(app, "majority", "3/4", MeetingKind.EXTRAORDINARY)
+    meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.MIXED))
+    app.annual_report.attach_to_assembly(2026, meeting)
+    item = SaveAgendaItem(
+        meeting_id=meeting, title="Rapport d’activité", ballot="open", part=AssemblyPart.EXTRAORDINARY
+    )
+    item_id = app.meetings.save_agenda_item(item)
+    (resolution,) = app.voting.create_resolutions_from_agenda(meeting)
+    clock.instant = datetime(2027, 6, 17, 17, tzinfo=UTC)
+    tick(app, meeting, firms)
+    record_vote(app, meeting, resolution, for_count=2, against=1)
+    assert app.annual_report.report(2026).approved_on is None
+
+    app.meetings.save_agenda_item(replace(item, item_id=item_id, part=AssemblyPart.ORDINARY))
+
+    assert app.annual_report.report(2026).approved_on == date(2027, 6, 17)
 
 
 @pytest.mark.parametrize("was_removed", [False, True])

@@ -12,6 +12,7 @@ from secretariat.application import Application
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.bank.recording import AlreadyMatchedError
 from secretariat.features.bank.service import BankService
+from tests.helpers.commit_steps import run_before_commits
 from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, import_bank_lines
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.workstations import other_workstation
@@ -31,7 +32,7 @@ def test_the_second_workstation_waits_for_the_first_and_its_error_names_the_firs
             assert not second[0].done(), "it did not wait"
 
     with other_workstation(app) as other, ThreadPoolExecutor() as pool:
-        monkeypatch.setattr(app.store, "commit_validators", (*app.store.commit_validators, start_second_before_commit))
+        run_before_commits(app, start_second_before_commit)
         assert accept_first_proposals(app, *rows) == 900
         with pytest.raises(AlreadyMatchedError, match="Camille Morel"):
             second[0].result()

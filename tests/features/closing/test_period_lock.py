@@ -23,7 +23,7 @@ from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.models import Association
 from secretariat.features.closing.commands import UnlockAccounts
-from secretariat.features.closing.commit_hooks import LOCKED_TABLES
+from secretariat.features.closing.lock_checks import LOCKED_TABLES
 from secretariat.features.closing.rules.errors import LockedDateError, PeriodLockedError
 from secretariat.features.closing.service import InvalidLockDateError
 from secretariat.features.dues.commands import CancelPayment, RecordChequeDeposit, RecordPayment

@@ -19,6 +19,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
+from tests.helpers.commit_steps import run_before_commits
 from tests.helpers.tables import dump_tables
 from tests.helpers.workstations import other_workstation
 
@@ -138,7 +139,7 @@ def test_the_second_user_who_pays_a_bill_waits_and_is_refused(
             assert not second[0].done(), "it did not wait"
 
     with other_workstation(book) as other, ThreadPoolExecutor() as pool:
-        monkeypatch.setattr(book.store, "commit_validators", (*book.store.commit_validators, start_second_user))
+        run_before_commits(book, start_second_user)
         pay_bill(book, bill_id, 600)
         with pytest.raises(ValidationError):
             second[0].result()

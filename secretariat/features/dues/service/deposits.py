@@ -18,6 +18,7 @@ from secretariat.core.identifier_validation import are_ibans
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import (
     load_association_detail,
     load_currency,
@@ -34,7 +35,6 @@ from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.service.advances import take_back_lent_surpluses
 from secretariat.features.dues.service.family_dues import save_typed_payment
 from secretariat.features.dues.service.payment_checks import NoFundsAvailableError, check_payment_editable
-from secretariat.features.dues.service.payments import PaymentActions
 from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.duplicates import get_payer_name
@@ -65,7 +65,7 @@ class DepositSlipFinalError(UserError):
     """Raised when a deposit slip is already cancelled or has been processed by the bank."""
 
 
-class DepositSlipActions(PaymentActions):
+class DepositSlipActions(BaseService):
     """Manage payment batches and deposit slips."""
 
     def payments(self, since: date | None = None, ids: Collection[int] | None = None) -> tuple[PaymentRow, ...]:

@@ -2,8 +2,10 @@
 
 from secretariat.features.dues.service.campaigns import CampaignActions
 from secretariat.features.dues.service.collection import DueActions
+from secretariat.features.dues.service.deposits import DepositSlipActions
 from secretariat.features.dues.service.enrolments import EnrolmentActions
 from secretariat.features.dues.service.payment_editing import PaymentEditActions
+from secretariat.features.dues.service.payments import PaymentActions
 from secretariat.features.dues.service.rates import RateActions
 from secretariat.features.dues.service.refunds import RefundActions
 from secretariat.features.dues.service.scales import ScaleActions
@@ -11,11 +13,13 @@ from secretariat.features.dues.service.scales import ScaleActions
 
 class DuesService(
     CampaignActions,
+    DepositSlipActions,
     DueActions,
     EnrolmentActions,
-    RefundActions,
+    PaymentActions,
     PaymentEditActions,
     RateActions,
+    RefundActions,
     ScaleActions,
 ):
     """Call dues, record payments and manage scales; each public method is one action or one query."""

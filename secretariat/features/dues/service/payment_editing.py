@@ -53,7 +53,7 @@ from secretariat.features.dues.service.payment_resplitting import (
 )
 from secretariat.features.dues.service.slip_corrections import correct_slip, offer_earlier_slip
 from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
-from secretariat.features.ledger.bank_matches import iter_released_line_notices, release_lines
+from secretariat.features.ledger.bank_matches import release_lines
 from secretariat.features.ledger.bank_models import BankMatch
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.corrections import announce_correction_date
@@ -77,7 +77,6 @@ from secretariat.features.ledger.reallocations import allocate_anew
 from secretariat.features.ledger.receiving import IncomingMoney, name_payer, receive_money_in_bulk
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod
 from secretariat.features.members.models import Party
-from secretariat.hookspecs.database import COMMIT_VALIDATORS
 
 _OUTSIDE_BANK = (PaymentMethod.CASH, PaymentMethod.VOUCHER)
 
@@ -96,10 +95,8 @@ class PaymentEditActions(BaseService):
         """Rehearse :meth:`edit_payment` without saving or asking. Raises like it."""
         with answering(lambda _question: False), self._store.rehearse() as unit:
             payment = apply_payment_edit(unit, command)
-            for validate in COMMIT_VALIDATORS.all():
-                validate(unit)
+            consequences = self._store.pipeline.run(unit)
             (row,) = load_payment_rows(unit.session, ids=[payment.id])
-            consequences = (*unit.notices, *iter_released_line_notices(unit))
 
             years = load_paid_years(unit.session, payment)
             season = (years[0], load_season(unit.session, years[0]).label) if len(years) == 1 else None

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money
+from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import add_switch_hint, load_currency
 from secretariat.features.dues.commands import RefundCredit
-from secretariat.features.dues.service.deposits import DepositSlipActions
 from secretariat.features.dues.service.payment_checks import PaymentNotEditableError
 from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import (
@@ -17,7 +17,7 @@ from secretariat.features.ledger.mutations import delete_transaction
 from secretariat.features.ledger.reversals import refund_on_typed_date
 
 
-class RefundActions(DepositSlipActions):
+class RefundActions(BaseService):
     """Record and delete refunds of overpayments."""
 
     def refund_credit(self, command: RefundCredit) -> int:

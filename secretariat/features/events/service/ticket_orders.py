@@ -62,7 +62,7 @@ class TicketListRecorder:
             recorder.record_tickets_list({item_ids[step_id] for step_id in paid_step_ids}, refunded_item_ids)
             self._unit.notices.extend(recorder.notes + recorder.advice)
 
-        # A list may be imported long after its orders, and no commit hook sees payments that are inserted in bulk.
+        # A list may be imported long after its orders, and no commit step sees payments that are inserted in bulk.
         if any(step.sold_for for step in steps):
             places = self._unit.session.scalars(select(Registration.receivable_id).filter_by(event_id=self._event_id))
             self._ledger.date_debts(set(filter(None, places)))

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import partial
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QKeyEvent
@@ -48,9 +47,6 @@ from secretariat.ui.widgets.form_to_command import build_command_from_form, show
 from secretariat.ui.widgets.inspector_panel import SidePanelSection
 from secretariat.ui.widgets.layout_containers import SectionTitle
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
-
-if TYPE_CHECKING:
-    pass
 
 _MAX_FAILURES_LISTED = 12
 

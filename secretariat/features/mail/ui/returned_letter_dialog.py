@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QWidget
 
@@ -28,9 +26,6 @@ from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
-
-if TYPE_CHECKING:
-    pass
 
 _RETURNED_LETTER_SIZE = QSize(600, 560)
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from datetime import date, datetime
-from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, select
 
@@ -33,9 +32,6 @@ from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, Mee
 from secretariat.features.meetings.service_base import check_meeting_editable
 from secretariat.features.meetings.text.letter_templates import CANCELLATION
 from secretariat.features.meetings.text.meeting_phrases import format_convocation_gaps
-
-if TYPE_CHECKING:
-    pass
 
 _MEETING = Meeting.__table__.c
 

@@ -16,7 +16,7 @@ from secretariat.features.meetings.rules.vote_enums import ResolutionState, Vote
 from secretariat.features.meetings.voting.queries.resolutions import build_majority_rule, get_resolution_rule
 
 
-def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
+def sync_majorities(unit: WriteUnit) -> Iterator[str]:
     """Update the statutory majority of resolutions after their agenda item changed.
 
     Yields a notice for each resolution that keeps its majority, changes its result or now needs a secret ballot.

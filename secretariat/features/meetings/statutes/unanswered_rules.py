@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import select
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, screen_language
 from secretariat.core.questions import ChoiceQuestion, ask_choices
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.commands import SetStatute
@@ -113,6 +113,7 @@ def settle_topic(unit: WriteUnit, meeting: Meeting, topic: RuleTopic) -> None:
         unit.notices.append(_("The chair decides this tie. Open the vote to enter the chair’s choice."))
 
 
+@screen_language()
 def _ask_unless_answered(unit: WriteUnit, meeting: Meeting, topic: RuleTopic) -> list[SetStatute]:
     """Return the rules to record; none if the topic was answered before, or if nobody can be asked."""
     kind = topic.assembly_kind if meeting.kind in ASSEMBLIES else meeting.kind

@@ -58,7 +58,6 @@ def keep_former_records(unit: WriteUnit) -> None:
     if not memberships:
         return
 
-    first_new_change = len(unit.row_changes)
     today = load_today(unit)
     activity_ids = load_member_activity_ids(unit.session)
     discounts = load_discounts(unit.session) | former_discounts
@@ -70,10 +69,6 @@ def keep_former_records(unit: WriteUnit) -> None:
             discount=discounts.get(party_id),
         )
         unit.session.add(FormerChoice(party_id=party_id, membership_id=membership_id, choice=choice, changed_on=today))
-
-    unit.session.flush()
-    if unit.journal_entry_id is not None:
-        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first_new_change:])
 
 
 def find_first_new_id(unit: WriteUnit, kind: type[Record]) -> int | None:

@@ -1,4 +1,4 @@
-"""Find the members and contacts who leave in a unit of work, for the commit hooks of other features."""
+"""Find the members and contacts who leave in a unit of work, for the commit steps of other features."""
 
 from __future__ import annotations
 

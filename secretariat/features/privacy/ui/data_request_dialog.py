@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from PySide6.QtCore import QSize
 
@@ -26,9 +26,6 @@ from secretariat.ui.widgets.combo_field import EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
-
-if TYPE_CHECKING:
-    pass
 
 
 def _describe_requester(person: DataSubjectRow | str) -> tuple[str, str]:

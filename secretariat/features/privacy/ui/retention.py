@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt
 
@@ -21,10 +20,6 @@ from secretariat.ui.widgets.segmented_control import SegmentedControl
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
-
-if TYPE_CHECKING:
-    pass
-
 
 _EXPIRED = "over"
 _UPCOMING = "next"

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, screen_language
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES, MajorityBase
@@ -115,9 +115,9 @@ def decide_resolution_again(unit: WriteUnit, meeting: Meeting, resolution: Resol
     _set_result(resolution, replace(figures, quorum=quorum, explanation=stored.explanation))
     if figures.is_adopted == stored.is_adopted:
         return []
-    return [
-        _("Resolution {number} is now {result}.", number=resolution.number, result=_(resolution.state.label).lower())
-    ]
+    with screen_language():  # a word put in lower case cannot be translated afterwards
+        result = _(resolution.state.label).lower()
+        return [_("Resolution {number} is now {result}.", number=resolution.number, result=result)]
 
 
 def _replace_counts(unit: WriteUnit, resolution: Resolution, counts: Iterable[GroupTally]) -> None:

@@ -30,15 +30,14 @@ _BOOKED_EVENT_COLUMNS = [
 _MAX_SPANS = 100  # beyond this, one range of ids is cheaper
 
 
-def update_tickets_before_commit(unit: WriteUnit) -> None:
+def update_tickets(unit: WriteUnit) -> None:
     """Correct what places owe after an action, an undo or a redo that changed registrations, events or payments."""
-    first_new_change = len(unit.row_changes)
     changed_places = _find_changed_places(unit)
     paid_ids = _find_places_with_moved_money(unit)
     if changed_places is None and not paid_ids:
         return
 
-    from secretariat.features.events.ticket_ledger import TicketLedger  # every action comes here, and few need it
+    from secretariat.features.events.ticket_ledger import TicketLedger  # every payment comes here, and few need it
 
     ledger = TicketLedger(unit)
     if changed_places is not None:
@@ -47,18 +46,10 @@ def update_tickets_before_commit(unit: WriteUnit) -> None:
         ledger.date_debts(paid_ids)
         ledger.limit_kept_amounts(_find_receivables_with_kept_amounts(unit, paid_ids))
 
-    # The corrections belong to the same undo step as the action.
-    if unit.journal_entry_id is not None:
-        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first_new_change:])
 
-
-def update_prices_before_commit(unit: WriteUnit) -> None:
+def reprice_places(unit: WriteUnit) -> None:
     """Correct the price of places after an action that changed whether dues were late when they were taken."""
-    unit.session.flush()
-    if not any(change.table in (Transaction.__tablename__, Split.__tablename__) for change in unit.row_changes):
-        return
-
-    # Every action comes here, and few need these modules.
+    # Every change of an event comes to this module, and few need these.
     from secretariat.features.events.queries.late_dues import find_places_affected_by_payments
     from secretariat.features.events.queries.tickets import late_pay_as_guests
 
@@ -70,11 +61,7 @@ def update_prices_before_commit(unit: WriteUnit) -> None:
 
     from secretariat.features.events.service.repricing import follow_dues_status
 
-    first_new_change = len(unit.row_changes)
     follow_dues_status(unit, places)
-    unit.session.flush()
-    if unit.journal_entry_id is not None:
-        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first_new_change:])
 
 
 def _find_changed_places(unit: WriteUnit) -> ColumnElement[bool] | None:

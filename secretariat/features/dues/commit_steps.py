@@ -1,13 +1,19 @@
-"""Update enrolments and automatic allocations after an action, before it is committed."""
+"""Declare what follows an action for enrolments, dues and automatic allocations.
+
+Every start imports this module, so the modules that do the work are imported on demand.
+"""
 
 from __future__ import annotations
+
+from collections.abc import Iterable
 
 from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_today
-from secretariat.features.dues.models import Due, Enrolment
-from secretariat.features.ledger.models import Payment, ReceivableAdjustment, Split, Transaction
+from secretariat.features.dues import FEATURE
+from secretariat.features.dues.models import ActivityPrice, Due, Enrolment, Scale, ScaleLine, ScaleReduction
+from secretariat.features.ledger.models import Invoice, Payment, ReceivableAdjustment, Split, Transaction
 from secretariat.features.ledger.rules.kinds import TransactionKind
 from secretariat.features.members.models import (
     Headcount,
@@ -15,8 +21,10 @@ from secretariat.features.members.models import (
     MemberActivity,
     MemberDiscount,
     Membership,
+    Party,
     PartyMerge,
 )
+from secretariat.hookspecs.database import check, effect, notice
 
 _ADVANCE_COLUMNS = frozenset(
     column.key
@@ -35,65 +43,69 @@ _RANKING_COLUMNS = {
     Due.__tablename__: Due.cancelled_on.key,
     Membership.__tablename__: Membership.left_on.key,
 }
-_MONEY_TABLES = frozenset(kind.__tablename__ for kind in (Due, ReceivableAdjustment, Payment, Split))
-_RECORD_TABLES = frozenset(
-    kind.__tablename__ for kind in (Membership, Headcount, HouseholdMember, MemberActivity, MemberDiscount)
-)
 
 
-def update_dues_before_commit(unit: WriteUnit) -> None:
-    """Let enrolments follow an action on members' records or on payments.
-
-    Every action comes here and few need anything, so the modules that do the work are imported on demand.
-    """
-    first_new_change = len(unit.row_changes)
-    tables = {change.table for change in unit.row_changes}
-
+@effect(FEATURE, follows=(Payment, Split), after=("ledger.update_bank_matches",))
+def end_unpaid_enrolments(unit: WriteUnit) -> None:
     if any(map(_may_take_payment_back, unit.row_changes)):
-        from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
+        from secretariat.features.dues.service import enrolment_upkeep
 
-        end_unpaid_enrolments(unit)
+        enrolment_upkeep.end_unpaid_enrolments(unit)
 
+
+@effect(
+    FEATURE,
+    follows=(Membership, Headcount, HouseholdMember, MemberActivity, MemberDiscount),
+    after=("dues.end_unpaid_enrolments",),
+)
+def follow_records(unit: WriteUnit) -> None:
+    """Let enrolments follow an action on members' records."""
+    tables = {change.table for change in unit.row_changes}
     # An undo restores enrolments together with records, and a merge has its own rules.
-    is_new_action = unit.kind == "do"
-    is_merge = PartyMerge.__tablename__ in tables
-    if is_new_action and not is_merge and tables & _RECORD_TABLES:
-        from secretariat.features.dues.service.record_following import follow_record_changes
-
-        if Membership.__tablename__ in tables:
-            from secretariat.features.dues.service.departures import follow_departures, take_back_moved_write_offs
-
-            # This comes first, or an enrolment whose payment the wrong departure freed would end as unpaid.
-            take_back_moved_write_offs(unit)
-            follow_record_changes(unit)
-            follow_departures(unit)
-        else:
-            follow_record_changes(unit)
-
-    if is_new_action and any(map(_may_change_family_ranks, unit.row_changes)):
-        from secretariat.features.dues.service.family_following import follow_families
-
-        follow_families(unit)
-
-    year_settings = unit.find_changed_rows(Association, "year_kind", "year_start_month")
-    if is_new_action and any(before for before, _after in year_settings.values()):
-        from secretariat.features.dues.service.season_dates import follow_season_dates
-
-        follow_season_dates(unit)
-
-    if unit.journal_entry_id is not None:
-        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first_new_change:])
-
-
-def use_advances_before_commit(unit: WriteUnit) -> None:
-    """Redo the marks and the automatic allocations of the members whose dues or payments an action changed."""
-    unit.session.flush()
-    if not any(change.table in _MONEY_TABLES for change in unit.row_changes):
+    if unit.kind != "do" or PartyMerge.__tablename__ in tables:
         return
 
+    from secretariat.features.dues.service.record_following import follow_record_changes
+
+    if Membership.__tablename__ in tables:
+        from secretariat.features.dues.service.departures import follow_departures, take_back_moved_write_offs
+
+        # This comes first, or an enrolment whose payment the wrong departure freed would end as unpaid.
+        take_back_moved_write_offs(unit)
+        follow_record_changes(unit)
+        follow_departures(unit)
+    else:
+        follow_record_changes(unit)
+
+
+@effect(
+    FEATURE, follows=(HouseholdMember, Membership, Enrolment, Due, ReceivableAdjustment), after=("dues.follow_records",)
+)
+def follow_families(unit: WriteUnit) -> None:
+    if unit.kind == "do" and any(map(_may_change_family_ranks, unit.row_changes)):
+        from secretariat.features.dues.service import family_following
+
+        family_following.follow_families(unit)
+
+
+@effect(FEATURE, follows=(Association,), after=("dues.follow_families",))
+def follow_season_dates(unit: WriteUnit) -> None:
+    year_settings = unit.find_changed_rows(Association, "year_kind", "year_start_month")
+    if unit.kind == "do" and any(before for before, _after in year_settings.values()):
+        from secretariat.features.dues.service import season_dates
+
+        season_dates.follow_season_dates(unit)
+
+
+@effect(
+    FEATURE,
+    follows=(Due, ReceivableAdjustment, Payment, Split),
+    after=("dues.follow_season_dates", "events.update_tickets"),  # the steps that change debts or move money
+)
+def use_advances(unit: WriteUnit) -> None:
+    """Redo the marks and the automatic allocations of the members whose dues or payments an action changed."""
     from secretariat.features.dues.service.mark_replacement import replace_marks
 
-    first_new_change = len(unit.row_changes)
     may_move_advance = any(map(_may_move_advance, unit.row_changes))
     if may_move_advance:
         replace_marks(unit, gives_back=False)
@@ -103,8 +115,35 @@ def use_advances_before_commit(unit: WriteUnit) -> None:
     if may_move_advance:
         _redo_allocations(unit)
 
-    if unit.journal_entry_id is not None:
-        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first_new_change:])
+
+@effect(FEATURE, follows=(Due, ReceivableAdjustment), after=("dues.use_advances",))
+def record_rises(unit: WriteUnit) -> None:
+    """Give their own due date to the sums that an action added to dues. An undo or a redo restores those it had."""
+    if unit.kind == "do":
+        from secretariat.features.dues.service import rises
+
+        rises.record_rises(unit)
+
+
+@check(FEATURE, follows=(Due,))
+def keep_one_due_a_season(unit: WriteUnit) -> None:
+    from secretariat.features.dues.undo_checks import check_no_duplicate_due
+
+    check_no_duplicate_due(unit)
+
+
+@check(FEATURE, follows=(Scale, ScaleLine, ScaleReduction, ActivityPrice))
+def keep_used_prices(unit: WriteUnit) -> None:
+    from secretariat.features.dues.undo_checks import check_prices_unused_since
+
+    check_prices_unused_since(unit)
+
+
+@notice(FEATURE, follows=(Party, Invoice, Split), after=("ledger.report_credit_notes",))
+def report_dues(unit: WriteUnit) -> Iterable[str]:
+    from secretariat.features.dues.action_notices import build_dues_notices
+
+    return build_dues_notices(unit)
 
 
 def _redo_allocations(unit: WriteUnit) -> None:
@@ -122,21 +161,6 @@ def _redo_allocations(unit: WriteUnit) -> None:
     redo_allocations(unit, new_holder_ids | load_advance_holder_ids(unit.session, due_ids, payment_ids))
     if unit.find_changed_rows(ReceivableAdjustment, "amount"):
         warn_of_held_surpluses(unit)
-
-
-def record_rises_before_commit(unit: WriteUnit) -> None:
-    """Give their own due date to the sums that an action added to dues. An undo or a redo restores those it had."""
-    unit.session.flush()
-    tables = {change.table for change in unit.row_changes}
-    if unit.kind != "do" or tables.isdisjoint((Due.__tablename__, ReceivableAdjustment.__tablename__)):
-        return
-
-    from secretariat.features.dues.service.rises import record_rises
-
-    first_new_change = len(unit.row_changes)
-    record_rises(unit)
-    if unit.journal_entry_id is not None:
-        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first_new_change:])
 
 
 def _resplit_after_correction(unit: WriteUnit) -> None:
