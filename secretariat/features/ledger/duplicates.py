@@ -5,16 +5,17 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Hashable, Iterable, Sequence
 from dataclasses import replace
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Select, func, select
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy import BindParameter, ColumnElement, Select, bindparam, false, func, or_, select
+from sqlalchemy.orm import Session
 
 from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import name_key
 from secretariat.db.id_chunks import MAX_IDS_IN_QUERY, iter_id_filters
+from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.bank_models import BankMatch
@@ -22,12 +23,14 @@ from secretariat.features.ledger.commands import SplitDraft, clean_cheque_number
 from secretariat.features.ledger.models import Receivable, Split, Transaction
 from secretariat.features.ledger.rules.duplicates import (
     STATEMENT_WINDOW,
+    DuplicateKey,
     DuplicateReason,
+    KeyKind,
     Movement,
     PaidDebt,
     find_duplicate_reason,
 )
-from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, TransactionKind
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, ReceivableKind, TransactionKind
 from secretariat.features.members.models import Party
 
 _RECEIVED_KINDS = (TransactionKind.PAYMENT, TransactionKind.OTHER)
@@ -120,7 +123,7 @@ def find_duplicates(
     for transaction_id in (*excluded_ids, *(entry.transaction.id for entry in entries)):
         recorded.pop(transaction_id, None)
 
-    ids_by_key: dict[Hashable, list[int]] = defaultdict(list)
+    ids_by_key: dict[DuplicateKey, list[int]] = defaultdict(list)
     for transaction_id, movement in recorded.items():
         for key in movement.iter_keys():
             ids_by_key[key].append(transaction_id)
@@ -174,9 +177,7 @@ def build_duplicate_error(unit: WriteUnit, duplicate: Duplicate) -> DuplicatePay
 
 def _load_candidates(session: Session, movements: Sequence[Movement]) -> dict[int, Movement]:
     """Load by id the recorded transactions among which any duplicate of some movements is."""
-    query = select(Transaction).where(Transaction.kind.in_(_COMPARED_KINDS), Transaction.cancelled_on.is_(None))
-    query = query.where(_may_repeat(movements))
-    transactions = session.scalars(query).all()
+    transactions = _load_similar_transactions(session, movements)
     if not transactions:
         return {}
 
@@ -205,23 +206,76 @@ def _load_candidates(session: Session, movements: Sequence[Movement]) -> dict[in
     return recorded
 
 
-def _may_repeat(movements: Sequence[Movement]) -> ColumnElement[bool]:
-    """Build a condition that spares loading the transactions of other amounts, or that were banked long before."""
+def _load_similar_transactions(session: Session, movements: Sequence[Movement]) -> Sequence[Transaction]:
+    """Load the transactions that may share a key with some movements, unless they were banked long before.
+
+    Most members pay the same amount, so the amount alone would load everybody's payments.
+    """
+    key_values: dict[KeyKind, set[Hashable]] = defaultdict(set)
+    for movement in movements:
+        for key in movement.iter_keys():
+            key_values[key.kind].add(key.value)
+    amounts = {amount for movement in movements for amount in (movement.amount, -movement.amount)}
     first_on = min(movement.paid_on for movement in movements) - STATEMENT_WINDOW
-    slip = aliased(Transaction)
+
+    # A file may hold more amounts, payers and cheques than a statement takes parameters.
+    if len(amounts) + sum(map(len, key_values.values())) > MAX_IDS_IN_QUERY:
+        query = _select_compared().where(_is_recent() | (Transaction.cheque_number != ""))
+        return session.scalars(query, {"first_on": first_on}).all()
+
+    with_other_payers = any(movement.may_repeat_other_payer for movement in movements)
+    query = _select_similar(frozenset(key_values), with_other_payers=with_other_payers)
+    parameters = {kind.name: list(values) for kind, values in key_values.items()}
+    return session.scalars(query, {"first_on": first_on, "amounts": list(amounts), **parameters}).all()
+
+
+def _select_compared() -> Select[Transaction]:
+    return select(Transaction).where(Transaction.kind.in_(_COMPARED_KINDS), Transaction.cancelled_on.is_(None))
+
+
+@cache_statement
+def _select_similar(kinds: frozenset[KeyKind], *, with_other_payers: bool) -> Select[Transaction]:
+    """Build the query whose parameters are ``first_on``, ``amounts`` and the values of each kind, under its name."""
+    has_key = {kind: _may_have_key(kind, with_other_payers) for kind in KeyKind if kind in kinds}
+    is_same_cheque = has_key.pop(KeyKind.CHEQUE, false())
+    has_same_amount = Transaction.amount.in_(bindparam("amounts", expanding=True))
+    return _select_compared().where(is_same_cheque | (has_same_amount & or_(false(), *has_key.values()) & _is_recent()))
+
+
+def _may_have_key(kind: KeyKind, with_other_payers: bool) -> ColumnElement[bool]:
+    """Build a condition that holds at least for the transactions to which ``Movement.iter_keys`` gives such a key."""
+    values: BindParameter[Any] = bindparam(kind.name, expanding=True)
+    match kind:
+        case KeyKind.CHEQUE:
+            return _CHEQUE_NUMBER.in_(values)
+        case KeyKind.DEBITED_ACCOUNT:
+            return Transaction.amount < ZERO
+        case KeyKind.SOURCE_ACCOUNT:
+            return _has_split(Split.account_id.is_not(None))
+        case KeyKind.PARTY:
+            return Transaction.party_id.in_(values) | Transaction.guardian_id.in_(values)
+        case KeyKind.NAME:
+            return Transaction.party_id.is_(None)
+        case KeyKind.DEBT:
+            return Transaction.id.in_(select(Split.transaction_id).where(Split.receivable_id.in_(values)))
+        case KeyKind.CATEGORY:
+            grant_ids = select(Receivable.id).where(Receivable.kind == ReceivableKind.GRANT)
+            is_in_category = _has_split(Split.category_id.in_(values) | Split.receivable_id.in_(grant_ids))
+            return is_in_category if with_other_payers else Transaction.party_id.is_(None) & is_in_category
+
+
+def _is_recent() -> ColumnElement[bool]:
+    """Build the condition that a transaction was banked from ``first_on``, is still to be, or is a plain income."""
+    first_on = bindparam("first_on", type_=Transaction.booked_on.type)
+    slip = alias(Transaction, "slip")
     is_banked_since = select(slip.id).where(slip.id == Transaction.slip_id, slip.paid_on >= first_on).exists()
     is_waiting = Transaction.deposit_from.is_not(None) & Transaction.slip_id.is_(None)
-    is_income = select(Split.id).where(Split.transaction_id == Transaction.id, Split.category_id.is_not(None)).exists()
-    condition = (Transaction.booked_on >= first_on) | is_banked_since | is_waiting | is_income
+    is_income = _has_split(Split.category_id.is_not(None))
+    return (Transaction.booked_on >= first_on) | is_banked_since | is_waiting | is_income
 
-    # A file may hold more amounts and cheques than a statement takes parameters.
-    amounts = {amount for movement in movements for amount in (movement.amount, -movement.amount)}
-    numbers = {movement.cheque_number for movement in movements} - {""}
-    if len(amounts) + len(numbers) > MAX_IDS_IN_QUERY:
-        return condition | (Transaction.cheque_number != "")
 
-    condition &= Transaction.amount.in_(amounts)
-    return condition | _CHEQUE_NUMBER.in_(numbers) if numbers else condition
+def _has_split(condition: ColumnElement[bool]) -> ColumnElement[bool]:
+    return select(Split.id).where(Split.transaction_id == Transaction.id, condition).exists()
 
 
 def _build_movements(session: Session, entries: Sequence[NewMoney], *, is_on_statement: bool = False) -> list[Movement]:

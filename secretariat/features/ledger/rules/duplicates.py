@@ -36,6 +36,26 @@ class DuplicateReason(enum.IntEnum):
     """The new payment is for a due whose money seems to have been entered as a plain income."""
 
 
+class KeyKind(enum.Enum):
+    """What a movement may have in common with its duplicate."""
+
+    CHEQUE = enum.auto()
+    DEBITED_ACCOUNT = enum.auto()
+    SOURCE_ACCOUNT = enum.auto()
+    PARTY = enum.auto()
+    NAME = enum.auto()
+    DEBT = enum.auto()
+    CATEGORY = enum.auto()
+
+
+class DuplicateKey(NamedTuple):
+    """A value under which movements are indexed. Only a cheque number goes without an amount."""
+
+    kind: KeyKind
+    value: Hashable
+    amount: Decimal | None = None
+
+
 class PaidDebt(NamedTuple):
     """Hold a receivable that a movement settles, with the period that it is for."""
 
@@ -77,20 +97,26 @@ class Movement(Struct, frozen=True, kw_only=True):
         """Return whether somebody named the payer. A statement's wording is no name to compare."""
         return self.party_id is not None or (bool(self.payer) and not self.is_on_statement)
 
-    def iter_keys(self) -> Iterator[Hashable]:
+    @property
+    def may_repeat_other_payer(self) -> bool:
+        """Return whether a category is enough to make this new movement repeat the money of another party."""
+        return self.amount < 0 or not self.has_known_payer or bool(self._list_grant_category_ids())
+
+    def iter_keys(self) -> Iterator[DuplicateKey]:
         """Yield values of which a movement shares at least one with any duplicate, for indexing."""
         if self.cheque_number:
-            yield "cheque", self.cheque_number
+            yield DuplicateKey(KeyKind.CHEQUE, self.cheque_number)
         if self.amount < 0:
-            yield self.amount, ("debit", self.account_id)
-        for key in _list_payer_keys(self):
-            yield self.amount, key
+            yield DuplicateKey(KeyKind.DEBITED_ACCOUNT, self.account_id, self.amount)
+        for kind, value in _list_payer_keys(self):
+            yield DuplicateKey(kind, value, self.amount)
         if self.guardian_id is not None:
-            yield self.amount, ("party", self.guardian_id)
+            yield DuplicateKey(KeyKind.PARTY, self.guardian_id, self.amount)
+        for category_id in self.category_ids | self._list_grant_category_ids():
+            yield DuplicateKey(KeyKind.CATEGORY, category_id, self.amount)
 
-        grant_category_ids = {debt.category_id for debt in self.debts if debt.kind is ReceivableKind.GRANT}
-        for category_id in self.category_ids | grant_category_ids:
-            yield self.amount, ("category", category_id)
+    def _list_grant_category_ids(self) -> set[int | None]:
+        return {debt.category_id for debt in self.debts if debt.kind is ReceivableKind.GRANT}
 
 
 def find_duplicate_reason(new: Movement, recorded: Movement) -> DuplicateReason | None:
@@ -119,15 +145,15 @@ def find_duplicate_reason(new: Movement, recorded: Movement) -> DuplicateReason 
     return None
 
 
-def _list_payer_keys(movement: Movement) -> list[tuple[str, Hashable]]:
+def _list_payer_keys(movement: Movement) -> list[tuple[KeyKind, Hashable]]:
     """List what identifies the other side: its record or its name, the debts that it pays, or a transfer's account."""
-    keys: list[tuple[str, Hashable]] = [("debt", debt.id) for debt in movement.debts]
+    keys: list[tuple[KeyKind, Hashable]] = [(KeyKind.DEBT, debt.id) for debt in movement.debts]
     if movement.party_id is not None:
-        keys.append(("party", movement.party_id))
+        keys.append((KeyKind.PARTY, movement.party_id))
     elif rotations := list_name_rotations(movement.payer):
-        keys.append(("name", min(rotations)))
+        keys.append((KeyKind.NAME, min(rotations)))
     if movement.source_account_id is not None:
-        keys.append(("account", movement.source_account_id))
+        keys.append((KeyKind.SOURCE_ACCOUNT, movement.source_account_id))
     return keys
 
 
