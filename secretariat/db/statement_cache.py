@@ -6,9 +6,10 @@ from collections.abc import Callable
 from functools import cache, lru_cache
 from typing import Any, TypeVar, cast
 
-from sqlalchemy import Select, bindparam, select
+from sqlalchemy import BindParameter, Select, bindparam, select
 from sqlalchemy.orm import InstrumentedAttribute, Session, aliased
 
+from secretariat.db.column_types import Identifier
 from secretariat.db.model_base import Record
 
 R = TypeVar("R", bound=Record)
@@ -26,6 +27,11 @@ def cache_statement(build: F) -> F:
 def alias(kind: type[R], role: str) -> type[R]:
     """Return a cached alias of a model for self-joins: the same alias for the same ``role``."""
     return aliased(kind)
+
+
+def bind_ids(name: str) -> BindParameter[Any]:
+    """Build the parameter of a cached statement that takes a list of ids, for ``in_``."""
+    return bindparam(name, expanding=True, type_=Identifier)
 
 
 def load_records_by(session: Session, column: Column, value: object, *order: Column) -> list[Any]:

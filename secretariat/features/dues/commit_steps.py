@@ -154,7 +154,9 @@ def _redo_allocations(unit: WriteUnit) -> None:
     new_holder_ids = set[int]()
     if unit.kind == "do":
         release_held_excess(unit)
-        new_holder_ids = file_freed_advances(unit)
+        # This reads the credit of every outside payer, which a new payment does not free.
+        if not all(map(_leaves_earlier_money, unit.row_changes)):
+            new_holder_ids = file_freed_advances(unit)
 
     due_ids = unit.list_changed_ids(Due)
     payment_ids = unit.list_changed_ids(Payment)
@@ -204,6 +206,13 @@ def _may_move_advance(change: RowChange) -> bool:
     if change.table not in (Due.__tablename__, Payment.__tablename__):
         return False
     return change.operation != "update" or not _ADVANCE_COLUMNS.isdisjoint(change.after)
+
+
+def _leaves_earlier_money(change: RowChange) -> bool:
+    """Return whether a change leaves recorded money as it was: it adds a payment, or concerns another table."""
+    if change.table == Payment.__tablename__:
+        return change.operation == "insert" and change.after["kind"] == TransactionKind.PAYMENT
+    return change.table != Split.__tablename__ or change.operation == "insert"
 
 
 def _may_change_family_ranks(change: RowChange) -> bool:

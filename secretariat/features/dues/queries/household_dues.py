@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, exists, func, select
+from sqlalchemy import BindParameter, ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
@@ -15,7 +15,7 @@ from secretariat.features.members.models import HouseholdMember, Membership, Par
 from secretariat.features.members.rules.members import ENDED
 
 
-def is_due_of(party_ids: Collection[int | None]) -> ColumnElement[bool]:
+def is_due_of(party_ids: Collection[int | None] | BindParameter[Any]) -> ColumnElement[bool]:
     """Build the SQL condition that a due counts for one of the parties, who holds it or is covered by it."""
     covering = select(Enrolment.due_id).where(Enrolment.party_id.in_(party_ids)).correlate(None)
     return Due.party_id.in_(party_ids) | Due.id.in_(covering)

@@ -3,12 +3,13 @@
 from collections import defaultdict
 from collections.abc import Collection, Container
 from decimal import Decimal
+from itertools import zip_longest
 
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
-from secretariat.db.id_chunks import chunk_ids, iter_id_filters
-from secretariat.db.statement_cache import alias
+from secretariat.db.id_chunks import chunk_ids
+from secretariat.db.statement_cache import Query, alias, bind_ids, cache_statement
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql
 from secretariat.features.dues.rules.mark_replacement import MarkedDuePayment
@@ -25,14 +26,24 @@ def load_marks(session: Session, *conditions: ColumnElement[bool]) -> dict[int, 
 
 def load_marked_due_ids(session: Session, due_ids: Collection[int], transaction_ids: Collection[int]) -> set[int]:
     """Load the dues that were ever marked, among some dues and those that some transactions pay or have paid."""
-    line = ReceivableAdjustment
-    conditions = list(iter_id_filters(line.receivable_id, due_ids))
-    for ids in chunk_ids(transaction_ids):
-        paid_ids = select(Split.receivable_id).where(Split.transaction_id.in_(ids))
-        conditions.append(line.receivable_id.in_(paid_ids) | line.payment_id.in_(ids))
+    marked_ids = set[int]()
+    for some_dues, some_transactions in zip_longest(chunk_ids(due_ids), chunk_ids(transaction_ids), fillvalue=()):
+        parameters = {"due_ids": some_dues, "transaction_ids": some_transactions}
+        marked_ids.update(session.scalars(_select_marked_due_ids(), parameters))
+    return marked_ids
 
-    marked = select(line.receivable_id).where(line.kind == AdjustmentKind.SETTLED)
-    return {due_id for condition in conditions for due_id in session.scalars(marked.where(condition))}
+
+@cache_statement
+def _select_marked_due_ids() -> Query:
+    line = ReceivableAdjustment
+    transaction_ids = bind_ids("transaction_ids")
+    paid_ids = select(Split.receivable_id).where(Split.transaction_id.in_(transaction_ids))
+    return select(line.receivable_id).where(
+        line.kind == AdjustmentKind.SETTLED,
+        line.receivable_id.in_(bind_ids("due_ids"))
+        | line.receivable_id.in_(paid_ids)
+        | line.payment_id.in_(transaction_ids),
+    )
 
 
 def load_marked_due_payments(

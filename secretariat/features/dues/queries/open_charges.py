@@ -6,10 +6,11 @@ from collections.abc import Collection
 from decimal import Decimal
 from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, case, func, or_, type_coerce
+from sqlalchemy import bindparam, case, func, type_coerce
 from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
+from secretariat.db.statement_cache import Query, bind_ids, cache_statement
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
@@ -57,37 +58,19 @@ def load_open_charges(
         season: That of a payment, to load the marks that it may replace besides those of ``due_ids``. Money that comes
             after a marked season is not what was paid before the import, unless it names that season.
     """
-    conditions = []
-    if party_ids is not None:
-        of_parties = is_due_of(party_ids) if with_covered else Due.party_id.in_(party_ids)
-        conditions.append(of_parties | Due.id.in_(due_ids))
+    query = _select_open_charges(is_narrowed=party_ids is not None, with_covered=with_covered)
+    parameters = {
+        "party_ids": list(party_ids or ()),
+        "due_ids": list(due_ids),
+        "settled_ids": list(settled),
+        "paid_on": season.paid_on if season else None,
+        "year": season.year if season else None,
+    }
+    rows = session.execute(query, parameters).all()
 
-    has_payable_mark: ColumnElement[bool] = Due.id.in_(due_ids)
-    if season is not None:
-        has_payable_mark |= (Due.ends_on >= season.paid_on) | (Campaign.year == season.year)
-
-    ledger = DuesBalanceSql(LATEST, *conditions)
-    mark = type_coerce(case((has_payable_mark, ledger.mark), else_=0), Cents)
-    query = (
-        ledger.select_dues(
-            Due.party_id,
-            Due.id,
-            Campaign.year,
-            ledger.amount,
-            Due.called_on,
-            Due.due_on,
-            Due.starts_on,
-            Due.ends_on,
-            ledger.paid,
-            mark,
-            is_shared_due(),
-        )
-        .where(is_due_active(), or_(ledger.amount + mark > ledger.paid, *(Due.id == due_id for due_id in settled)))
-        .order_by(Due.due_on, Due.id)
-    )
-    rows = session.execute(query).all()
     covered = {}
     if with_covered and any(is_shared for *_columns, is_shared in rows):
+        conditions = () if party_ids is None else (is_due_of(party_ids) | Due.id.in_(due_ids),)
         covered = load_covered_members(session, *conditions)
 
     charges: dict[int, list[Charge]] = {}
@@ -106,6 +89,39 @@ def load_open_charges(
         for debtor_id in (party_id, *(member.party_id for member in covered.get(id_, ()))):
             charges.setdefault(debtor_id, []).append(charge)
     return {party_id: tuple(party_charges) for party_id, party_charges in charges.items()}
+
+
+@cache_statement
+def _select_open_charges(*, is_narrowed: bool, with_covered: bool) -> Query:
+    """Build the query of :func:`load_open_charges`, which every payment runs."""
+    party_ids = bind_ids("party_ids")
+    is_named = Due.id.in_(bind_ids("due_ids"))
+    conditions = []
+    if is_narrowed:
+        of_parties = is_due_of(party_ids) if with_covered else Due.party_id.in_(party_ids)
+        conditions.append(of_parties | is_named)
+
+    # Without a season both parameters are NULL, which matches nothing.
+    has_payable_mark = is_named | (Due.ends_on >= bindparam("paid_on")) | (Campaign.year == bindparam("year"))
+    ledger = DuesBalanceSql(LATEST, *conditions)
+    mark = type_coerce(case((has_payable_mark, ledger.mark), else_=0), Cents)
+    return (
+        ledger.select_dues(
+            Due.party_id,
+            Due.id,
+            Campaign.year,
+            ledger.amount,
+            Due.called_on,
+            Due.due_on,
+            Due.starts_on,
+            Due.ends_on,
+            ledger.paid,
+            mark,
+            is_shared_due(),
+        )
+        .where(is_due_active(), (ledger.amount + mark > ledger.paid) | Due.id.in_(bind_ids("settled_ids")))
+        .order_by(Due.due_on, Due.id)
+    )
 
 
 def load_called_dues(session: Session, years: Collection[int]) -> dict[tuple[int, int], CalledDueTotals]:

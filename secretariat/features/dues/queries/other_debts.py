@@ -10,10 +10,11 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Select, func, select
+from sqlalchemy import ColumnElement, Select, bindparam, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key, search_key, sort_name
+from secretariat.db.statement_cache import Query, bind_ids, cache_statement
 from secretariat.features.dues.rows.dues import DueRow, OutsiderId
 from secretariat.features.dues.rows.payment_entry import PayerKey, get_payer_key
 from secretariat.features.dues.rules.settlement import Charge, compute_single_due_status
@@ -178,8 +179,18 @@ def build_charge(debt: DueRow) -> Charge:
 
 def load_other_charges(session: Session, key: PayerKey | None, ids: Collection[int] = ()) -> tuple[Charge, ...]:
     """Load the open debts of a payer, and those of anybody that have one of the ``ids``, even grants."""
+    # Most members have never had another debt than dues, and the balances are slow to build.
+    if isinstance(key, int) and session.scalar(_select_any_other_debt(), {"party_id": key, "ids": list(ids)}) is None:
+        return ()
+
     of_payer = is_other_debt() & is_owed_by([key] if key else [])
     debts = load_other_debts(session, LATEST, of_payer | Receivable.id.in_(ids), with_grants=True)
     return tuple(
         build_charge(debt) for debt in debts if debt.id in ids or get_payer_key(debt.party_id, debt.name) == key
     )
+
+
+@cache_statement
+def _select_any_other_debt() -> Query:
+    is_wanted = (Receivable.party_id == bindparam("party_id")) | Receivable.id.in_(bind_ids("ids"))
+    return select(Receivable.id).where(is_wanted, Receivable.kind != ReceivableKind.DUE).limit(1)

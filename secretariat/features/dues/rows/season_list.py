@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from datetime import date
 from decimal import Decimal
 
@@ -81,12 +81,37 @@ class SeasonMemberRow(Struct, frozen=True, kw_only=True):
         return self.due is not None and self.due.is_cancelled
 
 
+class SeasonCounts(Struct, frozen=True, kw_only=True):
+    """How many members of a season's list are enrolled, have paid in full, and still owe."""
+
+    enrolled: int
+    paid: int
+    owing: int
+
+    @classmethod
+    def from_rows(cls, members: Collection[SeasonMemberRow]) -> SeasonCounts:
+        return cls(
+            enrolled=sum(member.is_enrolled for member in members),
+            paid=sum(member.has_paid and not (member.owed or member.is_covered_by_cheques) for member in members),
+            owing=sum(member.owed > 0 for member in members),
+        )
+
+    def apply_change(self, before: SeasonCounts, after: SeasonCounts) -> SeasonCounts:
+        """Return the counts once some rows have been replaced."""
+        return SeasonCounts(
+            enrolled=self.enrolled - before.enrolled + after.enrolled,
+            paid=self.paid - before.paid + after.paid,
+            owing=self.owing - before.owing + after.owing,
+        )
+
+
 class SeasonList(Struct, frozen=True, kw_only=True):
     """Hold the members of a season as of a date; ``labels`` names all seasons by starting year, latest first."""
 
     period: MembershipPeriod
     totals: SeasonTotals
     rows: tuple[SeasonMemberRow, ...]
+    counts: SeasonCounts
     labels: Mapping[int, str]
     running_year: int
     credits: Mapping[int, Decimal]  # by party id, listed or not

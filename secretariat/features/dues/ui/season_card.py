@@ -82,22 +82,18 @@ class SeasonCard(CardPanel):
 
     def _show_figures(self, season: SeasonList) -> None:
         totals = season.totals
-        enrolled_count = sum(member.is_enrolled for member in season.rows)
-        paid_count = sum(
-            member.has_paid and not (member.owed or member.is_covered_by_cheques) for member in season.rows
-        )
-        owing_count = sum(member.owed > 0 for member in season.rows)
+        counts = season.counts
 
         self.asked.show_amount(
             format_money(totals.asked, totals.currency),
-            ngettext("{count} member enrolled", "{count} members enrolled", enrolled_count),
+            ngettext("{count} member enrolled", "{count} members enrolled", counts.enrolled),
         )
         self.received.show_amount(
             format_money(totals.received, totals.currency),
-            ngettext("{count} member has paid", "{count} members have paid", paid_count),
+            ngettext("{count} member has paid", "{count} members have paid", counts.paid),
         )
         self.owed.show_amount(
-            format_money(totals.owed, totals.currency), ngettext("{count} member", "{count} members", owing_count)
+            format_money(totals.owed, totals.currency), ngettext("{count} member", "{count} members", counts.owing)
         )
 
         late = totals.figures.late

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.db.column_types import Cents
-from secretariat.db.statement_cache import alias
+from secretariat.db.statement_cache import Query, alias, bind_ids, cache_statement
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.models import Credit, Payment, Refund, Split, Transaction
 from secretariat.features.ledger.queries.conditions import is_booked, is_held, original_payment_id, select_splits
@@ -82,6 +82,19 @@ def load_credits(
 
     ``with_held`` adds the surplus of held cheques, which cannot be spent or refunded yet but must not be asked for.
     """
+    with_unknown = party_ids is not None and UNKNOWN_PAYER_ID in party_ids
+    query = _select_credits(is_narrowed=party_ids is not None, with_unknown=with_unknown, with_held=with_held)
+    by_party: dict[int, list[PaymentCredit]] = {}
+    for row in session.execute(query, {"party_ids": list(party_ids or ())}):
+        party_id, payment_id, credit_id, paid_on, payment_amount, reserved_on, year, amount, is_unbooked = row
+        allocation = Allocation(payment_id, credit_id, None, None, amount, is_held=is_unbooked, is_credit=True)
+        credit = PaymentCredit(allocation, paid_on, payment_amount, reserved_on is not None, year)
+        by_party.setdefault(party_id or UNKNOWN_PAYER_ID, []).append(credit)
+    return by_party
+
+
+@cache_statement
+def _select_credits(*, is_narrowed: bool, with_unknown: bool, with_held: bool) -> Query:
     is_counted = (is_booked() | is_held()) if with_held else is_booked()
     payment = alias(Transaction, "original")
     total = func.sum(Split.amount, type_=Cents)
@@ -97,19 +110,12 @@ def load_credits(
         .having(total > 0)
         .order_by(payment.paid_on, payment.id)
     )
-    if party_ids is not None:
-        is_wanted: ColumnElement[bool] = payment.party_id.in_(party_ids)
-        if UNKNOWN_PAYER_ID in party_ids:
+    if is_narrowed:
+        is_wanted: ColumnElement[bool] = payment.party_id.in_(bind_ids("party_ids"))
+        if with_unknown:
             is_wanted |= payment.party_id.is_(None)
         query = query.where(is_wanted)
-
-    by_party: dict[int, list[PaymentCredit]] = {}
-    for row in session.execute(query):
-        party_id, payment_id, credit_id, paid_on, payment_amount, reserved_on, year, amount, is_unbooked = row
-        allocation = Allocation(payment_id, credit_id, None, None, amount, is_held=is_unbooked, is_credit=True)
-        credit = PaymentCredit(allocation, paid_on, payment_amount, reserved_on is not None, year)
-        by_party.setdefault(party_id or UNKNOWN_PAYER_ID, []).append(credit)
-    return by_party
+    return query
 
 
 def list_usable_credits(

@@ -13,6 +13,7 @@ from sqlalchemy import ColumnElement, Select, case, func, select, type_coerce
 from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
+from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.ledger.models import (
     Invoice,
     InvoiceItem,
@@ -34,25 +35,8 @@ class BalanceSql:
     """
 
     def __init__(self, kind: type[Receivable], on: date = LATEST, *conditions: ColumnElement[bool]) -> None:
-        # A cheque that has bounced by then no longer gives the date of the last payment.
-        is_standing_payment = (Split.amount > 0) & (
-            Transaction.cancelled_on.is_(None) | (Transaction.cancelled_on > on)
-        )
-        is_counted = is_booked(on)
-        received = select_splits(
-            Split.receivable_id,
-            func.sum(case((is_counted, Split.amount), else_=0), type_=Cents).label("paid"),
-            func.sum(case((is_counted, 0), else_=Split.amount), type_=Cents).label("held"),
-            func.max(case((is_counted & is_standing_payment, Transaction.booked_on))).label("last_paid_on"),
-        ).where(is_counted | was_held(on))
-
-        is_settlement = ReceivableAdjustment.kind == AdjustmentKind.SETTLED
-        changed = select(
-            ReceivableAdjustment.receivable_id,
-            func.sum(ReceivableAdjustment.amount, type_=Cents).label("by"),
-            func.sum(case((is_settlement, ReceivableAdjustment.amount), else_=0), type_=Cents).label("settled"),
-        ).where(ReceivableAdjustment.noted_on <= on)
-
+        received = _select_received(on)
+        changed = _select_adjusted(on)
         if conditions:
             ids = select(kind.id).where(*conditions)
             received = received.where(Split.receivable_id.in_(ids))
@@ -101,6 +85,29 @@ class BalanceSql:
             .outerjoin(self._changed, self._changed.c.receivable_id == self._kind.id)
             .where(*self._conditions)
         )
+
+
+@cache_statement
+def _select_received(on: date) -> Query:
+    # A cheque that has bounced by then no longer gives the date of the last payment.
+    is_standing_payment = (Split.amount > 0) & (Transaction.cancelled_on.is_(None) | (Transaction.cancelled_on > on))
+    is_counted = is_booked(on)
+    return select_splits(
+        Split.receivable_id,
+        func.sum(case((is_counted, Split.amount), else_=0), type_=Cents).label("paid"),
+        func.sum(case((is_counted, 0), else_=Split.amount), type_=Cents).label("held"),
+        func.max(case((is_counted & is_standing_payment, Transaction.booked_on))).label("last_paid_on"),
+    ).where(is_counted | was_held(on))
+
+
+@cache_statement
+def _select_adjusted(on: date) -> Query:
+    is_settlement = ReceivableAdjustment.kind == AdjustmentKind.SETTLED
+    return select(
+        ReceivableAdjustment.receivable_id,
+        func.sum(ReceivableAdjustment.amount, type_=Cents).label("by"),
+        func.sum(case((is_settlement, ReceivableAdjustment.amount), else_=0), type_=Cents).label("settled"),
+    ).where(ReceivableAdjustment.noted_on <= on)
 
 
 def load_amount_and_paid(session: Session, receivable_id: int) -> tuple[Decimal, Decimal]:
