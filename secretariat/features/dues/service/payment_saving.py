@@ -9,7 +9,7 @@ from decimal import Decimal
 
 from sqlalchemy import select
 
-from secretariat.core.errors import DuplicatePaymentError
+from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import Currency
@@ -102,15 +102,20 @@ def save_payment(
     # Taking a number blocks while another workstation records the same cheque under another name.
     payment = corrected or Payment(number=take_payment_number(unit, today), operation=command.operation)
 
-    # A duplicate also overpays, so look for it first: that is the more useful thing to say.
-    check_not_duplicates(unit, command, cheques, payment, excluded_ids)
-    check_balance_as_seen(unit, command, name, currency)
-
-    # A member who is to renew has no due yet, so enrolling comes before allocating.
     enrolment = PayerEnrolment(unit, command.paid_on)
-    command, first_ids = _enrol_payer(unit, enrolment, command, today, may_enrol=may_enrol)
-    split = _allocate(unit, payment, command, first_ids, name, currency)
+    try:
+        check_balance_as_seen(unit, command, name, currency)
+        # A member who is to renew has no due yet, so enrolling comes before allocating.
+        command, first_ids = _enrol_payer(unit, enrolment, command, today, may_enrol=may_enrol)
+        split = _allocate(unit, payment, command, first_ids, name, currency)
+    except UserError:
+        # A duplicate also overpays, and is the more useful thing to report. A failed write leaves nothing to read.
+        if unit.session.is_active:
+            check_not_duplicates(unit, command, cheques, payment, excluded_ids)
+        raise
 
+    # The first cheque is compared with the book as it is received; the others would then resemble it.
+    check_not_duplicates(unit, command, cheques[1:], payment, excluded_ids)
     ids = _receive_cheques(unit, payment, cheques, _build_all_splits(unit, command, split), excluded_ids)
     if (receipt := _read_receipt(command)) is not None:
         set_receipt(unit, payment, receipt)
