@@ -85,6 +85,9 @@ class NoticeOverlay(QObject):
         self._defer_timer = QTimer(self)
         self._defer_timer.setSingleShot(True)
         self._defer_timer.timeout.connect(self.reposition)
+        self._dialog_timer = QTimer(self)
+        self._dialog_timer.setSingleShot(True)
+        self._dialog_timer.timeout.connect(self._move_notice_to_front)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Move the bars between the window and its dialogs, and reposition them on layout changes."""
@@ -104,8 +107,16 @@ class NoticeOverlay(QObject):
 
     def show_notice(self, notice: Notice) -> None:
         """Show a notice over the active dialog, or else over the page."""
-        self._move_bar(self.notice, self.active_dialog() or self._host)
+        if self.active_dialog() is None:
+            self._move_bar(self.notice, self._host)
+        else:
+            # Moving the bar restyles it, and most dialogs close right after the action that the notice is about.
+            self._dialog_timer.start(0)
         self.notice.show_notice(notice)
+
+    def _move_notice_to_front(self) -> None:
+        self._move_bar(self.notice, self.active_dialog() or self._host)
+        self.reposition()
 
     def active_dialog(self) -> QWidget | None:
         """Return the modal dialog in front of this window, or None."""

@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_money
+from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import (
@@ -35,9 +36,10 @@ def build_dues_notices(unit: WriteUnit) -> Iterator[str]:
 
 def _build_misfiled_income_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield a notice if members' money was put in the category of dues, where it pays none."""
-    if unit.kind != "do" or not (split_ids := unit.list_changed_ids(Split)):
+    if unit.kind != "do" or not any(map(_may_fill_category, unit.row_changes)):
         return
 
+    split_ids = unit.list_changed_ids(Split)
     dues_category = select(FinanceCategory.id).filter_by(key=CategoryKey.DUES)
     incomes = select(Split.transaction_id).where(
         Split.id.between(min(split_ids), max(split_ids)), Split.category_id.in_(dues_category), Split.amount > ZERO
@@ -50,6 +52,12 @@ def _build_misfiled_income_notices(unit: WriteUnit) -> Iterator[str]:
             "The amount in the category of dues pays no dues of {names}: it is only an income.",
             names=format_list(names),
         )
+
+
+def _may_fill_category(change: RowChange) -> bool:
+    if change.table != Split.__tablename__:
+        return False
+    return change.operation != "insert" or change.after["category_id"] is not None
 
 
 def _build_cancelled_invoice_notices(unit: WriteUnit) -> Iterator[str]:

@@ -14,8 +14,8 @@ from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import name_key
-from secretariat.db.id_chunks import MAX_IDS_IN_QUERY, iter_id_filters
-from secretariat.db.statement_cache import alias, cache_statement
+from secretariat.db.id_chunks import MAX_IDS_IN_QUERY, chunk_ids, iter_id_filters
+from secretariat.db.statement_cache import Query, alias, bind_ids, cache_statement
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.bank_models import BankMatch
@@ -309,13 +309,17 @@ def _build_movements(session: Session, entries: Sequence[NewMoney], *, is_on_sta
 
 
 def _load_debts(session: Session, receivable_ids: Iterable[int | None]) -> dict[int | None, PaidDebt]:
-    query = select(
-        Receivable.id, Receivable.kind, Receivable.finance_category_id, Receivable.starts_on, Receivable.ends_on
-    )
     debts: dict[int | None, PaidDebt] = {}
-    for condition in iter_id_filters(Receivable.id, set(filter(None, receivable_ids))):
-        debts |= {debt.id: debt for debt in map(PaidDebt._make, session.execute(query.where(condition)))}
+    for ids in chunk_ids(set(filter(None, receivable_ids))):
+        debts |= {debt.id: debt for debt in map(PaidDebt._make, session.execute(_select_debts(), {"ids": ids}))}
     return debts
+
+
+@cache_statement
+def _select_debts() -> Query:
+    return select(
+        Receivable.id, Receivable.kind, Receivable.finance_category_id, Receivable.starts_on, Receivable.ends_on
+    ).where(Receivable.id.in_(bind_ids("ids")))
 
 
 def _select_received(excluded_id: int | None) -> Select[Transaction]:

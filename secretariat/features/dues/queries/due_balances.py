@@ -12,7 +12,7 @@ from sqlalchemy import ColumnElement, Select, SQLColumnExpression, Text, case, c
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
-from secretariat.db.statement_cache import alias, cache_statement
+from secretariat.db.statement_cache import Query, alias, bind_ids, cache_statement
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.due_schedules import has_schedule, load_due_schedules
@@ -145,7 +145,24 @@ def load_due_rows(
     query = _select_due_records(ledger).order_by(*order_by)
     if is_owed:
         query = query.where(*_build_unpaid_conditions(ledger, on))
-    dues = [_DueRecord._make(row) for row in session.execute(query).all()]
+    return _build_due_rows(session, on, session.execute(query).all(), conditions)
+
+
+def load_due_rows_by_id(session: Session, on: date, due_ids: Collection[int]) -> tuple[DueRow, ...]:
+    """Do what :func:`load_due_rows` does for a few dues, in the time that a screen has after a payment."""
+    records = session.execute(_select_due_records_by_id(on), {"due_ids": list(due_ids)}).all()
+    return _build_due_rows(session, on, records, [Due.id.in_(due_ids)])
+
+
+@cache_statement
+def _select_due_records_by_id(on: date) -> Query:
+    return _select_due_records(DuesBalanceSql(on, Due.id.in_(bind_ids("due_ids")))).order_by(Due.due_on, Due.id)
+
+
+def _build_due_rows(
+    session: Session, on: date, records: Sequence[Sequence[Any]], conditions: Sequence[ColumnElement[bool]]
+) -> tuple[DueRow, ...]:
+    dues = [_DueRecord._make(row) for row in records]
 
     # Each of these queries is run only if some due needs it.
     changes = _load_adjustments(session, on, conditions) if any(due.is_changed for due in dues) else {}

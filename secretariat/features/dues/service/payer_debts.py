@@ -28,6 +28,9 @@ from secretariat.features.ledger.models import (
 
 def lock_debts(unit: WriteUnit, party_id: int | None, payer: str = "", ids: Collection[int] = ()) -> None:
     """Lock a payer's debts and those with the ``ids``, which another workstation may be paying on a server."""
+    if unit.session.get_bind().dialect.name == "sqlite":
+        return  # a file has one writer at a time
+
     others = is_other_debt() & is_owed_by([get_payer_key(party_id, payer)])
     own_dues = Receivable.id.in_(select(Due.id).where(is_due_of([party_id])).correlate(None))
     query = select(Receivable.id).where(own_dues | others | Receivable.id.in_(ids)).order_by(Receivable.id)
