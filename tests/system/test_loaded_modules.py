@@ -80,6 +80,8 @@ _NOT_FOR_THE_LIST = (
 _DECLARATIONS = {"models", "rules", "hooks", "commit_steps", "routes"}
 # The reminder to erase personal data also counts the people held by a feature that is off.
 _RETENTION_QUERIES = {"charters.queries", "charters.rows", "gifts.queries", "gifts.rows", "press.queries", "press.rows"}
+# Issuing a tax receipt stays undoable while gifts are off.
+_UNDO_HANDLERS = {"gifts.receipt_checks"}
 
 
 @pytest.fixture(scope="module")
@@ -119,7 +121,7 @@ def test_a_feature_that_is_off_loads_only_its_declarations(visit: dict[str, list
         if name not in _DECLARATIONS:
             loaded.add(f"{feature.name}.{name}")
 
-    assert loaded - _RETENTION_QUERIES == set()
+    assert loaded - _RETENTION_QUERIES - _UNDO_HANDLERS == set()
 
 
 def test_the_window_does_not_wait_for_the_dashboard_modules(visit: dict[str, list[str]]) -> None:

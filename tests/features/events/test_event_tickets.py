@@ -13,6 +13,7 @@ from secretariat.core.errors import DuplicatePaymentError, ValidationError
 from secretariat.features.bank.rules.proposals import MatchProof
 from secretariat.features.bank.service import BankService
 from secretariat.features.closing.rules.errors import PeriodLockedError
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import (
     EditRegistration,
@@ -326,3 +327,17 @@ def test_ticket_payments_in_a_locked_period_cannot_change(app: Application) -> N
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *TWELVE_TICKETS))
     assert sum(registration.paid for registration in registrations_by_name(app, event_id).values()) > 90
     assert load_postings() == before
+
+
+def test_a_repeated_payment_that_names_no_place_is_not_taken_for_the_next_place(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    company_id = next(row.id for row in app.dues.season_list().rows if row.name == "Caillou")
+    for name in ("Anne Roux", "Paul Petit"):
+        app.events.register(RegisterParticipant(event_id=event_id, name=name, organisation_id=company_id))
+    price = app.events.registrations(event_id)[0].price
+    command = RecordPayment(party_id=company_id, paid_on=app.today, amount=price)
+    app.dues.record_payment(command)
+    assert sorted(row.left for row in app.events.registrations(event_id)) == [0, price]
+
+    with pytest.raises(DuplicatePaymentError):
+        app.dues.record_payment(command)

@@ -37,6 +37,7 @@ class RandomMoney:
         debts = [
             {
                 "kind": kind,
+                "reference": f"{kind}-{category_id}",
                 "amount": Decimal(500),
                 "finance_category_id": category_id,
                 **dict.fromkeys(("called_on", "due_on", "starts_on", "ends_on"), FIRST_DAY),

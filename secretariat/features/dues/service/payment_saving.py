@@ -13,6 +13,7 @@ from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import Currency
+from secretariat.core.questions import UnansweredQuestionError
 from secretariat.db.attachments import read_attachment_file
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_today
@@ -108,9 +109,9 @@ def save_payment(
         # A member who is to renew has no due yet, so enrolling comes before allocating.
         command, first_ids = _enrol_payer(unit, enrolment, command, today, may_enrol=may_enrol)
         split = _allocate(unit, payment, command, first_ids, name, currency)
-    except UserError:
-        # A duplicate also overpays, and is the more useful thing to report. A failed write leaves nothing to read.
-        if unit.session.is_active:
+    except (UserError, UnansweredQuestionError):
+        # A duplicate also overpays or renews, and is the more useful thing to say.
+        if unit.session.is_active:  # it cannot be read after a failed write
             check_not_duplicates(unit, command, cheques, payment, excluded_ids)
         raise
 
