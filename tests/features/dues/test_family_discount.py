@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
-from secretariat.core.questions import answering
+from secretariat.core.questions import ActionQuestion, UnansweredQuestionError, answering
 from secretariat.features.dues.commands import (
     CancelDue,
     CancelPayment,
@@ -24,6 +24,7 @@ from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.settlement import ExpectedDueId, Prorata
+from secretariat.features.ledger.duplicates import DuplicateChequeError
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import ChangeState, EditMember
 from secretariat.features.members.rules.discounts import Discount
@@ -493,3 +494,27 @@ def test_a_request_and_a_certificate_name_the_discount(club: FamilyClub) -> None
     club.app.dues.mark_paid([arthur], PaymentMethod.CASH, club.app.today)
     certificate = read_letter_texts(letters.prepare_certificates(2026, [arthur]), arthur)[0]
     assert "130,00 € après réduction famille" in certificate
+
+
+def test_a_repeated_cheque_is_reported_before_any_question_about_the_discount(club: FamilyClub) -> None:
+    def wait_for_user(question: ActionQuestion) -> bool:
+        raise UnansweredQuestionError(question)
+
+    lucie, arthur = club.add_siblings()
+    club.open_next_season()
+    cheque = RecordPayment(
+        party_id=arthur,
+        paid_on=club.app.today,
+        amount=Decimal(150),
+        year=2027,
+        method=PaymentMethod.CHEQUE,
+        cheque_number="71",
+        bank="Banque du Val",
+    )
+    club.app.dues.record_payment(cheque)
+
+    with answering(wait_for_user):
+        with pytest.raises(UnansweredQuestionError):
+            club.app.dues.record_payment(replace(cheque, party_id=lucie, cheque_number="72"))
+        with pytest.raises(DuplicateChequeError):
+            club.app.dues.record_payment(replace(cheque, party_id=lucie))

@@ -330,14 +330,13 @@ def test_ticket_payments_in_a_locked_period_cannot_change(app: Application) -> N
 
 
 def test_a_repeated_payment_that_names_no_place_is_not_taken_for_the_next_place(app: Application) -> None:
-    event_id = prepare_workshop(app)
-    company_id = next(row.id for row in app.dues.season_list().rows if row.name == "Caillou")
-    for name in ("Anne Roux", "Paul Petit"):
-        app.events.register(RegisterParticipant(event_id=event_id, name=name, organisation_id=company_id))
-    price = app.events.registrations(event_id)[0].price
-    command = RecordPayment(party_id=company_id, paid_on=app.today, amount=price)
+    event_id, row = listed(app, "Nadia Nasri")
+    colleague = RegisterParticipant(event_id=event_id, name="Anne Roux", organisation_name=row.organisation_name)
+    app.events.register(colleague)
+    command = RecordPayment(party_id=row.organisation_id, paid_on=app.today, amount=Decimal(45))
     app.dues.record_payment(command)
-    assert sorted(row.left for row in app.events.registrations(event_id)) == [0, price]
+    places = [(place.organisation_id, place.left) for place in app.events.registrations(event_id)]
+    assert sorted(places) == [(row.organisation_id, 0), (row.organisation_id, 45)]
 
     with pytest.raises(DuplicatePaymentError):
         app.dues.record_payment(command)

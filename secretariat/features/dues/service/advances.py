@@ -31,7 +31,7 @@ from secretariat.features.members.models import Party
 def redo_allocations(unit: WriteUnit, party_ids: Collection[int]) -> None:
     """Redo in date order, outside the locked period, the automatic allocations of some members.
 
-    Only the days that differ are written. A commit hook calls this for every action that needs it.
+    Only the days that differ are written. A commit step calls this for every action that needs it.
     """
     if not party_ids:
         return

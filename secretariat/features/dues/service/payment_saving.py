@@ -116,7 +116,8 @@ def save_payment(
         raise
 
     # The first cheque is compared with the book as it is received; the others would then resemble it.
-    check_not_duplicates(unit, command, cheques[1:], payment, excluded_ids)
+    # There, paying another place makes money distinct, which is true only if the user named that place.
+    check_not_duplicates(unit, command, cheques[1:] if command.allocation else cheques, payment, excluded_ids)
     ids = _receive_cheques(unit, payment, cheques, _build_all_splits(unit, command, split), excluded_ids)
     if (receipt := _read_receipt(command)) is not None:
         set_receipt(unit, payment, receipt)
