@@ -313,6 +313,8 @@ class MemberDiscount(Record):
     amount: Mapped[Decimal | None] = mapped_column(Cents, default=None)
     reason: Mapped[str] = mapped_column(default="")
     year: Mapped[int | None] = mapped_column(default=None)  # the starting year of its only season; None for all
+    # An imported amount gave it that season. Nobody said whether it lasts.
+    is_from_list: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class MemberPhoto(Record):

@@ -21,8 +21,8 @@ from secretariat.features.member_import.rows import ImportAnswers, ImportReport,
 from secretariat.features.members.mutations.dues_options import set_discount
 from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts
 from secretariat.features.members.rules.discounts import Discount
-from tests.helpers.club import create_club
-from tests.helpers.enrolments import set_prorata
+from tests.helpers.club import create_club, give_discount
+from tests.helpers.enrolments import save_discount, set_prorata
 from tests.helpers.tables import assert_undoable
 
 RATES = (
@@ -404,3 +404,29 @@ def test_first_imported_rates_replace_the_default_category_unless_it_is_needed(
 
     app.undo()
     assert len(app.members.categories()) == 1
+
+
+@pytest.mark.parametrize("is_typed_on_record", [False, True], ids=["in the enrolment", "on the record"])
+def test_a_discount_typed_for_one_season_is_not_proposed_for_later_ones_even_after_an_import(
+    club: Club, is_typed_on_record: bool
+) -> None:
+    text = "Nom;Prénom;Tarif;Montant dû\nRoux;Léa;Adulte;54\nBlanc;Bruno;Adulte;50\nFaure;Farid;Adulte;60\n"
+    club.import_list(text)
+    bruno, farid, lea = (row.id for row in club.app.dues.season_list().rows)
+    once = Discount(amount=Decimal(30), reason="Cours arrêté", year=2026)
+    if is_typed_on_record:
+        give_discount(club.app, lea, once)
+        give_discount(club.app, farid, once)
+    else:
+        save_discount(club.app, (lea, farid), 2026, once)
+    club.import_list(text)
+
+    club.go_to(2027, 6)
+    season = club.app.dues.season_draft()
+    kept = {entry.party_id: entry.is_proposed for entry in season.discounts}
+    assert [party_id for party_id, is_kept in kept.items() if is_kept] == [bruno]
+
+    club.app.dues.start_season(StartSeason(year=2027, rates=season.rates, kept_discounts=kept))
+    club.go_to(2027, 9)
+    club.app.dues.enrol()
+    assert club.dues(2027) == [(60, 0), (50, 0), (60, 0)]

@@ -287,4 +287,4 @@ class ListedEnrolments:
                 discount = given.get(party_id)
                 former = stored.get(party_id)
                 if former is None or (former.year is not None and former.year <= year):
-                    set_discount(unit, party_id, replace(discount, year=year) if discount else None)
+                    set_discount(unit, party_id, replace(discount, year=year) if discount else None, is_from_list=True)

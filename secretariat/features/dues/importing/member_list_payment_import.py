@@ -93,7 +93,7 @@ from secretariat.features.member_import.rows import (
 )
 from secretariat.features.members.mutations.dues_options import set_activities, set_discount
 from secretariat.features.members.mutations.edit_member import load_latest_membership
-from secretariat.features.members.queries.dues_options import load_rate_names
+from secretariat.features.members.queries.dues_options import load_listed_discount_ids, load_rate_names
 from secretariat.features.members.season_rows import SeasonChoice
 from secretariat.importing.left_out import LeftOutAmount
 from secretariat.importing.values import ValueQuestion, list_value_questions
@@ -114,8 +114,10 @@ class DuesPaymentImporter:
 
         # A list that is for no season in particular tells of today.
         self._later_choices: dict[int, SeasonChoice] = {}
+        self._listed_discount_ids: set[int] = set()
         if self.context.answers.year is not None:
             self._later_choices = load_later_record_choices(session, self.context.year)
+            self._listed_discount_ids = load_listed_discount_ids(session)
 
         # What ``compare`` works out, for ``record`` to write.
         self._new_prices = NewPrices()
@@ -968,7 +970,7 @@ class DuesPaymentImporter:
             if choice != listed:
                 load_latest_membership(unit, party_id).category_id = choice.category_id
                 set_activities(unit, party_id, choice.activity_ids)
-                set_discount(unit, party_id, choice.discount)
+                set_discount(unit, party_id, choice.discount, is_from_list=party_id in self._listed_discount_ids)
         mark_followed(unit)
 
     def _list_party_ids(self, year: int, refs: set[int], new_ids: Mapping[int, int]) -> set[int]:

@@ -13,8 +13,7 @@ from secretariat.features.dues.queries.rates import find_year_scale, get_late_jo
 from secretariat.features.dues.queries.season_periods import load_period, load_priced_season
 from secretariat.features.dues.rows.campaigns import RenewableDiscount, SeasonDraft
 from secretariat.features.members.models import Membership, Party
-from secretariat.features.members.queries.dues_options import load_discounts
-from secretariat.features.members.queries.imported_hashes import load_imported_hashes
+from secretariat.features.members.queries.dues_options import load_discounts, load_listed_discount_ids
 from secretariat.features.members.queries.members import count_active_members
 from secretariat.features.members.rules.members import State
 
@@ -62,7 +61,7 @@ def _load_renewable_discounts(session: Session, year: int) -> tuple[RenewableDis
         return ()
 
     # A list does not say how long its discounts last.
-    imported_ids = load_imported_hashes(session).keys()
+    listed_ids = load_listed_discount_ids(session)
     active_ids = select(Membership.party_id).where(Membership.state == State.ACTIVE)
     members = select(Party.id, Party.name).where(Party.id.in_(active_ids)).order_by(Party.sort_key, Party.id)
     return tuple(
@@ -70,7 +69,7 @@ def _load_renewable_discounts(session: Session, year: int) -> tuple[RenewableDis
             party_id=party_id,
             name=name,
             discount=discounts[party_id],
-            is_proposed=discounts[party_id].year is None or party_id in imported_ids,
+            is_proposed=discounts[party_id].year is None or party_id in listed_ids,
         )
         for party_id, name in session.execute(members)
         if party_id in discounts

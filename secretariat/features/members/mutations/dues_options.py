@@ -40,7 +40,7 @@ def build_discount_values(party_id: int, discount: Discount) -> dict[str, object
     }
 
 
-def set_discount(unit: WriteUnit, party_id: int, discount: Discount | None) -> None:
+def set_discount(unit: WriteUnit, party_id: int, discount: Discount | None, *, is_from_list: bool = False) -> None:
     """Replace a member's discount, or remove it with None. Raises like :func:`check_discount`."""
     row = unit.session.scalar(select(MemberDiscount).filter_by(party_id=party_id))
     current = None if row is None else build_discount(row)
@@ -53,7 +53,7 @@ def set_discount(unit: WriteUnit, party_id: int, discount: Discount | None) -> N
         unit.delete(row)
     if discount is not None:
         check_discount(unit.session, discount)
-        unit.add(MemberDiscount(**build_discount_values(party_id, discount)))
+        unit.add(MemberDiscount(**build_discount_values(party_id, discount), is_from_list=is_from_list))
 
 
 def _touch_record(unit: WriteUnit, party_id: int) -> None:
