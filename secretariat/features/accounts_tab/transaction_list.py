@@ -32,6 +32,7 @@ from secretariat.features.association.queries import (
     load_today,
 )
 from secretariat.features.dues.queries import load_payer_rows
+from secretariat.features.dues.queries.dues_to_collect import load_later_call_ids
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction
 from secretariat.features.ledger.models import (
@@ -72,12 +73,16 @@ class TransactionListService(BaseService):
     def overview(self) -> BookOverview:
         with self._store.read() as unit:
             session = unit.session
+            today = self._today(unit)
+            receivables = load_receivable_rows(session, ReceivableFilter())
+            later_ids = load_later_call_ids(session, today)
             return BookOverview(
                 financial_years=load_financial_years(session),
                 currency=load_currency(session),
                 accounts=load_account_rows(session),
                 categories=load_category_rows(session),
-                owed=(*load_receivable_rows(session, ReceivableFilter()), *iter_vat_rows(session, self._today(unit))),
+                owed=(*(row for row in receivables if row.id not in later_ids), *iter_vat_rows(session, today)),
+                requested_later=tuple(row for row in receivables if row.id in later_ids),
                 first_on=session.scalar(select(func.min(Transaction.booked_on))),
                 cleared_balance=load_cleared_balance(session, load_default_account_id(session)),
                 imported_account_ids=frozenset(load_imported_account_ids(session)),

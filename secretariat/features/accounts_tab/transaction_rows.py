@@ -43,7 +43,10 @@ class BookListing(Struct, frozen=True, kw_only=True):
 
 
 class BookOverview(Struct, frozen=True, kw_only=True):
-    """Hold what the page shows around its lists. ``owed`` has the open receivables and bills, and the VAT held."""
+    """Hold what the page shows around its lists. ``owed`` has the open receivables and bills, and the VAT held.
+
+    The dues that were requested with a future date are apart, in ``requested_later``: they can only be paid early.
+    """
 
     currency: Currency
     accounts: tuple[AccountRow, ...]
@@ -51,6 +54,7 @@ class BookOverview(Struct, frozen=True, kw_only=True):
     owed: tuple[ReceivableRow, ...]
     first_on: date | None
     financial_years: FinancialYears
+    requested_later: tuple[ReceivableRow, ...] = ()
     cleared_balance: Decimal = ZERO  # of the main bank account
     imported_account_ids: frozenset[int] = frozenset()  # their statements replace the ticks
 

@@ -50,7 +50,8 @@ class TransactionForm(BookForm):
         splits = edited.splits if edited else ()
         self._category_splits = [split for split in splits if split.receivable_id is None and split.account_id is None]
         others = [split for split in splits if split not in self._category_splits]
-        self._owed = {owed.id: owed for owed in self.book.owed if owed.balance * self._sign > 0}
+        payable = (*self.book.owed, *self.book.requested_later)
+        self._owed = {owed.id: owed for owed in payable if owed.balance * self._sign > 0}
         # Only the first of these splits is shown, and only if it settles a receivable that is no credit.
         if edited and others and others[0].receivable_kind not in (None, ReceivableKind.CREDIT):
             settled = self._reopen_receivable(edited, others.pop(0).receivable_id)

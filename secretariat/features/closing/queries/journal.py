@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
@@ -88,9 +88,18 @@ class JournalBuilder:
         for invoice in session.execute(invoices.join_from(InvoiceItem, Invoice).order_by(Invoice.id)):
             self._invoices[invoice.receivable_id].append(invoice)
 
-    def build(self, basis: AccountingBasis, span: AccountingPeriod) -> tuple[AccountingEntry, ...]:
-        """Return a period's entries in order of date, preceded by the balances brought forward."""
-        book_entries = load_entries(self._session, basis, span.last_on)
+    def build(
+        self, basis: AccountingBasis, span: AccountingPeriod, today: date, later_ids: Container[int]
+    ) -> tuple[AccountingEntry, ...]:
+        """Return a period's entries in order of date, preceded by the balances brought forward.
+
+        The dues ``later_ids``, which were requested with a future date, have no entry after today.
+        """
+        book_entries = [
+            entry
+            for entry in load_entries(self._session, basis, span.last_on)
+            if entry.on <= today or not any(posting.receivable_id in later_ids for posting in entry.postings)
+        ]
         opening = self._build_opening((entry for entry in book_entries if entry.on < span.first_on), span)
         entries = [opening, *(self._convert(entry) for entry in book_entries if entry.on >= span.first_on)]
 

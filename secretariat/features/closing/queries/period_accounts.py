@@ -28,6 +28,7 @@ from secretariat.features.closing.queries.period_payments import list_period_pay
 from secretariat.features.closing.rows import AccountantExportRow, AccountingEntry, PeriodAccounts, PeriodLockRow
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.closing.rules.dues_totals import compute_dues_totals
+from secretariat.features.dues.queries.dues_to_collect import load_later_call_ids
 from secretariat.features.ledger.bank_models import BankLine, BankStatement
 from secretariat.features.ledger.models import Account, Receivable, Transaction
 from secretariat.features.ledger.queries.entries import load_period_basis
@@ -60,8 +61,10 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
     basis = load_period_basis(session, span.last_on)
     numbers = load_account_numbers(session)
     parties = load_booked_parties(session)
-    entries = JournalBuilder(session, numbers, parties).build(basis, span)
-    dues = list_period_dues(session, parties, span)
+    later_ids = load_later_call_ids(session, today)
+    entries = JournalBuilder(session, numbers, parties).build(basis, span, today, later_ids)
+    dues = list_period_dues(session, parties, span, later_ids)
+    receivables = load_receivable_rows(session, ReceivableFilter(on=span.last_on))
     payments = list_period_payments(session, parties, span)
     entries_hash = _hash_entries(entries)
 
@@ -82,7 +85,7 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
         entries_hash=entries_hash,
         payments=payments,
         dues=dues,
-        owed=load_receivable_rows(session, ReceivableFilter(on=span.last_on)),
+        owed=tuple(row for row in receivables if row.id not in later_ids),
         receipts=list_period_receipts(session, span),
         lines=list_period_bank_lines(session, span),
         totals=compute_dues_totals(dues, payments),

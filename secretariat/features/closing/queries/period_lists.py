@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
+
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -34,8 +36,10 @@ from secretariat.features.ledger.rules.numbering import format_voucher_number
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 
-def list_period_dues(session: Session, parties: BookedParties, span: AccountingPeriod) -> tuple[PeriodDueRow, ...]:
-    """List the dues that were owed, called or changed in a period, in order of call."""
+def list_period_dues(
+    session: Session, parties: BookedParties, span: AccountingPeriod, later_ids: Container[int]
+) -> tuple[PeriodDueRow, ...]:
+    """List the dues that were owed, called or changed in a period, in order of call, apart from ``later_ids``."""
     before = BalanceSql(Due, span.day_before)
     after = BalanceSql(Due, span.last_on)
     earlier = before.select(Due.id, before.balance, before.paid).where(Due.called_on <= span.day_before)
@@ -54,7 +58,7 @@ def list_period_dues(session: Session, parties: BookedParties, span: AccountingP
         called_before, owed_before = amounts_before.get(id_, (ZERO, ZERO))
         called = balance + paid - called_before
         owed = max(balance, ZERO)
-        if owed_before or owed or called:
+        if (owed_before or owed or called) and id_ not in later_ids:
             rows.append(
                 PeriodDueRow(
                     party_id=party_id,

@@ -3,12 +3,20 @@
 from dataclasses import replace
 from datetime import date
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.ledger.queries.invoices import load_invoice_due_dates
 from secretariat.features.ledger.rules.kinds import ZERO
+
+
+def load_later_call_ids(session: Session, on: date) -> set[int]:
+    """Load the ids of the dues that were requested with a date after ``on``. They count in no total until then."""
+    return set(session.scalars(select(Due.id).where(Due.origin == DuesOrigin.CALL, Due.called_on > on)))
 
 
 def load_dues_to_collect(session: Session, on: date) -> list[DueRow]:
