@@ -21,6 +21,7 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute
 from secretariat.features.dues.rows.deposits import PaymentBatchLine
 from secretariat.features.dues.ui.activity_prices_dialog import ActivityPricesDialog, open_activities_dialog
+from secretariat.features.dues.ui.calls_sent_dialog import CallsSentDialog
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
 from secretariat.features.dues.ui.new_season_dialog import NewSeasonDialog, open_new_season_dialog
@@ -295,6 +296,9 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     NewSeasonDialog: lambda window: open_new_season_dialog(window, window.context),
     ActivityPricesDialog: lambda window: open_activities_dialog(window, window.context, window.context.today().year),
     NewRateDialog: opened_by(lambda window: NewRateDialog(window, window.context, "EUR", None)),
+    CallsSentDialog: lambda window: CallsSentDialog(
+        window, window.context, window.context.opened.dues.campaign_detail().campaign
+    ).open(),
     RequestMissingDuesDialog: lambda window: window.go_to(CallMissingDuesRoute()),
     ExtractDialog: on_meeting(lambda page, detail: page.record_actions.print_actions.open_extract_dialog(detail)),
     BallotDialog: on_meeting(lambda page, detail: page.record_actions.edit_election(detail.agenda[-1])),

@@ -20,8 +20,8 @@ from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.text.template_conditions import describe_condition
 from secretariat.features.mail.text.template_parser import parse_paragraphs
 from secretariat.features.mail.text.template_types import TemplateType
-from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules.members import Channel, State
+from secretariat.features.members.rules.members import Channel
+from tests.helpers.backdating import on_day
 from tests.helpers.dues_status import reason_text
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.rules.template_passages import unparse_paragraph
@@ -49,7 +49,9 @@ def read_exclusion(letters: Correspondence, party_id: int) -> str:
 def test_a_call_states_the_amount_the_period_the_deadline_and_how_to_pay(
     app: Application, members: dict[str, int]
 ) -> None:
-    for text in read_letter_texts(app.dues_letters.prepare_calls(2027), members["Écume"]):
+    with on_day(app, date(2027, 1, 4)):
+        letters = app.dues_letters.prepare_calls(2027)
+    for text in read_letter_texts(letters, members["Écume"]):
         assert "Appel de cotisation 2027" in text
         assert (
             "Madame, chère adhérente, Nous vous adressons l’appel de la cotisation 2027 d’Écume à l’association "
@@ -286,14 +288,6 @@ def test_two_workstations_cannot_queue_reminders_to_the_same_member(app: Applica
         read_exclusion(app.dues_letters.prepare_reminders(), members["Awa"])
         == "la lettre du 1er juin 2027 n’est pas encore envoyée"
     )
-
-
-def test_a_former_member_is_reminded_only_if_included_by_hand(app: Application, members: dict[str, int]) -> None:
-    app.members.change_state(ChangeState(party_id=members["Yann"], state=State.RESIGNED, since=date(2027, 5, 31)))
-    letters = app.dues_letters.prepare_reminders([members["Yann"]])
-    assert [addressee.party_id for addressee in letters.addressees] == [members["Yann"]]
-    assert read_exclusion(letters, members["Yann"]) == "a quitté l’association le 31 mai 2027"
-    assert addressee(letters, members["Yann"]).may_be_included
 
 
 def test_a_receipt_states_what_was_paid_how_and_when(app: Application, members: dict[str, int]) -> None:

@@ -113,7 +113,7 @@ def test_the_first_reminder_of_a_new_debt_waits_for_its_own_delay_and_precedes_t
     ("others", "reason"),
     [
         ({"since": None}, "aucun paiement en retard"),
-        ({"left_on": date(2027, 1, 31)}, "a quitté l’association le 31 janvier 2027"),
+        ({"ceased_on": date(2027, 1, 31)}, "a quitté l’association le 31 janvier 2027"),
         ({"is_disputed": True}, "conteste la somme demandée"),
         ({"promised_on": date(2027, 3, 20)}, "paiement promis pour le 20 mars 2027"),
         ({"promised_on": date(2027, 3, 14)}, ""),  # the day has passed

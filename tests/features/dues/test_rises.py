@@ -349,7 +349,7 @@ def test_a_call_asks_for_no_instalment_before_its_date(club: Club) -> None:
     club.go_to(date(2027, 2, 10))
 
     for text in read_letter_texts(club.app.dues_letters.prepare_calls(2026), club.anne):
-        assert "au plus tard le 12 mars 2027 (20,00 €) et le 1er avril 2027 (20,00 €)" in text
+        assert "dès réception (20,00 €), puis au plus tard le 1er avril 2027 (20,00 €)" in text
 
 
 def test_the_accounts_give_a_rise_its_own_date(club: Club) -> None:

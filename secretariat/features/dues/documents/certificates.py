@@ -8,7 +8,7 @@ from typing import Any
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import NOTHING, format_date, format_list, format_money, format_short_date
 from secretariat.core.money import get_currency
-from secretariat.features.dues.documents.letter_blocks import build_shares_table
+from secretariat.features.dues.documents.letter_blocks import build_shares_table, separate_discounts
 from secretariat.features.dues.rows.shares import CertifiedPayment, DuesCertificate, NamedShare
 from secretariat.features.dues.rules.shares import ShareKey, ShareKind, round_to_total, sum_shares
 from secretariat.features.dues.text.dues_phrases import format_due_period
@@ -32,7 +32,7 @@ class DuesCertificateLetters(LetterCorrespondence):
         """Build the table of the person's lines or that of the payments; return None where a sentence is enough."""
         certificate = self.certificates[addressee.party_id]
         own_shares, _household_shares = self._split_shares(addressee.party_id)
-        if placeholder == SHARES_TABLE and own_shares and len(certificate.shares) > 1:
+        if placeholder == SHARES_TABLE and own_shares and (len(own_shares) > 1 or len(certificate.shares) > 1):
             return build_shares_table(own_shares, self.stationery.association.currency)
         if placeholder == PAYMENTS and certificate.payments and not _is_paid_at_once(certificate):
             return self._build_payments_table(certificate)
@@ -53,40 +53,50 @@ class DuesCertificateLetters(LetterCorrespondence):
         if certificate.has_family_reduction:
             amount += " " + _("after family discount")
 
-        common_lines = [
-            _("{amount} for “{line}”", amount=self._format_money(line.amount), line=line.label)
-            for line in household_shares
-        ]
         return {
             "year": due.label,
             "period": format_due_period(due),
             "is_past_member": has_left or due.ends_on < today,
             "member_until": format_date(left_on) if left_on else "",
             "called": amount,
-            "household_lines": format_list(common_lines),
+            "household_lines": self._describe_household_lines(household_shares),
             "activities": format_activity_names([share.label for share in own_shares if share.activity_id]),
             "is_paid_at_once": _is_paid_at_once(certificate),
             "paid": format_list([self._describe_payment(part) for part in certificate.payments]),
             "owed": self._format_money(certificate.unpaid) if certificate.unpaid else "",
         }
 
+    def _describe_household_lines(self, shares: Sequence[NamedShare]) -> str:
+        """Format a phrase such as « 20,00 € pour « Adhésion », moins une réduction de 2,00 € »."""
+        discounts = [share for share in shares if share.kind is ShareKind.ADJUSTMENT and share.amount < 0]
+        lines = [
+            _("{amount} for “{line}”", amount=self._format_money(share.amount), line=share.label)
+            for share in shares
+            if share not in discounts
+        ]
+        if not discounts:
+            return format_list(lines)
+        amount = self._format_money(-sum_shares(discounts))
+        return _("{lines}, less a discount of {amount}", lines=format_list(lines), amount=amount)
+
     def _split_shares(self, party_id: int) -> tuple[list[NamedShare], list[NamedShare]]:
-        """Return a person's own lines, and those of her household."""
+        """Return a person's own lines and those of her household, each at the season's prices with its discount."""
         shares = self.certificates[party_id].shares
         personal = [share for share in shares if share.person]
         own_shares = [share for share in personal if share.party_id == party_id]
         household_shares = [share for share in shares if share.amount and not share.person]
         if sum_shares(household_shares) >= 0:
-            return own_shares, household_shares
+            return separate_discounts(own_shares), separate_discounts(household_shares)
 
         # More than the household's rate was taken off. Each person bears a part of the rest, or else the family's
         # certificates would add up to more than it paid.
         if sum_shares(own_shares):
             part = self._spread(sum_shares(household_shares), personal)[ShareKey(party_id)]
-            own_shares.append(
-                replace(own_shares[0], kind=ShareKind.ADJUSTMENT, activity_id=None, label=_("Adjustment"), amount=part)
-            )
-        return own_shares, []
+            # What was settled before the import is no discount.
+            is_settled = any(share.kind is ShareKind.SETTLED for share in household_shares)
+            kind = ShareKind.SETTLED if is_settled else ShareKind.ADJUSTMENT
+            own_shares.append(replace(own_shares[0], kind=kind, activity_id=None, label=_("Adjustment"), amount=part))
+        return separate_discounts(own_shares), []
 
     def _spread(self, amount: Decimal, shares: Sequence[NamedShare]) -> dict[ShareKey, Decimal]:
         """Spread an amount among persons, in proportion to their lines."""

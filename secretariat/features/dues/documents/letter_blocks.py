@@ -15,7 +15,7 @@ from secretariat.features.association.rules.sepa_qr_code import build_sepa_qr_pa
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rows.shares import NamedShare
-from secretariat.features.dues.rules.shares import sum_shares
+from secretariat.features.dues.rules.shares import ShareKind, sum_shares
 from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rows import MemberAddressee
@@ -98,6 +98,33 @@ def drop_free_activities(shares: Iterable[NamedShare]) -> list[NamedShare]:
     return [share for share in shares if share.amount or share.activity_id is None]
 
 
+def separate_discounts(shares: Sequence[NamedShare]) -> list[NamedShare]:
+    """Return the lines of a due at the season's prices, with one line for all that each person has off.
+
+    That line gives no reason, since others than the member read these papers. Each person's total stays the same.
+    """
+    by_person: dict[tuple[int, str], list[NamedShare]] = {}
+    for share in shares:
+        by_person.setdefault((share.party_id, share.person), []).append(share)
+
+    lines = []
+    for (party_id, person), own in by_person.items():
+        prices = [
+            replace(share, amount=max(share.amount, share.price))
+            for share in own
+            if share.kind in (ShareKind.RATE, ShareKind.ACTIVITY)
+        ]
+        others = [share for share in own if share.kind not in (ShareKind.RATE, ShareKind.ACTIVITY)]
+        others = [share for share in others if share.kind is not ShareKind.ADJUSTMENT or share.amount > 0]
+
+        lines += prices
+        if discount := sum_shares(own) - sum_shares(prices) - sum_shares(others):
+            kind = ShareKind.ADJUSTMENT
+            lines.append(NamedShare(party_id=party_id, kind=kind, amount=discount, person=person, label=_("Discount")))
+        lines += others
+    return lines
+
+
 def build_owed_shares_table(
     dues: Sequence[DueRow], shares: Mapping[int, Sequence[NamedShare]], currency: str
 ) -> LetterTable:
@@ -105,7 +132,7 @@ def build_owed_shares_table(
     has_several_years = len({due.year for due in dues}) > 1
     lines = []
     for due in dues:
-        for share in drop_free_activities(shares[due.id]):
+        for share in separate_discounts(drop_free_activities(shares[due.id])):
             label = f"{share.label}, {due.label}" if has_several_years else share.label
             if due.invoice:
                 label += f" ({_format_reference(due)})"

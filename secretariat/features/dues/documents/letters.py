@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -19,9 +19,8 @@ from secretariat.features.dues.documents.letter_blocks import (
 )
 from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rows.dues import DueRow
-from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
+from secretariat.features.dues.rules.due_schedules import ScheduledInstalment, sum_overdue
 from secretariat.features.dues.rules.pricing import Enrollee
-from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
 from secretariat.features.dues.text.dues_phrases import (
     format_due_period,
     format_dues_phrase,
@@ -51,6 +50,9 @@ class DebtLetters(LetterCorrespondence):
     @property
     def asks_for_payment(self) -> bool:
         return PAYMENT_INSTRUCTIONS.mark in self.body
+
+    def is_member(self, addressee: Addressee) -> bool:
+        return self._get_debtor(addressee).left_on is None
 
     def format_status(self, addressees: Collection[Addressee]) -> tuple[str, OptionalTone]:
         """Return a message giving the total that the addressees owe, and its neutral tone."""
@@ -88,7 +90,9 @@ class DebtLetters(LetterCorrespondence):
         history = {due_id: letters for debtor in family for due_id, letters in debtor.reminder_history.items()}
         dues = sorted((due for debtor in family for due in debtor.dues), key=lambda due: due.year)
         bounces = tuple(bounce for debtor in family for bounce in debtor.bounces)
-        return replace(family[0], dues=tuple(dues), bounces=bounces, reminder_history=history)
+        # The letter is for former members as soon as it names one.
+        left_on = max((debtor.left_on for debtor in family if debtor.left_on), default=None)
+        return replace(family[0], dues=tuple(dues), bounces=bounces, reminder_history=history, left_on=left_on)
 
     def _build_dues_values(self, debtor: Debtor, dues: Collection[DueRow]) -> dict[str, Any]:
         """Build the merge values that describe some of a debtor's dues."""
@@ -143,6 +147,7 @@ class DuesCallLetters(DebtLetters):
         due = self._get_due(addressee)
         enrollees = self.enrollees.get(due.id, ())
         called = self._format_money(due.called)
+        parts = due.unpaid_parts or due.list_payable_parts()
         reduction = due.reduction
         if not reduction and any(member.family_reduction for member in enrollees):
             reduction = pgettext("name of a reduction", "family")
@@ -150,7 +155,8 @@ class DuesCallLetters(DebtLetters):
         return {
             **super().build_extra_values(addressee),
             **self._build_dues_values(debtor, [due]),
-            "due_on": self._format_dated_amounts(self._list_asked_parts(due)),
+            "due_on": self._format_dated_amounts(parts),
+            "deadline": self._format_deadline(parts),
             "year": due.label,
             "called": _("{amount} including tax", amount=called) if self.is_taxed else called,
             "period": format_due_period(due),
@@ -161,13 +167,21 @@ class DuesCallLetters(DebtLetters):
             "earlier_dues": format_earlier_dues([other for other in debtor.dues if other is not due]),
         }
 
-    def _list_asked_parts(self, due: DueRow) -> list[ScheduledInstalment]:
-        parts = due.list_payable_parts()
-        if due.is_automatic or (due.awaits_call and due.overdue):
-            # Such a due became payable without a call, but a call gives time to pay.
-            first_on = self.stationery.on + MIN_PAYMENT_TERM
-            parts = [replace(part, due_on=max(part.due_on, first_on)) for part in parts]
-        return parts
+    def _format_deadline(self, parts: Sequence[ScheduledInstalment]) -> str:
+        """Format « au plus tard le … », or « dès réception » for what is late already."""
+        on = self.stationery.on
+        to_come = [part for part in parts if part.due_on >= on]
+        if not to_come:
+            return _("on receipt")
+
+        dates = self._format_dated_amounts(to_come)
+        if not (overdue := sum_overdue(parts, on)):
+            return _("by {dates} at the latest", dates=dates)
+        if len(to_come) == 1:
+            dates += f" ({self._format_money(to_come[0].amount)})"
+        return _(
+            "on receipt ({amount}), then by {dates} at the latest", amount=self._format_money(overdue), dates=dates
+        )
 
     def _get_due(self, addressee: Addressee) -> DueRow:
         return next(due for due in self._get_debtor(addressee).dues if due.year == self.year)

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
-from typing import Any
+from typing import Any, Self
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_list, format_long_date
 from secretariat.features.dues.documents.letter_blocks import (
     build_dues_table,
@@ -28,7 +30,14 @@ from secretariat.features.dues.text.letter_template_types import (
 )
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_types import Placeholder
-from secretariat.pdf.letter_content import LetterPart
+from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart
+
+_STRIKING_OFF = re.compile(r"\bradi(?:ation|ée?s?|er|erons)\b", re.IGNORECASE)
+"""Letters are always in French, and an association may have written this threat in its own words."""
+
+
+class StrikingOffError(UserError):
+    """Raised when a text would threaten to strike off somebody who has already left."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -44,6 +53,32 @@ class ReminderLetters(DebtLetters):
     @property
     def has_joint_letters(self) -> bool:
         return self.kind == DUES_REMINDER.name and not self.has_member_details
+
+    def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
+        """Render an addressee's letter. Raises ``StrikingOffError`` if it would threaten a former member with that."""
+        letter = super().build_letter(addressee, by_email=by_email)
+        if self._get_debtor(addressee).left_on is not None:
+            paragraphs = [
+                text for part in letter.parts if isinstance(part, LetterParagraphs) for text in part.paragraphs
+            ]
+            wording = " ".join((letter.subject, *paragraphs)).replace(addressee.name, "")
+            if _STRIKING_OFF.search(wording):
+                raise StrikingOffError(N_("has left, and your text speaks of striking off"))
+        return letter
+
+    def exclude_threatened_leavers(self) -> Self:
+        """Return a copy that leaves out the former members to whom the text would speak of striking off."""
+        if not _STRIKING_OFF.search(self.full_text):
+            return self
+        return replace(self, addressees=tuple(map(self._exclude_if_threatened, self.addressees)))
+
+    def _exclude_if_threatened(self, addressee: Addressee) -> Addressee:
+        if addressee.exclusion_reason is None and self._get_debtor(addressee).left_on is not None:
+            try:
+                self.build_letter(addressee, by_email=bool(addressee.email))
+            except UserError as error:
+                return replace(addressee, exclusion_reason=(error.message, error.values))
+        return addressee
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the inherited block, but list each person's lines for a family or for dues with activities."""
@@ -74,6 +109,7 @@ class ReminderLetters(DebtLetters):
         most_reminded = debtor.cycle.list_most_reminded(debts)
         threatened = [due for due in debtor.dues if any(debt.id == due.id for debt in most_reminded)]
         parts = [part for due in self._list_dated_dues(addressee) for part in due.list_payable_parts()]
+        names_member = any(self.debtors[id_].left_on is None for id_ in addressee.joint_ids or (addressee.party_id,))
 
         return {
             **super().build_extra_values(addressee),
@@ -84,7 +120,8 @@ class ReminderLetters(DebtLetters):
             "most_reminded_dues": self._format_dues(debtor, threatened) if len(threatened) < len(debts) else "",
             "is_last_reminder": len(most_reminded[0].reminder_dates) + 1 == debtor.cycle.count,
             "answer_by": format_date(self.stationery.on + REMINDER_GRACE_PERIOD),
-            "assembly": format_long_date(self.assembly) if self.assembly else "",
+            "assembly": format_long_date(self.assembly) if self.assembly and names_member else "",
+            "is_still_member": debtor.left_on is None,
         }
 
     def _list_dated_dues(self, addressee: Addressee) -> list[DueRow]:
@@ -128,7 +165,7 @@ class PaymentReminderLetters(ReminderLetters):
     """Render the reminder for places and sales, which has one level and says nothing of membership."""
 
     def is_member(self, addressee: Addressee) -> bool:
-        return bool(addressee.number)
+        return bool(addressee.number) and super().is_member(addressee)
 
     def format_variant_name(self, addressee: Addressee) -> str:
         return ""

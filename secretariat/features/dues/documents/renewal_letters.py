@@ -15,6 +15,7 @@ from secretariat.features.dues.documents.letter_blocks import (
     build_payment_instructions,
     build_shares_table,
     drop_free_activities,
+    separate_discounts,
 )
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rows.shares import NamedShare
@@ -76,7 +77,9 @@ class RenewalLetters(LetterCorrespondence):
         # A text that does not give the total may ask the reader to add the arrears herself.
         arrears = self._sum_arrears(dues) if may_use_field(self.body, "total_to_pay") else ZERO
 
-        shares = [share for due in dues for share in drop_free_activities(self.shares[due.party_id])]
+        shares = []
+        for due in dues:
+            shares += separate_discounts(drop_free_activities(self.shares[due.party_id]))
         if family_discount := self._sum_family_discount(dues):
             shares.append(_build_family_discount_line(dues, family_discount))
         if placeholder == SHARES_TABLE and (len(shares) > 1 or arrears):

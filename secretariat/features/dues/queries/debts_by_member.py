@@ -129,6 +129,7 @@ def _build_debt_row(
         reminded=list_letter_dates(dated_debtor.late_debts),
         last_level=dated_debtor.last_level,
         next_on=next_on,
+        left_on=debtor.left_on,
         phone=reader.facts[_PHONE_INDEX] if reader.facts else "",
         bounced_on=debtor.bounce.on if debtor.bounce else None,
         credit=credit_by_party.get(reader.party_id, ZERO),

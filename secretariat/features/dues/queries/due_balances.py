@@ -8,7 +8,7 @@ from decimal import Decimal
 from functools import cache
 from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Select, SQLColumnExpression, Text, case, cast, exists, func, select
+from sqlalchemy import ColumnElement, Select, SQLColumnExpression, Text, case, cast, exists, func, null, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
@@ -386,12 +386,14 @@ def _select_call_sent_on() -> ColumnElement[date | None]:
         .where(Message.party_id == Due.party_id, Mailing.kind == CALL, Mailing.about_id == Due.campaign_id)
         .scalar_subquery()
     )
-    return case(
+    with_campaign = case(
         (Due.called_on < Campaign.sent_on, Campaign.sent_on),
         # The member may have been added after the calls were sent, even on the same day.
-        (needs_own_call(), own_letter),
-        (Due.called_on == Campaign.sent_on, Campaign.sent_on),
+        (needs_own_call(), null()),
+        # A call may leave before the date that it bears.
+        ((Due.called_on == Campaign.sent_on) | (Due.origin == DuesOrigin.CALL), Campaign.sent_on),
     )
+    return func.coalesce(own_letter, with_campaign)
 
 
 @cache_statement

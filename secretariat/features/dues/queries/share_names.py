@@ -1,8 +1,10 @@
 """Name the lines of dues for letters."""
 
-from collections.abc import Collection, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -10,7 +12,8 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.models import Due
+from secretariat.db.id_chunks import chunk_ids
+from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.due_shares import load_due_shares
 from secretariat.features.dues.queries.season_prices import SeasonPrices
@@ -33,10 +36,38 @@ _LABELS = {
 
 
 def load_named_shares(session: Session, dues: Collection[DueRow]) -> dict[int, tuple[NamedShare, ...]]:
-    """Load the lines of dues by due id."""
+    """Load the lines of dues by due id, with their prices."""
     by_due = load_due_shares(session, [due.id for due in dues])
     namer = _ShareNamer(session, {share.party_id for shares in by_due.values() for share in shares})
-    return {due.id: namer.name(by_due[due.id], due.category, is_shared=bool(due.covered)) for due in dues}
+    activity_prices = _load_activity_prices(session, by_due.keys())
+
+    named = {}
+    for due in dues:
+        lines = namer.name(by_due[due.id], due.category, is_shared=bool(due.covered))
+        named[due.id] = _add_prices(lines, due.full_amount, activity_prices.get(due.id, {}))
+    return named
+
+
+def _load_activity_prices(session: Session, due_ids: Collection[int]) -> dict[int | None, dict[ShareKey, Decimal]]:
+    """Load by due id the prices at which its members took their activities."""
+    query = select(Enrolment.due_id, Enrolment.party_id, EnrolmentActivity.activity_id, EnrolmentActivity.amount)
+    query = query.join_from(Enrolment, EnrolmentActivity)
+
+    prices: dict[int | None, dict[ShareKey, Decimal]] = defaultdict(dict)
+    for chunk in chunk_ids(due_ids):
+        for due_id, party_id, activity_id, price in session.execute(query.where(Enrolment.due_id.in_(chunk))):
+            prices[due_id][ShareKey(party_id, activity_id)] = price
+    return prices
+
+
+def _add_prices(
+    shares: Iterable[NamedShare], rate: Decimal, activity_prices: Mapping[ShareKey, Decimal]
+) -> tuple[NamedShare, ...]:
+    priced = []
+    for share in shares:
+        activity_price = activity_prices.get(ShareKey(share.party_id, share.activity_id), ZERO)
+        priced.append(replace(share, price=rate if share.kind is ShareKind.RATE else activity_price))
+    return tuple(priced)
 
 
 def name_planned_shares(
@@ -51,7 +82,13 @@ def name_planned_shares(
     for due in dues:
         is_shared = len(due.enrollees) > 1 or due.due_id is not None
         full = _list_shares_without(prices, due, due.enrollees)
-        named[due.party_id] = namer.name(full, due.category, is_shared=is_shared)
+        activity_prices = {
+            ShareKey(member.party_id, activity_id): price
+            for member in due.enrollees
+            for activity_id, price in member.activities.items()
+        }
+        rate = due.full_amount if due.due_id is None else ZERO  # the due that it joins has charged the rate
+        named[due.party_id] = _add_prices(namer.name(full, due.category, is_shared=is_shared), rate, activity_prices)
 
         # The family discount replaces a smaller one of her own.
         family_reduced = [member for member in due.enrollees if member.family_reduction]

@@ -21,6 +21,7 @@ from secretariat.features.dues.rules.reminder_schedule import (
     ReminderSchedule,
     find_reminder_hold,
     list_letter_dates,
+    list_unreminded_calls,
 )
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.rows import MemberAddressee
@@ -39,14 +40,16 @@ class BouncedPayment(Struct, frozen=True):
 class Debtor(Struct, frozen=True, kw_only=True):
     """Hold a recipient of dues letters, with the unpaid dues (oldest first) and earlier reminders.
 
-    ``left_on`` is the end date of the membership, if any. ``at_bank_on`` is the date of an unmatched bank line that
-    probably pays these dues.
+    ``left_on`` is the end date of the membership, if any, and ``has_ceased`` whether nobody is left to write to.
+    ``at_bank_on`` is the date of an unmatched bank line that probably pays these dues.
     """
 
     reader: MemberAddressee
     dues: tuple[DueRow, ...]
     cycle: ReminderSchedule
     left_on: date | None = None
+    has_ceased: bool = False
+    calls: Mapping[int, tuple[PastReminder, ...]] = msgspec.field(default_factory=dict)  # by due id
     reminder_history: Mapping[int, tuple[PastReminder, ...]] = msgspec.field(default_factory=dict)  # by due id
     at_bank_on: date | None = None
     bounces: tuple[BouncedPayment, ...] = ()
@@ -92,7 +95,9 @@ class Debtor(Struct, frozen=True, kw_only=True):
     @property
     def late_debts(self) -> list[LateDebt]:
         """Return the debtor's dues, each with the letters that count for it."""
-        return [build_late_debt(due, self.reminder_history.get(due.id, ())) for due in self.dues]
+        return [
+            build_late_debt(due, self.reminder_history.get(due.id, ()), self.calls.get(due.id, ())) for due in self.dues
+        ]
 
     @property
     def last_level(self) -> ReminderLevel | None:
@@ -124,7 +129,7 @@ class Debtor(Struct, frozen=True, kw_only=True):
             promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
             debited_on=self.debited_on,
             kept_until=self.covered_until,
-            left_on=self.left_on,
+            ceased_on=self.left_on if self.has_ceased else None,
         )
 
     def compute_next_letter_date(self, *, is_notice: bool) -> date | None:
@@ -137,6 +142,7 @@ class Debtor(Struct, frozen=True, kw_only=True):
         earliest_days += [due.promised_on + timedelta(days=1) for due in self.dues if due.promised_on]
         if self.debited_on:
             earliest_days.append(self.debited_on + REMINDER_GRACE_PERIOD)
+        earliest_days += [call.sent_on + self.cycle.after for call in list_unreminded_calls(debts) if call.sent_on]
         for sent_on in list_letter_dates(debts):
             earliest_days.append(sent_on + self.cycle.every)
 
@@ -144,7 +150,7 @@ class Debtor(Struct, frozen=True, kw_only=True):
         return None if self.find_hold(day, is_notice=is_notice) else day
 
 
-def build_late_debt(due: DueRow, letters: Collection[PastReminder]) -> LateDebt:
+def build_late_debt(due: DueRow, letters: Collection[PastReminder], calls: Collection[PastReminder] = ()) -> LateDebt:
     """Pair a debt with those of the letters naming it that asked for what is late now.
 
     Earlier ones were for an instalment or an amount that has been paid since, or for an invoice that was replaced.
@@ -155,7 +161,7 @@ def build_late_debt(due: DueRow, letters: Collection[PastReminder]) -> LateDebt:
     first_day = late_after if is_owed_at_once else late_after + timedelta(days=1)
 
     counted = tuple(letter for letter in letters if (letter.sent_on or letter.created_on) >= first_day)
-    return LateDebt(id=due.id, late_after=late_after, letters=counted)
+    return LateDebt(id=due.id, late_after=late_after, letters=counted, calls=tuple(calls))
 
 
 class CollectionStatus(enum.StrEnum):
@@ -204,6 +210,7 @@ class DebtRow(Struct, frozen=True, kw_only=True):
     reminded: tuple[date, ...]
     last_level: ReminderLevel | None = None
     next_on: date | None = None
+    left_on: date | None = None
     phone: str = ""  # of the member
     bounced_on: date | None = None  # date of the latest bounced payment for these dues
     credit: Decimal = ZERO  # paid but not allocated to a due

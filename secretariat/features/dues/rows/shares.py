@@ -11,10 +11,14 @@ from secretariat.features.ledger.rules.kinds import ZERO
 
 
 class NamedShare(DueShare, frozen=True, kw_only=True):
-    """Hold a line of a due with its wording. A household's line belongs to no ``person``."""
+    """Hold a line of a due with its wording. A household's line belongs to no ``person``.
+
+    ``price`` is the season's price of the rate or the activity. It is zero for a stopped activity and the other lines.
+    """
 
     person: str
     label: str
+    price: Decimal = ZERO
 
 
 class CertifiedPayment(Struct, frozen=True, kw_only=True):

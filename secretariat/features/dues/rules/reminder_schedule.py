@@ -104,6 +104,8 @@ class ReminderHoldReason(TextChoices):
     )
     UNSENT = "unsent", N_("the letter of {date} has not been sent yet"), N_("Letter not sent yet")
     REMINDED = "reminded", N_("reminded on {date}"), N_("Reminded on {day}")
+    CALLED = "called", N_("dues request sent on {date}")
+    INVOICED = "invoiced", N_("invoice sent on {date}")
     RECENT = "recent", N_("late since {date} only")
     NOTICE_GIVEN = "notice_given", N_("was given formal notice on {date}"), N_("Given notice on {day}")
     REMINDERS_FIRST = "reminders_first", N_("has not had all the reminders yet")
@@ -133,21 +135,23 @@ class ReminderHold(Struct, frozen=True):
 
 
 class PastReminder(Struct, frozen=True, kw_only=True):
-    """Hold the creation date of a reminder or formal notice, and its sending date if it was sent."""
+    """Hold the creation date of a call, a reminder or a formal notice, and its sending date if it was sent."""
 
     created_on: date
     sent_on: date | None
     is_notice: bool = False
+    is_invoice: bool = False  # sent in place of a call
     is_sent_by_hand: bool = False  # on paper or as a draft, so only the user knows whether it left
     mailing_id: int = 0
 
 
 class LateDebt(Struct, frozen=True, kw_only=True):
-    """Hold a debt with the letters that named it since ``late_after``, oldest first."""
+    """Hold a debt with the reminders that named it since ``late_after``, oldest first, and the ``calls`` for it."""
 
     id: int
     late_after: date
     letters: tuple[PastReminder, ...] = ()
+    calls: tuple[PastReminder, ...] = ()
 
     @property
     def reminder_dates(self) -> tuple[date, ...]:
@@ -164,6 +168,11 @@ def list_letter_dates(debts: Collection[LateDebt]) -> tuple[date, ...]:
     return tuple(sorted({letter.sent_on for debt in debts for letter in debt.letters if letter.sent_on}))
 
 
+def list_unreminded_calls(debts: Collection[LateDebt]) -> list[PastReminder]:
+    """List the calls for those of the debts whose first reminder is still to come."""
+    return [call for debt in debts if not (debt.reminder_dates or debt.has_notice) for call in debt.calls]
+
+
 def find_reminder_hold(
     debts: Collection[LateDebt],
     on: date,
@@ -177,7 +186,7 @@ def find_reminder_hold(
     debited_on: date | None = None,
     kept_until: date | None = None,
     at_bank_on: date | None = None,
-    left_on: date | None = None,
+    ceased_on: date | None = None,
 ) -> ReminderHold | None:
     """Return the first reason not to send a debtor a reminder on a date, or None to send it.
 
@@ -187,11 +196,12 @@ def find_reminder_hold(
         debited_on: Date of a planned direct debit; a grace period follows because the statement comes later.
         kept_until: Deposit date of the last held cheque, if they cover the whole debt.
         at_bank_on: Date of a bank line that probably pays the debt.
+        ceased_on: Departure date of a debtor who has died, or was dissolved or erased. Other leavers are reminded.
     """
     if not debts:
         return ReminderHold(ReminderHoldReason.NOT_LATE)
-    if left_on is not None:
-        return ReminderHold(ReminderHoldReason.LEFT, left_on)
+    if ceased_on is not None:
+        return ReminderHold(ReminderHoldReason.LEFT, ceased_on)
     if at_bank_on is not None:
         return ReminderHold(ReminderHoldReason.AT_BANK, at_bank_on)
     if is_disputed:
@@ -212,11 +222,13 @@ def find_reminder_hold(
 def _find_schedule_hold(
     debts: Collection[LateDebt], on: date, cycle: ReminderSchedule, is_notice: bool
 ) -> ReminderHold | None:
+    calls = list_unreminded_calls(debts)
+    reminders = [letter for debt in debts for letter in debt.letters]
+
     # A letter that nobody marked as posted proves nothing, but must not stop the reminders for ever.
     unsent = [
         letter
-        for debt in debts
-        for letter in debt.letters
+        for letter in (*calls, *reminders)
         if letter.sent_on is None and (not letter.is_sent_by_hand or on < letter.created_on + cycle.every)
     ]
     if unsent:
@@ -229,6 +241,10 @@ def _find_schedule_hold(
         return ReminderHold(ReminderHoldReason.REMINDED, sent[-1])
     if on < since + cycle.after:
         return ReminderHold(ReminderHoldReason.RECENT, since)
+    recent_calls = {call.sent_on: call for call in calls if call.sent_on and on - cycle.after < call.sent_on <= on}
+    if recent_calls:
+        call = recent_calls[max(recent_calls)]
+        return ReminderHold(ReminderHoldReason.INVOICED if call.is_invoice else ReminderHoldReason.CALLED, call.sent_on)
     if all(debt.has_notice for debt in debts):
         return ReminderHold(ReminderHoldReason.NOTICE_GIVEN, sent[-1])
 

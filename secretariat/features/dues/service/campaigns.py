@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from sqlalchemy import select
 
 from secretariat.core.date_arithmetic import add_months
-from secretariat.core.errors import UserError
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
@@ -167,11 +167,16 @@ class CampaignActions(BaseService):
     def mark_calls_sent(self, command: MarkCallsSent) -> None:
         """Record that a campaign's calls were sent outside the program; it can then only be corrected due by due.
 
-        Raises ``UserError`` while some are drafts or letters to post, which are confirmed in the outbox.
+        Raises ``UserError`` while some are drafts or letters to post, which are confirmed in the outbox, and
+        ``ValidationError`` for a date in the future.
         """
         with self._store.write(N_("Dues requests sent")) as unit:
             campaign = unit.load(Campaign, command.id, command.version)
             _check_no_call_to_confirm(unit, campaign)
+            if command.sent_on > self._today(unit):
+                error = UserError(N_("This date is in the future. Choose today or an earlier date."))
+                raise ValidationError({"sent_on": error})
+
             unit.label(N_("Dues requests of {year} marked as sent"), year=campaign.year_label)
             campaign.sent_on = command.sent_on
 

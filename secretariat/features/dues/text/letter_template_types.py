@@ -62,6 +62,9 @@ OWED_FIELDS = _DUES_FIELDS | {
     "due_on": MergeField(label=N_("Due date"), is_personal=True),
 }
 _OVERDUE_FIELDS = OWED_FIELDS | {
+    "is_still_member": MergeField(
+        is_personal=True, if_so=N_("the debtor is still a member"), if_not=N_("the debtor has left the association")
+    ),
     "bounced": MergeField(
         label=N_("Bounced payment"),
         is_personal=True,
@@ -113,6 +116,7 @@ DUES_CALL = TemplateType(
             "year": _YEAR,
             "called": _CALLED,
             "period": _PERIOD,
+            "deadline": MergeField(label=N_("When to pay"), is_personal=True, implied_by="due_on"),
             "headcount": _HEADCOUNT,
             "reduction": MergeField(
                 label=N_("Reduction applied"),
@@ -130,7 +134,7 @@ DUES_CALL = TemplateType(
         MergeFieldOrigin.DUES,
     ),
     placeholders=(DUES_TABLE, PAYMENT_INSTRUCTIONS, COUPON),
-    required_fields=(("due_on",),),
+    required_fields=(("deadline",),),
 )
 RENEWAL = TemplateType(
     name="renewal",
@@ -187,6 +191,7 @@ DUES_REMINDER = TemplateType(
             "answer_by": MergeField(label=N_("Day by which to answer")),
             "assembly": MergeField(
                 label=N_("Day of the next general assembly"),
+                is_personal=True,
                 if_so=N_("a general assembly is planned"),
                 if_not=N_("no general assembly is planned"),
             ),

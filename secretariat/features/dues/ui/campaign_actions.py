@@ -10,9 +10,10 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
-from secretariat.features.dues.commands import CloseCampaign, MarkCallsSent
+from secretariat.features.dues.commands import CloseCampaign
 from secretariat.features.dues.rows.campaigns import CampaignDraft
 from secretariat.features.dues.rows.season_list import SeasonList
+from secretariat.features.dues.ui.calls_sent_dialog import CallsSentDialog
 from secretariat.features.dues.ui.request_dues_dialogs import (
     RequestAnnualDuesDialog,
     RequestDuesDialog,
@@ -92,9 +93,6 @@ class CampaignController(QObject):
 
     @needs(Permission.MONEY)
     def mark_sent(self) -> None:
-        """Mark the campaign's calls for dues as sent today."""
-        if self.season is None or self.season.call is None:
-            return
-        app = self._app
-        command = MarkCallsSent(id=self.season.call.id, version=self.season.call.version, sent_on=self.season.on)
-        act(self._context, lambda _progress: app.dues.mark_calls_sent(command), owner=self)
+        """Open the dialog that asks when the campaign's calls for dues were sent."""
+        if self.season is not None and self.season.call is not None:
+            CallsSentDialog(self._view, self._context, self.season.call).open()

@@ -198,17 +198,14 @@ class DebtorInspector(Inspector):
             )
             self._add_link(use)
 
-        if debt.held is None:
-            return
-        if debt.held.hold is ReminderHoldReason.AT_BANK:
+        if debt.held and debt.held.hold is ReminderHoldReason.AT_BANK:
             self._add_link(button(_("See the bank lines"), "link", on=lambda: self._context.go_to(BankLinesRoute())))
-        elif debt.held.hold is ReminderHoldReason.UNSENT:
+        elif debt.held and debt.held.hold is ReminderHoldReason.UNSENT:
             route = MailingRoute(debt.held.mailing_id)
             self._add_link(button(_("Finish the mailing"), "link", on=lambda: self._context.go_to(route)))
 
         last = debt.dues[-1]
-        left_on = debt.held.day if debt.held.hold is ReminderHoldReason.LEFT else None
-        if left_on is not None and left_on < last.starts_on and self.can_record_payments:
+        if last.is_due and debt.left_on and debt.left_on < last.starts_on and self.can_record_payments:
             text = _("Cancel the dues of {year}…", year=last.label)
             self._add_link(button(text, "link", on=self.cancel_requested.emit, needs=Permission.MONEY))
 
@@ -306,6 +303,9 @@ def _build_follow_up_lines(debt: DebtRow, today: date) -> list[tuple[str, str]]:
         facts.append(("alert", _("Instalment of {day} refused", day=format_short_date(debt.refused_on))))
     if debt.bounced_on is not None:
         facts.append(("alert", _("A payment bounced on {day}", day=format_short_day_month(debt.bounced_on, today))))
+
+    if debt.left_on is not None and not (debt.held and debt.held.hold is ReminderHoldReason.LEFT):
+        facts.append(("user", _("No longer a member")))
 
     if debt.held is not None:
         facts.append(("pause", _("No letter today: {reason}", reason=debt.held.text)))

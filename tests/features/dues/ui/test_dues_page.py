@@ -27,6 +27,7 @@ from secretariat.features.dues.routes import (
     SendRemindersRoute,
 )
 from secretariat.features.dues.rules.settlement import DuesStatus
+from secretariat.features.dues.ui.calls_sent_dialog import CallsSentDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.request_dues_dialogs import RequestDuesDialog
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
@@ -653,7 +654,7 @@ def test_the_remind_and_send_calls_actions_open_their_letters(screen: Screen, me
     ]
 
 
-def test_the_send_calls_button_is_hidden_once_the_calls_are_marked_as_sent(
+def test_the_send_calls_button_is_hidden_once_the_calls_are_marked_as_sent_on_a_typed_date(
     qtbot: QtBot, app_theme: Theme, app: Application
 ) -> None:
     prepare(app)
@@ -662,7 +663,17 @@ def test_the_send_calls_button_is_hidden_once_the_calls_are_marked_as_sent(
     assert screen.page.season.card.send_calls.isVisible()
 
     screen.page.season.year_actions.mark_sent()
+    dialog = screen.page.findChild(CallsSentDialog)
+    dialog.day.setText("")
+    dialog.submit()
     screen.settle()
+    assert dialog.isVisible()
+    assert app.dues.campaign_detail().campaign.sent_on is None
+
+    dialog.day.setText("28/05/2027")
+    dialog.submit()
+    screen.settle()
+    assert {due.last_sent_on for due in app.dues.campaign_detail().rows} == {date(2027, 5, 28)}
     assert screen.page.season.card.send_calls.isHidden()
     screen.close()
 
