@@ -122,6 +122,7 @@ FROZEN = {
     "0100_minutes_outside_book.py": "5b81ccc62ff49498",
     "0101_former_quorums.py": "d71d0ad110796bcc",
     "0102_former_statute_rules.py": "f2cf181fa4143094",
+    "0103_listed_discounts.py": "04ba366a2a14feb8",
 }
 
 
