@@ -1,5 +1,6 @@
 """Test that what a former member still owes is reminded, without a word of striking off."""
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -10,6 +11,7 @@ from secretariat.features.dues.documents.reminder_letters import StrikingOffErro
 from secretariat.features.dues.rules.reminder_schedule import REMINDER, ReminderHoldReason
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
+from secretariat.pdf.letter_content import LetterParagraphs
 from tests.helpers.backdating import on_day
 from tests.helpers.departures import record_departure
 from tests.helpers.due_shares import LicenceClub
@@ -50,6 +52,20 @@ def test_a_clubs_leaver_can_be_reminded_from_the_list_of_the_season(app: Applica
         with on_day(app, day):
             assert [row.id for row in app.dues.season_list().rows if row.can_be_reminded] == [bea]
             assert addressee(app.dues_letters.prepare_reminders([bea]), bea).exclusion_reason is None
+
+
+def test_a_leavers_surname_is_not_taken_for_a_threat(app: Application) -> None:
+    club = LicenceClub(app, is_per_household=False)
+    with on_day(app, date(2026, 9, 5)):
+        lou = club.add("Lou Radier", "Jazz", email="lou@example.org")
+        mia = club.add("Mia Radier", "Jazz", housemate_id=lou)
+    record_departure(app, lou, mia, writes_off=False)
+
+    letters = app.dues_letters.prepare_reminders()
+    joint = replace(addressee(letters, lou), joint_ids=(lou, mia))
+    parts = letters.build_letter(joint, by_email=True).parts
+
+    assert any("Radier" in text for part in parts if isinstance(part, LetterParagraphs) for text in part.paragraphs)
 
 
 @pytest.mark.parametrize(("name", "state"), [("Awa", State.DECEASED), ("Nuage", State.DISSOLVED)])

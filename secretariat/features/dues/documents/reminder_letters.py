@@ -36,6 +36,11 @@ _STRIKING_OFF = re.compile(r"\bradi(?:ation|ée?s?|er|erons)\b", re.IGNORECASE)
 """Letters are always in French, and an association may have written this threat in its own words."""
 
 
+def _find_striking_words(text: str) -> set[str]:
+    """Return the words of a text that speak of striking off, without their agreement."""
+    return {word.lower().rstrip("es") for word in _STRIKING_OFF.findall(text)}
+
+
 class StrikingOffError(UserError):
     """Raised when a text would threaten to strike off somebody who has already left."""
 
@@ -62,7 +67,8 @@ class ReminderLetters(DebtLetters):
                 text for part in letter.parts if isinstance(part, LetterParagraphs) for text in part.paragraphs
             ]
             wording = " ".join((letter.subject, *paragraphs)).replace(addressee.name, "")
-            if _STRIKING_OFF.search(wording):
+            # Only the words of the text count: « Radier » is also a surname.
+            if _find_striking_words(wording) & _find_striking_words(self.full_text):
                 raise StrikingOffError(N_("has left, and your text speaks of striking off"))
         return letter
 

@@ -669,7 +669,7 @@ class SeasonView(QWidget):
             next_year = call.year + 1
             actions.append((_("Request next year’s dues"), partial(self.year_actions.call_year, next_year)))
         if call.is_open and call.sent_on is None:
-            actions.append((_("Mark the requests as sent"), self.year_actions.mark_sent))
+            actions.append((_("Mark the requests as sent…"), self.year_actions.mark_sent))
         if call.is_open:
             actions.append((_("Close the year…"), self.year_actions.close_year))
         return actions
