@@ -121,7 +121,8 @@ def iter_past_expected_dues(session: Session, today: date, year: int) -> Iterato
 def price_expected_dues(session: Session, today: date, plans: Iterable[PlannedDue]) -> list[ExpectedDue]:
     """Work out what would be left to pay on planned dues, counting a household's once."""
     by_id = {ExpectedDueId.for_enrolment(plan.party_id, plan.year): plan for plan in plans}
-    credits = load_credits(session, with_held=True) if by_id else {}
+    party_ids = {party_id for plan in by_id.values() for party_id in plan.party_ids}
+    credits = load_credits(session, party_ids, with_held=True) if party_ids else {}
 
     expected = []
     for charge_id, plan in by_id.items():

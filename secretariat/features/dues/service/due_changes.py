@@ -164,7 +164,8 @@ def use_credits(unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]]
 
     ``redo_allocations`` dates an automatic use. Any other counts as the user's choice, which corrections leave alone.
     """
-    credits = load_credits(unit.session) if party_ids_by_due else {}
+    member_ids = {party_id for party_ids in party_ids_by_due.values() for party_id in party_ids}
+    credits = load_credits(unit.session, member_ids) if member_ids else {}
     used = ZERO
     for due_id, party_ids in party_ids_by_due.items():
         if not credits.keys().isdisjoint(party_ids):

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.db.column_types import Cents
+from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.db.statement_cache import Query, alias, bind_ids, cache_statement
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.models import Credit, Payment, Refund, Split, Transaction
@@ -82,6 +83,10 @@ def load_credits(
 
     ``with_held`` adds the surplus of held cheques, which cannot be spent or refunded yet but must not be asked for.
     """
+    if party_ids is not None and len(party_ids) > MAX_IDS_IN_QUERY:
+        everybody = load_credits(session, with_held=with_held)
+        return {party_id: everybody[party_id] for party_id in everybody.keys() & party_ids}
+
     with_unknown = party_ids is not None and UNKNOWN_PAYER_ID in party_ids
     query = _select_credits(is_narrowed=party_ids is not None, with_unknown=with_unknown, with_held=with_held)
     by_party: dict[int, list[PaymentCredit]] = {}
