@@ -34,7 +34,7 @@ def record_payment(window: MainWindow, user: SimulatedUser) -> QWidget:
     assert isinstance(page, DuesPage)
 
     user.type(get_application(window).dues.debts()[0].name)
-    user.press("Return")
+    user.press("Return", "Return")
     user.type("12")
     user.press("Ctrl+Return")
     return page.batch.row.number

@@ -16,7 +16,7 @@ from sqlalchemy import Table, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_date, format_short_date
+from secretariat.core.locale_formatting import format_date
 from secretariat.db.change_journal import RowChange, from_journal_value
 from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.model_base import Record
@@ -28,6 +28,7 @@ from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.closing.rules.closing_dates import moves_locked_year
 from secretariat.features.closing.rules.errors import LockedDateError, PeriodLockedError
 from secretariat.features.dues.models import Campaign, Instalment
+from secretariat.features.ledger.locked_dates import build_locked_date_error
 from secretariat.features.ledger.models import (
     Account,
     FinanceCategory,
@@ -41,7 +42,6 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.queries.booked_party import get_booked_party_id
 from secretariat.features.ledger.queries.conditions import is_booked, select_splits
 from secretariat.features.ledger.rules.kinds import AccountKind, ReceivableKind, TransactionKind
-from secretariat.features.ledger.rules.periods import DAY
 
 _RowValues = SimpleNamespace
 """The columns of a row as attributes, before or after a change; the earlier state has no ORM object."""
@@ -183,7 +183,7 @@ def _check_table_unchanged(unit: WriteUnit, kind: type[Record], extractor: _Fact
     # Report the earliest fact, preferring one whose date has a field, so that the error can be shown beside it.
     fact = min(removed or added, key=lambda candidate: (not candidate.field, candidate.on))
     if fact.field and unit.kind == "do" and not removed:
-        raise _build_locked_date_error(unit, fact.field, until)
+        raise LockedDateError({fact.field: build_locked_date_error(unit.session, PeriodLockedError)})
     raise _add_unlocking_advice(unit, _build_lock_error(kind, rows[fact], fact.on or until))
 
 
@@ -220,13 +220,6 @@ def _add_unlocking_advice(unit: WriteUnit, error: PeriodLockedError) -> PeriodLo
     )
     advised_error.payment_id = error.payment_id
     return advised_error
-
-
-def _build_locked_date_error(unit: WriteUnit, field: str, until: date) -> LockedDateError:
-    """Build the error shown beside a field in which a locked date was typed."""
-    message = N_("The accounts are locked until {until}. Enter {first} or a later date.")
-    error = PeriodLockedError(message, until=format_short_date(until), first=format_short_date(until + DAY))
-    return LockedDateError({field: _add_unlocking_advice(unit, error)})
 
 
 def _build_lock_error(kind: type[Record], row: _RowValues, on: date) -> PeriodLockedError:

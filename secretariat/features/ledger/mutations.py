@@ -66,9 +66,9 @@ def add_transaction(unit: WriteUnit, transaction: T, splits: Iterable[SplitDraft
     return transaction
 
 
-def take_payment_number(unit: WriteUnit, today: date) -> str:
-    """Take the year's next payment number, which blocks other workstations until the action commits."""
-    series = format_payment_series(today.year)
+def take_payment_number(unit: WriteUnit, paid_on: date) -> str:
+    """Take the next number of a payment's year, which blocks other workstations until the action commits."""
+    series = format_payment_series(paid_on.year)
     return format_serial_number(series, unit.take_number(series))
 
 

@@ -9,7 +9,6 @@ from typing import Any, NamedTuple
 from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_today
 from secretariat.features.ledger.commands import SplitDraft, clean_cheque_number
 from secretariat.features.ledger.duplicates import NewMoney, check_new_cheques, check_not_duplicate
 from secretariat.features.ledger.hookspecs import INCOME_SAVED
@@ -64,7 +63,7 @@ def receive_money(
     with unit.session.no_autoflush:
         if isinstance(money, Payment) and not money.number:
             # Taking a number blocks while another workstation records the same cheque.
-            money.number = take_payment_number(unit, load_today(unit))
+            money.number = take_payment_number(unit, money.paid_on)
         if is_new:
             name_payer(unit, money, money.payer_name or "")
 
@@ -115,7 +114,7 @@ def convert_to_payment(unit: WriteUnit, income: Transaction) -> Payment:
     Undoing the action releases the number.
     """
     payment = unit.change_kind(income, Payment)
-    (payment.number,) = _take_undoable_numbers(unit, count=1)
+    (payment.number,) = _take_undoable_numbers(unit, payment.paid_on.year, count=1)
     return unit.add(payment)
 
 
@@ -220,15 +219,14 @@ class _Routing:
 
 
 def _number_payments(unit: WriteUnit, rows: Sequence[dict[str, Any]]) -> None:
-    if not rows:
-        return
+    for year in sorted({row["paid_on"].year for row in rows}):
+        of_year = [row for row in rows if row["paid_on"].year == year]
+        for row, number in zip(of_year, _take_undoable_numbers(unit, year, count=len(of_year)), strict=True):
+            row["number"] = number
 
-    for row, number in zip(rows, _take_undoable_numbers(unit, count=len(rows)), strict=True):
-        row["number"] = number
 
-
-def _take_undoable_numbers(unit: WriteUnit, count: int) -> list[str]:
-    series = format_payment_series(load_today(unit).year)
+def _take_undoable_numbers(unit: WriteUnit, year: int, count: int) -> list[str]:
+    series = format_payment_series(year)
     first = unit.take_number(series)
     unit.reserve_undoable_numbers(series, first, first + count - 1)
     return [format_serial_number(series, number) for number in range(first, first + count)]

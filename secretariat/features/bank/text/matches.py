@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 
@@ -22,6 +22,8 @@ from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.bank.rules.proposals import BankLineShare, BankMatchProposal, Clue, MatchKind, MatchProof
 from secretariat.features.bank.text.amounts import format_bank_amount
 from secretariat.features.ledger.rules.kinds import CategoryKey
+
+_MAX_NAMES = 3
 
 
 def format_match_clue(clue: Clue, currency: str) -> str:
@@ -126,13 +128,22 @@ def format_match_confirmation(line: BankMovement, shares: Sequence[BankLineShare
         amount = format_bank_amount(-first.amount, currency)
         return _("The payment from {name} bounced. {amount} is owed again.", name=first.name, amount=amount)
     if first.kind is MatchKind.REFUND or all(share.kind is MatchKind.CREDIT for share in shares):
-        names = format_list(list(dict.fromkeys(share.name for share in shares if share.name)))
+        names = _format_few_names(share.name for share in shares if share.name)
         return _("{amount} refunded to {name}", amount=amount, name=names) + "."
     if first.kind is MatchKind.IGNORED:
         return _("Line of {amount} ignored: it stays in the list.", amount=amount)
 
-    names = format_list(list(dict.fromkeys(map(format_share_title, shares))))
+    names = _format_few_names(map(format_share_title, shares))
     return _("{amount} recorded: {names}.", amount=amount, names=names)
+
+
+def _format_few_names(names: Iterable[str]) -> str:
+    """Join distinct names, and count those that would make a notice cover the list under it."""
+    distinct = list(dict.fromkeys(names))
+    if len(distinct) <= _MAX_NAMES:
+        return format_list(distinct)
+    shown = distinct[: _MAX_NAMES - 1]
+    return format_list([*shown, ngettext("{count} other", "{count} others", len(distinct) - len(shown))])
 
 
 def format_accepted_lines(rows: Sequence[ReconciliationLineRow], left_out: Mapping[int, str], currency: str) -> str:

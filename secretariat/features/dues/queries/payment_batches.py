@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
@@ -30,7 +31,7 @@ from secretariat.features.ledger.models import (
     Receivable,
     Split,
 )
-from secretariat.features.ledger.queries.allocations import load_allocations
+from secretariat.features.ledger.queries.allocations import load_allocations, load_held_amounts
 from secretariat.features.ledger.queries.conditions import is_of_payments, select_splits
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.models import Party
@@ -47,20 +48,22 @@ def _load_payment_shares(session: Session, *conditions: ColumnElement[bool]) -> 
     targets = {
         (receivable_id, category_id): details for receivable_id, category_id, *details in session.execute(splits)
     }
-    balances = load_open_balances(session, {receivable_id for receivable_id, _category_id in targets if receivable_id})
+    debt_ids = {receivable_id for receivable_id, _category_id in targets if receivable_id}
+    held = load_held_amounts(session, Split.receivable_id.in_(debt_ids))
+    uncovered: dict[int | None, Decimal] = {
+        id_: max(balance - held.get(id_, ZERO), ZERO) for id_, balance in load_open_balances(session, debt_ids).items()
+    }
 
     shares: dict[int, list[PaymentShare]] = {}
     for allocation in load_allocations(session, of_payments):
         if allocation.is_credit:
             continue
         party_id, name, *names = targets[allocation.receivable_id, allocation.category_id]
-        balance = ZERO if allocation.receivable_id is None else balances.get(allocation.receivable_id, ZERO)
         share = PaymentShare(
             part=build_payment_part(allocation.amount, names),
             party_id=party_id,
             name=name,
-            # for a held cheque, the balance after its deposit
-            left=max(balance - allocation.amount, ZERO) if allocation.is_held else balance,
+            left=uncovered.get(allocation.receivable_id, ZERO),
             receivable_id=allocation.receivable_id,
             category_id=allocation.category_id,
             event_id=allocation.event_id,

@@ -11,7 +11,10 @@ from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 
 
 class PaymentShare(Struct, frozen=True, kw_only=True):
-    """Hold the part of a payment that goes to one receivable, with the balance ``left``, or to a category."""
+    """Hold the part of a payment that goes to one receivable, or to a category.
+
+    ``left`` is what the receivable will still owe once all its held cheques are deposited.
+    """
 
     part: PaymentPart
     party_id: int | None = None

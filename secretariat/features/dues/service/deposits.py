@@ -38,6 +38,7 @@ from secretariat.features.dues.service.payment_checks import NoFundsAvailableErr
 from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.duplicates import get_payer_name
+from secretariat.features.ledger.locked_dates import build_locked_date_error
 from secretariat.features.ledger.models import (
     Account,
     DepositSlip,
@@ -55,7 +56,6 @@ from secretariat.features.ledger.reallocations import delete_reallocations, hold
 from secretariat.features.ledger.receiving import name_payer
 from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod, PaymentReversal
-from secretariat.features.ledger.rules.periods import DAY
 from secretariat.pdf.atomic_file_output import Target
 
 DEPOSIT_SLIP_COUNTER = "dues.undo_slip"
@@ -237,14 +237,8 @@ class DepositSlipActions(BaseService):
             )
             raise ValidationError({"banked_on": error})
 
-        open_on = load_first_unlocked_date(unit.session)
-        if banked_on < open_on:
-            error = UserError(
-                N_("The accounts are locked until {until}. Enter {first} or a later date."),
-                until=format_short_date(open_on - DAY),
-                first=format_short_date(open_on),
-            )
-            raise ValidationError({"banked_on": error})
+        if banked_on < load_first_unlocked_date(unit.session):
+            raise ValidationError({"banked_on": build_locked_date_error(unit.session)})
 
     def _lock_editable_payment(self, unit: WriteUnit, payment_id: int, version: int | None = None) -> Payment:
         """Lock and load a payment, checking that it is neither cancelled nor deposited."""

@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.field_copying import Unchanged
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
@@ -30,6 +30,7 @@ from secretariat.features.dues.service.renewal_choices import save_renewal_choic
 from secretariat.features.dues.service.renewals import renew_members
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.field_checks import check_field_amount
+from secretariat.features.ledger.locked_dates import build_locked_date_error
 from secretariat.features.ledger.reversals import refund_on_typed_date
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.models import Category, Headcount, Party
@@ -110,7 +111,7 @@ def _check_typed_date(unit: WriteUnit, command: SaveEnrolment) -> date | None:
         return on
 
     if on < open_on:
-        error = UserError(N_("The accounts are locked. Enter {date} or a later date."), date=format_short_date(open_on))
+        error = build_locked_date_error(unit.session)
     else:
         error = UserError(N_("This date is in the future. Enter today’s date at the latest."))
     raise ValidationError({"changed_on" if command.changed_on else "refunded_on": error})

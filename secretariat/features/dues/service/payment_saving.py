@@ -101,7 +101,7 @@ def save_payment(
             return [existing_id]
 
     # Taking a number blocks while another workstation records the same cheque under another name.
-    payment = corrected or Payment(number=take_payment_number(unit, today), operation=command.operation)
+    payment = corrected or Payment(number=take_payment_number(unit, command.paid_on), operation=command.operation)
 
     enrolment = PayerEnrolment(unit, command.paid_on)
     try:

@@ -764,7 +764,7 @@ class PaymentForm(CardPanel):
         if not self.bank.text():
             self.bank.setText(account.bank)
         self._on_edited()
-        self.focus(self._get_next_field(self.amount) if self.amount.text() else self.amount)
+        self.focus(self.amount)
         self._start_double_enter_guard()
 
     def _on_payer_dropped(self) -> None:
@@ -887,10 +887,12 @@ class PaymentForm(CardPanel):
                 control.update_suggestions()
         elif is_forced or self._to_confirm is not None:
             self.submit()
-        elif control is self.name and not self.amount.text():
+        elif control in (self.name, self.payer_name):
             self.focus(self.amount)
-        elif control in (self.name, self.payer_name, self.amount, self.paid_on):
+        elif control in (self.amount, self.paid_on):
             self.focus(self._get_next_field(control))
+            if self.name.searched_text:  # she is typing without looking, and may double this key too
+                self._start_double_enter_guard()
         elif following := [after for line, after in pairwise(self.cheques.lines) if line.number is control]:
             self.focus(following[0].number)
         else:

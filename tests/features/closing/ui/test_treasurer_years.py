@@ -91,11 +91,7 @@ def enter_deposit_slip(treasurer: Treasurer, total: int, *cheques: tuple[str, st
     treasurer.click(batch.total.control_total_edit)
     treasurer.enter(str(total))
     for name, amount, number in cheques:
-        treasurer.enter(name)
-        if amount:
-            treasurer.press("Shift+Tab")
-            treasurer.enter(amount)
-        treasurer.enter(number)
+        treasurer.enter(name, amount, number)
     assert batch.total.field.message == "Le total est exact"
     summary = texts(batch.total.entered_label, batch.total.to_bank, batch.total.count_label)
     assert summary.startswith(f"{total} · {total} · {len(cheques)} chèque")

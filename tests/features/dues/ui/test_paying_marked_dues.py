@@ -78,7 +78,7 @@ def test_a_cheque_of_the_batch_replaces_the_mark(window: MainWindow, club: Marke
     form = window.current_page().batch.row
     form.focus(form.name)
 
-    for text in ("cos", "4410001"):
+    for text in ("cos", "", "4410001"):
         user.type(text)
         user.press("Return")
     settle(window)

@@ -93,18 +93,19 @@ def field_message(batch: PaymentBatchView, control: object) -> str:
     return " ".join(batch.row.fields[control].message.split())  # type: ignore[index]
 
 
-def test_forty_cheques_are_entered_with_twelve_keys_each_then_put_on_one_slip(
+def test_forty_cheques_are_entered_with_thirteen_keys_each_then_put_on_one_slip(
     window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
-    """Test typing three letters of a name and a number of seven digits, with Enter after each."""
+    """Test typing three letters of a name and a number of seven digits, with Enter after each and on the amount."""
     batch = open_batch(window, home, *FORTY_NAMES)
     names = FORTY_NAMES[1::2] + FORTY_NAMES[::2]
     user.type("12000", into=batch.total.control_total_edit)
     user.press("Return")
 
     typed = [(name[:3].lower(), str(4_410_000 + rank)) for rank, name in enumerate(names)]
-    for keys in typed:
-        assert len("".join(keys)) + len(keys) == 12
+    for name, number in typed:
+        keys = (name, "", number)
+        assert len("".join(keys)) + len(keys) == 13
         enter(user, *keys)
     assert batch.total.field.message == "Le total est exact"
     assert batch.total.print_buttons[0].property("kind") == "primary"
@@ -136,7 +137,7 @@ def test_double_clicks_and_doubled_keys_record_once(
     user.type("11")
     user.press_twice("Return")
 
-    enter(user, "bru")
+    enter(user, "bru", "")
     user.type("12")
     user.double_click(batch.row.record)
     assert list_payments(window) == [("Nacelle", 1200, "11"), ("Atelier Brume", 600, "12")]
@@ -149,7 +150,7 @@ def test_on_a_slow_computer_no_key_is_lost_and_the_slip_includes_the_last_cheque
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     with user.slow_computer():
-        enter(user, "nac", "11", "", "cai", "12")
+        enter(user, "nac", "", "11", "", "cai", "", "12")
         user.press("Ctrl+P")
     user.wait()
     assert list_payments(window) == [("Nacelle", 1200, "11"), ("Caillou & Fils", 300, "12")]
@@ -159,7 +160,7 @@ def test_on_a_slow_computer_no_key_is_lost_and_the_slip_includes_the_last_cheque
 def test_a_cheque_just_entered_on_another_workstation_is_refused_and_stays_in_the_row(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    enter(user, "nac")
+    enter(user, "nac", "")
     user.type("77")
     user.press("Tab")
     user.type("Banque du Val")
@@ -185,9 +186,16 @@ def test_tab_from_the_name_visits_the_amount(window: MainWindow, batch: PaymentB
     assert list_payments(window) == [("Nacelle", 200, "77")]
 
 
+def test_an_amount_typed_after_the_name_replaces_the_proposed_one(
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
+) -> None:
+    enter(user, "nac", "348", "4410021")
+    assert list_payments(window) == [("Nacelle", 348, "4410021")]
+
+
 def test_the_start_of_a_known_banks_name_is_completed(batch: PaymentBatchView, user: SimulatedUser) -> None:
     for name, number, bank in (("nac", "11", "Banque du Val"), ("cai", "12", "Ban")):
-        enter(user, name)
+        enter(user, name, "")
         user.type(number)
         user.press("Tab")
         enter(user, bank)
@@ -202,7 +210,6 @@ def test_the_same_amount_again_is_recorded_by_one_more_key_but_not_by_a_doubled_
     # The same payment is typed twice, each time with a doubled Enter: the second one waits for confirmation.
     for _twice in range(2):
         enter(user, "nac")
-        user.press("Shift+Tab")
         enter(user, "100")
         user.press_twice("Return")
     assert len(list_payments(window)) == 1
@@ -219,7 +226,7 @@ def test_a_payment_that_could_not_be_saved_returns_to_the_entry_row(
 ) -> None:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Store, "write", Mock(side_effect=InfrastructureError("Disque plein")))
-        enter(user, "nac", "11")
+        enter(user, "nac", "", "11")
     assert list_payments(window) == []
     assert batch.row.number.text() == "11"
 
@@ -231,7 +238,6 @@ def test_an_excess_pays_another_member_or_else_is_kept_as_credit(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     enter(user, "nac")
-    user.press("Shift+Tab")
     enter(user, "1500", "11", "")
     assert list_payments(window) == []
     assert field_message(batch, batch.row.amount) == "300,00 € de trop"
@@ -242,14 +248,12 @@ def test_an_excess_pays_another_member_or_else_is_kept_as_credit(
     assert [(share.name, share.left) for share in batch.lines()[0].shares] == [("Nacelle", 0), ("Caillou & Fils", 0)]
 
     enter(user, "bru")
-    user.press("Shift+Tab")
     enter(user, "650", "12")
     assert batch.lines()[1].credit == 50
 
 
 def test_a_likely_typo_is_kept_as_credit_only_on_request(batch: PaymentBatchView, user: SimulatedUser) -> None:
     enter(user, "bru")
-    user.press("Shift+Tab")
     enter(user, "6000", "12")
     assert batch.lines() == []
 
@@ -272,7 +276,7 @@ def test_adding_another_member_raises_the_proposed_amount(batch: PaymentBatchVie
 def test_a_held_cheque_counts_in_the_total_stays_off_the_slip_and_its_due_is_not_proposed_again(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    enter(user, "nac", "11", "cai")
+    enter(user, "nac", "", "11", "cai", "")
     user.type("12")
     user.press("Alt+P")
     enter(user, "30/6", "cai")
@@ -330,8 +334,8 @@ def test_a_wrong_control_total_and_a_missing_cheque_number_warn_but_do_not_block
 def test_a_line_of_the_batch_is_corrected_in_place_or_deleted(
     window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    enter(user, "cai", "11", "bru", "12")
-    user.press("Down", "Down", "F2", "Return")
+    enter(user, "cai", "", "11", "bru", "", "12")
+    user.press("Down", "Down", "F2", "Return", "Return")
     assert field_message(batch, batch.row.amount) == "Somme due"
     assert batch.row.number.text() == "11"
 
@@ -368,7 +372,7 @@ def test_a_member_number_a_due_reference_or_an_initial_finds_the_payer(
 
 def test_held_cheques_do_not_widen_the_totals_panel(batch: PaymentBatchView, user: SimulatedUser) -> None:
     for name, number in (("nac", "11"), ("cai", "12")):
-        enter(user, name)
+        enter(user, name, "")
         user.type(number)
         user.press("Alt+P")
         enter(user, "30/9")
@@ -383,11 +387,11 @@ def test_a_locked_day_is_refused_and_what_was_typed_stays(
     get_app(window).closing.lock(date(2027, 3, 31))
     user.click(batch.row.paid_on)
     user.press("Ctrl+A")
-    enter(user, "15/3", "nac", "11")
+    enter(user, "15/3", "nac", "", "11")
     assert "verrouillés" in batch.row.strip.text.text()
     assert batch.row.paid_on.hasFocus()
 
-    enter(user, "1/4", "", "")
+    enter(user, "1/4", "", "", "")
     assert list_payments(window) == [("Nacelle", 1200, "11")]
 
 
@@ -418,8 +422,7 @@ def test_on_a_narrow_window_a_fraction_of_a_franc_is_refused_and_the_shortcuts_s
 ) -> None:
     window.resize(911, 500)
     batch = open_batch(window, home, currency="XPF")
-    enter(user, "nac", "11", "cai")
-    user.press("Shift+Tab")
+    enter(user, "nac", "", "11", "cai")
     enter(user, "10,5", "12")
     assert len(list_payments(window)) == 1
     assert batch.row.fields[batch.row.amount].state == "error"
@@ -449,7 +452,7 @@ def test_a_name_that_starts_with_the_text_comes_before_a_debtor_whose_name_only_
     window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
     batch = open_batch(window, home, "Argile Energie", "Argile Ingenierie")
-    enter(user, "argile ener", "11")
+    enter(user, "argile ener", "", "11")
     user.type("argile en")
     assert batch.row.name.proposals.currentIndex().data().startswith("Argile Energie")
 
@@ -501,13 +504,13 @@ def test_a_sale_is_offered_beside_the_dues_and_a_non_member_pays_his_own_sale(
     assert " ".join(batch.row.also_owed.text.text().split()) == "Cet adhérent doit aussi 25,00 € : Formation"
 
     user.click(batch.row.add_owed_link)
-    enter(user, "11", "luc", "12")
+    enter(user, "11", "luc", "", "12")
     assert list_parts(batch) == [[("2027", 300), ("Formation", 25)], [("Concert", 12)]]
     assert get_app(window).dues.other_debts() == ()
     assert batch.model.index(0, 3).data() == "À remettre"
 
     # Correcting the number keeps what the cheque pays.
-    user.press("F2", "Return")
+    user.press("F2", "Return", "Return")
     enter(user, "21")
     assert list_parts(batch)[1] == [("Concert", 12)]
     assert batch.lines()[1].cheque_number == "21"
@@ -515,7 +518,6 @@ def test_a_sale_is_offered_beside_the_dues_and_a_non_member_pays_his_own_sale(
 
 def test_the_rest_or_the_whole_of_a_cheque_is_a_gift(batch: PaymentBatchView, user: SimulatedUser) -> None:
     enter(user, "cai")
-    user.press("Shift+Tab")
     enter(user, "1000", "11")
     user.click(batch.row.others[0].gift)
     assert_no_cut_text(batch, allow_elided=True)
