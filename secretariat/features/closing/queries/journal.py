@@ -18,8 +18,9 @@ from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.ledger.models import Account, FinanceCategory, Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_account_rows
 from secretariat.features.ledger.queries.entries import load_entries
-from secretariat.features.ledger.rules.entries import BookEntry, EntryCause, PostingTarget, TargetKind
-from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, AccountKind, ReceivableKind
+from secretariat.features.ledger.queries.refunds import load_refund_origins
+from secretariat.features.ledger.rules.entries import FIGURE_TARGETS, BookEntry, EntryCause, PostingTarget, TargetKind
+from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, AccountKind, BookFigure, ReceivableKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 _LEDGER_ACCOUNTS = {
@@ -82,6 +83,10 @@ class JournalBuilder:
         others = select(Receivable.id, Receivable.description, Receivable.amount, Receivable.counterparty)
         others = others.where(Receivable.kind.not_in((ReceivableKind.DUE, ReceivableKind.CREDIT)))
         self._other_receivables = {row.id: row for row in session.execute(others)}
+
+        self._refunded_kinds: defaultdict[int | None, set[ReceivableKind | None]] = defaultdict(set)  # by refund id
+        for origin in load_refund_origins(session):
+            self._refunded_kinds[origin.refund_id].add(origin.freed_by.receivable_kind)
 
         self._invoices = defaultdict(list)
         invoices = select(InvoiceItem.receivable_id, Invoice.issued_on, Invoice.number, Invoice.cancels_id)
@@ -175,7 +180,17 @@ class JournalBuilder:
         words += [number for number in dict.fromkeys(invoice_numbers) if number != entry.voucher]
 
         subject = " ".join(filter(None, words)) or entry.voucher
-        return _(_LABELS[entry.cause], subject=subject) if entry.cause in _LABELS else subject
+        label = self._choose_label(entry)
+        return _(label, subject=subject) if label else subject
+
+    def _choose_label(self, entry: BookEntry) -> str:
+        """Return the untranslated message that says why an entry was made; empty if its subject is enough."""
+        if kinds := self._refunded_kinds.get(entry.transaction_id):
+            return N_("Refund of dues: {subject}") if kinds == {ReceivableKind.DUE} else N_("Refund: {subject}")
+        credited_kinds = {posting.target.kind for posting in entry.postings if posting.amount < 0}
+        if entry.cause is EntryCause.MOVED and credited_kinds.issubset(FIGURE_TARGETS[BookFigure.CREDITS]):
+            return N_("Overpayment: {subject}")
+        return _LABELS.get(entry.cause, "")
 
     def _list_invoice_numbers(self, receivable_id: int, on: date) -> list[str]:
         """List a receivable's invoices and credit notes issued on a day, or its invoice in force on that day."""

@@ -25,6 +25,7 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.queries.booked_party import get_booked_party_id
 from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
+from secretariat.features.ledger.queries.refunds import load_direct_refunds
 from secretariat.features.ledger.rules.kinds import ZERO, ReceivableKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
@@ -32,10 +33,40 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 def list_period_payments(
     session: Session, parties: BookedParties, span: AccountingPeriod
 ) -> tuple[PeriodPaymentRow, ...]:
-    """List the net amounts of a period's numbered payments, one row per destination, then the cancelled ones."""
+    """List the net amounts of a period's numbered payments, one row per destination, then the cancelled ones.
+
+    The refund of a place has a negative row under the number of the payment that it gives back.
+    """
     rows = _list_net_payments(session, parties, span)
     listed_numbers = {row.payment for row in rows}
+    rows += _list_direct_refunds(session, parties, span)
+    rows.sort(key=lambda row: row.on)
     return (*rows, *_list_cancelled_payments(session, parties, span, listed_numbers))
+
+
+def _list_direct_refunds(session: Session, parties: BookedParties, span: AccountingPeriod) -> list[PeriodPaymentRow]:
+    rows = []
+    for refund in load_direct_refunds(session):
+        if not span.contains(refund.refunded_on):
+            continue
+        payment = session.get_one(Payment, refund.payment_id)
+        party_id = get_booked_party_id(payment)
+        name = parties[party_id].name if party_id else payment.payer
+        rows.append(
+            PeriodPaymentRow(
+                on=refund.refunded_on,
+                payment=payment.number,
+                party_id=party_id,
+                name=name,
+                payer=payment.payer_name or name,
+                method=refund.method,
+                payment_reference="",
+                reference=session.get_one(Receivable, refund.receivable_id).reference,
+                year="",
+                amount=-refund.amount,
+            )
+        )
+    return rows
 
 
 def _select_net_payments(span: AccountingPeriod) -> Select[Any]:

@@ -11,8 +11,8 @@ from secretariat.cli.command_context import CommandContext, add_command, add_com
 from secretariat.cli.console import echo, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError
-from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.core.money import get_currency, parse_amount
 from secretariat.features.dues.cli.dues import find_due_by_reference
 from secretariat.features.dues.commands import (
@@ -23,6 +23,7 @@ from secretariat.features.dues.commands import (
     RecordChequeDeposit,
     RefundCredit,
 )
+from secretariat.features.dues.rows.payment_lines import list_payment_lines
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.settlement import split_payment
 from secretariat.features.dues.text.payment_phrases import describe_payment_parts
@@ -102,7 +103,7 @@ def list_payments(context: CommandContext, arguments: Namespace) -> None:
                 format_money(row.amount, currency_code),
                 _("Cancelled") if row.cancelled_on else _format_parts(row, currency_code),
             )
-            for row in rows
+            for row in list_payment_lines(rows)
         ],
     )
 
@@ -212,6 +213,8 @@ def parse_on_option(app: Application, text: str) -> date:
 
 
 def _format_parts(row: PaymentRow, currency_code: str) -> str:
+    if row.refunded_payment_id is not None:
+        return join_details(pgettext("payment", "Refund"), row.allocated_to)
     return ", ".join(describe_payment_parts(row, currency_code, with_references=True))
 
 

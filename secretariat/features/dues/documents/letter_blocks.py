@@ -13,7 +13,7 @@ from secretariat.features.association.letterhead_data import format_registered_a
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules.sepa_qr_code import build_sepa_qr_payload
 from secretariat.features.dues.rows.dues import DueRow
-from secretariat.features.dues.rows.payments import PaymentRow
+from secretariat.features.dues.rows.payments import PaymentPart, PaymentRow
 from secretariat.features.dues.rows.shares import NamedShare
 from secretariat.features.dues.rules.shares import ShareKind, sum_shares
 from secretariat.features.dues.text.payment_phrases import format_payment_method
@@ -183,8 +183,15 @@ def _list_receipt_parts(payment: PaymentRow) -> list[tuple[str, Decimal]]:
     if all(part.is_due for part in payment.parts):
         return [(payment.allocated_to or NOTHING, payment.amount)]
 
-    parts = [(part.reference if part.is_due else part.label, part.amount) for part in payment.parts]
-    if rest := payment.amount - sum(part.amount for part in payment.parts):
+    # What was refunded from a credit is no longer among the payment's parts, but it first paid its debt.
+    refunded = [part for refund in payment.refunds if not refund.is_direct for part in refund.parts]
+    amounts: dict[PaymentPart, Decimal] = {}
+    for part in (*payment.parts, *refunded):
+        key = part._replace(amount=ZERO)
+        amounts[key] = amounts.get(key, ZERO) + part.amount
+
+    parts = [(part.reference if part.is_due else part.label, amount) for part, amount in amounts.items()]
+    if rest := payment.amount - sum(amounts.values()):
         parts.append((pgettext("payment", "Credit"), rest))
     return parts
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Container, Sequence
 from dataclasses import replace
 from datetime import date
@@ -32,6 +33,7 @@ from secretariat.features.ledger.models import (
 )
 from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.queries.conditions import is_of_payments, original_payment_id, select_splits
+from secretariat.features.ledger.queries.refunds import load_direct_refunds, load_refund_origins
 from secretariat.features.ledger.rules.kinds import (
     ZERO,
     CategoryKey,
@@ -108,7 +110,7 @@ def load_payment_rows(
 ) -> tuple[PaymentRow, ...]:
     """Load payments, including cancelled ones, latest first, optionally filtered by date or id.
 
-    ``waiting`` holds the ids of the cheques to flag as awaiting deposit. Runs six SQL statements.
+    ``waiting`` holds the ids of the cheques to flag as awaiting deposit. The number of SQL statements is bounded.
     """
     currency = load_currency(session)
     refunds = _load_refunds(session, ids)
@@ -243,11 +245,44 @@ def _load_refunds(session: Session, ids: Collection[int] | None) -> dict[int | N
     if ids is not None:
         query = query.where(Refund.payment_id.in_(ids))
 
-    refunds: dict[int | None, tuple[RefundRow, ...]] = {}
-    for refund in session.scalars(query):
-        row = RefundRow(id=refund.id, refunded_on=refund.paid_on, amount=-refund.amount, method=refund.method)
-        refunds[refund.payment_id] = (*refunds.get(refund.payment_id, ()), row)
-    return refunds
+    refunds = session.scalars(query).all()
+    direct_refunds = load_direct_refunds(session, ids)
+    origins = load_refund_origins(session, ids) if refunds else []
+    debt_ids = {refund.receivable_id for refund in direct_refunds}
+    names = _load_debt_names(session, {*debt_ids, *(origin.freed_by.receivable_id for origin in origins)})
+
+    parts = defaultdict(list)
+    for origin in origins:
+        parts[origin.refund_id].append(build_payment_part(origin.amount, names[origin.freed_by.receivable_id]))
+
+    rows: defaultdict[int | None, list[RefundRow]] = defaultdict(list)
+    for refund in refunds:
+        row = RefundRow(
+            id=refund.id,
+            refunded_on=refund.paid_on,
+            amount=-refund.amount,
+            method=refund.method,
+            parts=tuple(parts[refund.id]),
+        )
+        rows[refund.payment_id].append(row)
+    for direct in direct_refunds:
+        row = RefundRow(
+            id=direct.id,
+            refunded_on=direct.refunded_on,
+            amount=direct.amount,
+            method=direct.method,
+            parts=(build_payment_part(direct.amount, names[direct.receivable_id]),),
+            is_direct=True,
+        )
+        rows[direct.payment_id].append(row)
+    return {id_: tuple(sorted(own, key=lambda row: (row.refunded_on, row.id))) for id_, own in rows.items()}
+
+
+def _load_debt_names(session: Session, receivable_ids: Collection[int | None]) -> dict[int | None, _PartNames]:
+    if not receivable_ids:
+        return {}
+    query = join_part_names(select_splits(Split.receivable_id).where(Split.receivable_id.in_(receivable_ids)))
+    return {id_: tuple(names) for id_, *names in session.execute(query)}
 
 
 def _load_split_totals(

@@ -20,12 +20,17 @@ from secretariat.features.members.rows import MemberAddressee
 
 
 class RefundRow(Struct, frozen=True, kw_only=True):
-    """Hold a refund of a payment's credit."""
+    """Hold money of a payment that was paid back.
+
+    One that ``is_direct`` was entered on a place or a sale: it is removed there, and outlives the payment.
+    """
 
     id: int
     refunded_on: date
     amount: Decimal
     method: PaymentMethod
+    parts: tuple[PaymentPart, ...] = ()  # what it gives back, apart from a plain excess
+    is_direct: bool = False
 
 
 class PaymentPart(NamedTuple):
@@ -43,6 +48,7 @@ class PaymentRow(Struct, frozen=True, kw_only=True):
     """Hold a payment for the payment list; a cancelled payment stays listed with its number.
 
     ``parts`` and ``credit`` say where it went; ``allocated_to`` joins the references of the receivables among them.
+    With ``refunded_payment_id``, the row is the line of a refund, and its amount is negative.
     """
 
     id: int
@@ -79,6 +85,7 @@ class PaymentRow(Struct, frozen=True, kw_only=True):
     parts: tuple[PaymentPart, ...] = ()
     payer_name: str = ""  # of somebody else who paid for the member
     guardian_id: int | None = None  # if that was her guardian
+    refunded_payment_id: int | None = None
 
     @property
     def paid_by(self) -> str:
@@ -97,6 +104,11 @@ class PaymentRow(Struct, frozen=True, kw_only=True):
         if not self.refunds:
             return self.amount
         return self.amount - sum(refund.amount for refund in self.refunds)
+
+    @property
+    def listed_amount(self) -> Decimal:
+        """Return what the row adds to a list in which refunds have their own lines."""
+        return ZERO if self.cancelled_on or self.kept_until else self.amount
 
     @property
     def is_received(self) -> bool:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from decimal import Decimal
-
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import (
     format_money,
@@ -24,11 +22,6 @@ from secretariat.features.dues.ui.column_context import DuesColumnContext
 from secretariat.features.ledger.rules.kinds import PaymentReversal
 from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.widgets.table_column import TableColumn
-
-
-def get_displayed_amount(row: PaymentRow) -> Decimal:
-    """Return a payment's amount net of refunds, or its face value if nothing counts as received."""
-    return row.received or row.amount
 
 
 def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
@@ -59,7 +52,9 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
     name = TableColumn(key="name", title=lambda: _("Member"))
     cheque = TableColumn(key="cheque_number", title=lambda: _("Cheque no."))
     reference = TableColumn(key="reference", title=lambda: _("Reference"))
-    received = TableColumn(key="amount", title=lambda: pgettext("payment", "Amount"), value=lambda row: row.received)
+    received = TableColumn(
+        key="amount", title=lambda: pgettext("payment", "Amount"), value=lambda row: row.listed_amount
+    )
 
     return (
         TableColumn(
@@ -120,8 +115,8 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
         TableColumn(
             key="amount",
             title=lambda: pgettext("payment", "Amount"),
-            text=lambda row: format_short_money(get_displayed_amount(row), context.currency),
-            value=get_displayed_amount,
+            text=lambda row: format_short_money(row.amount, context.currency),
+            value=lambda row: row.amount,
             width=94,
             kind="amount",
             tone=tone,
@@ -141,6 +136,8 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
 
 
 def _get_status_pill(row: PaymentRow) -> PillSpec:
+    if row.refunded_payment_id is not None:
+        return PillSpec(text=pgettext("payment", "Refund"), tone="neutral", sign="none")
     if row.cancelled_on:
         tone: Tone = "bad" if row.ending is PaymentReversal.BOUNCED else "neutral"
         return PillSpec(text=format_payment_reversal(row.ending), tone=tone, sign="none")

@@ -12,12 +12,13 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.commands import GiveCredit, RefundCredit
 from secretariat.features.dues.routes import SendReceiptsRoute
+from secretariat.features.dues.rows.payment_lines import list_payment_lines
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rows.scales import ScaleDetail
 from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
@@ -57,13 +58,13 @@ _ALL_YEARS = 0  # the value of the first option in the list of seasons
 
 
 class _LoadedPayments(NamedTuple):
-    rows: tuple[PaymentRow, ...]
+    rows: Sequence[PaymentRow]
     scale: ScaleDetail  # gives the currency and the dates of the seasons
     today: date
 
 
 class PaymentsView(QWidget):
-    """List the payments, latest first."""
+    """List the payments and their refunds, latest first. The line of a refund stands for its payment in the panel."""
 
     record_requested = Signal()
     edit_requested = Signal(int)
@@ -131,7 +132,7 @@ class PaymentsView(QWidget):
         table = self.list.table
         table.current_changed.connect(self._on_current_changed)
         self._split.track_selection(table)
-        table.remove_requested.connect(lambda _rows: self.cancel_current())
+        table.remove_requested.connect(self._remove_rows)
         table.menu_requested.connect(self._show_menu)
         table.notes = lambda rows: self.list.build_print_notes(
             *self._get_year_note(), self._format_received_total(rows)
@@ -148,7 +149,7 @@ class PaymentsView(QWidget):
         self.inspector.member_requested.connect(lambda party_id: self._context.go_to(MemberRoute(party_id)))
 
     def _load(self, app: Application) -> _LoadedPayments:
-        return _LoadedPayments(app.dues.payments(), app.dues.scale_detail(), self._context.today())
+        return _LoadedPayments(list_payment_lines(app.dues.payments()), app.dues.scale_detail(), self._context.today())
 
     def _show(self, loaded: _LoadedPayments) -> None:
         rows, scale, today = loaded
@@ -180,6 +181,20 @@ class PaymentsView(QWidget):
         self.list.hide_unused_filters([*(str(method) for method in PaymentMethod), "held", "credit", "cancelled"])
         self._update_inspector(self.list.table.current_row())
 
+    def _get_payment(self, line: PaymentRow) -> PaymentRow:
+        """Return a line's payment, which for a refund is the one that it gives back."""
+        if line.refunded_payment_id is None:
+            return line
+        return next(row for row in self._rows if row.id == line.refunded_payment_id)
+
+    def _get_single_payment(self) -> PaymentRow | None:
+        line = get_single_row(self.list.table, self._context)
+        return None if line is None else self._get_payment(line)
+
+    def _remove_rows(self, lines: Sequence[PaymentRow]) -> None:
+        if any(line.refunded_payment_id is None for line in lines):
+            self.cancel_current()
+
     def _get_year_note(self) -> tuple[str, ...]:
         return (self.year.currentText(),) if self._is_year_chosen else ()
 
@@ -210,13 +225,13 @@ class PaymentsView(QWidget):
     def write_receipts(self) -> None:
         """Open the receipts of the chosen payments, to send or to print."""
         rows = self.list.table.selected_rows() or filter(None, [self.list.table.current_row()])
-        if ids := tuple(row.id for row in rows if row.is_received):
+        if ids := tuple({row.id: None for row in map(self._get_payment, rows) if row.is_received}):
             self._context.go_to(SendReceiptsRoute(ids))
 
     @needs(Permission.MONEY)
     def cancel_current(self) -> None:
         """Ask for the reason, then cancel the chosen payment."""
-        payment = get_single_row(self.list.table, self._context)
+        payment = self._get_single_payment()
         if payment is None or payment.cancelled_on is not None:
             return
         form = build_cancel_payment_form(
@@ -231,14 +246,14 @@ class PaymentsView(QWidget):
     @needs(Permission.MONEY)
     def edit_current(self) -> None:
         """Open the form that edits the selected payment."""
-        payment = get_single_row(self.list.table, self._context)
+        payment = self._get_single_payment()
         if payment is not None and payment.cancelled_on is None:
             self.edit_requested.emit(payment.id)
 
     @needs(Permission.MONEY)
     def bounce_current(self) -> None:
         """Ask when the chosen payment came back unpaid and what the bank charged."""
-        payment = get_single_row(self.list.table, self._context)
+        payment = self._get_single_payment()
         if payment is not None and payment.cancelled_on is None:
             shown = self.column_context
             form = build_bounce_form(payment, shown.currency, shown.today, self._context.drafts)
@@ -246,7 +261,7 @@ class PaymentsView(QWidget):
 
     @needs(Permission.MONEY)
     def _open_credit_form(self) -> None:
-        payment = get_single_row(self.list.table, self._context)
+        payment = self._get_single_payment()
         if payment is None:
             return
         app = self._app
@@ -301,15 +316,15 @@ class PaymentsView(QWidget):
 
     def _update_inspector(self, payment: PaymentRow | None) -> None:
         if payment is not None:
-            self.inspector.show_row(payment, self.column_context.currency)
+            self.inspector.show_row(self._get_payment(payment), self.column_context.currency)
 
     def _show_menu(self, position: QPoint, rows: Sequence[PaymentRow]) -> None:
         menu = self.list.table.create_context_menu(rows)
-        payment = rows[0]
+        payment = self._get_payment(rows[0])
         is_single = len(rows) == 1
         party_id = payment.party_id if is_single else None
 
-        if any(row.is_received for row in rows):
+        if any(self._get_payment(row).is_received for row in rows):
             menu.addAction(_("Send the payment receipt"), self.write_receipts)
         if is_single:
             if payment.cancelled_on is None:
@@ -320,7 +335,7 @@ class PaymentsView(QWidget):
         menu.popup(position)
 
     def _show_other_actions(self, position: QPoint) -> None:
-        if (payment := get_single_row(self.list.table, self._context)) is not None:
+        if (payment := self._get_single_payment()) is not None:
             menu = PlainMenu(self)
             menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
             self._add_other_actions(menu, payment)
@@ -333,8 +348,12 @@ class PaymentsView(QWidget):
         if payment.cancelled_on is not None:
             return
 
-        if payment.refunds:
-            menu.addAction(_("Remove the refund"), partial(self._withdraw_refund, payment.refunds[-1].id))
+        refund_ids = [refund.id for refund in payment.refunds if not refund.is_direct]
+        line = self.list.table.current_row()
+        if line is not None and line.refunded_payment_id is not None:
+            refund_ids = [id_ for id_ in refund_ids if id_ == line.id]
+        if refund_ids:
+            menu.addAction(_("Remove the refund"), partial(self._withdraw_refund, refund_ids[-1]))
         if payment.is_received and payment.method in (PaymentMethod.CHEQUE, PaymentMethod.DEBIT):
             menu.addAction(_("Returned unpaid…"), self.bounce_current)
         menu.addAction(_("Cancel the payment…"), self.cancel_current)
@@ -342,16 +361,22 @@ class PaymentsView(QWidget):
     def _update_totals(self) -> None:
         rows = self.list.table.selected_rows()
         if len(rows) > 1:
-            count_text = ngettext("{count} payment selected", "{count} payments selected", len(rows))
+            count_text = ngettext("{count} payment selected", "{count} payments selected", _count_payments(rows))
         else:
             rows = self.list.model.shown_rows()
-            count_text = ngettext("{count} payment", "{count} payments", len(rows))
-            if total := self.list.get_total_if_filtered():
-                count_text = ngettext(
-                    "{count} payment of {total}", "{count} payments of {total}", len(rows), total=total
-                )
+            count = _count_payments(rows)
+            count_text = ngettext("{count} payment", "{count} payments", count)
+            if self.list.get_total_if_filtered():
+                total = _count_payments(self.list.model.rows)
+                count_text = ngettext("{count} payment of {total}", "{count} payments of {total}", count, total=total)
+        if refund_count := len(rows) - _count_payments(rows):
+            count_text = join_details(count_text, ngettext("{count} refund", "{count} refunds", refund_count))
         self.list.footer.set_texts(count_text, self._format_received_total(rows))
 
     def _format_received_total(self, rows: Sequence[PaymentRow]) -> str:
-        received = sum((payment.received for payment in rows), start=ZERO)
+        received = sum((line.listed_amount for line in rows), start=ZERO)
         return _("received {amount}", amount=format_money(received, self.column_context.currency))
+
+
+def _count_payments(lines: Sequence[PaymentRow]) -> int:
+    return sum(line.refunded_payment_id is None for line in lines)

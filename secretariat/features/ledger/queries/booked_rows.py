@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from typing import Any
@@ -21,6 +22,7 @@ from secretariat.db.statement_cache import Query, alias
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.models import Account, FinanceCategory, Receivable, Split, Transaction
 from secretariat.features.ledger.queries.conditions import is_booked, is_of_payments, original_payment_id, select_splits
+from secretariat.features.ledger.queries.refunds import load_refund_origins
 from secretariat.features.ledger.rows.book import (
     SplitRow,
     TransactionFilter,
@@ -39,6 +41,7 @@ from secretariat.features.ledger.rules.kinds import (
     ReceivableKind,
     TransactionKind,
 )
+from secretariat.features.ledger.rules.refund_origins import RefundOrigin
 from secretariat.features.members.models import Party
 
 _RECEIVABLE_LABELS = {ReceivableKind.CREDIT: N_("Credit"), ReceivableKind.VAT: N_("VAT")}
@@ -55,6 +58,17 @@ class _SplitSummary(Struct):
     ticked_account_id: int | None = None
     is_cleared: bool = False
 
+    def show_refund_under(self, debt_split: SplitRow) -> None:
+        """Replace some of a refund's split on the credit with a split on the debt from which that money came."""
+        splits = []
+        for split in self.splits:
+            amount = split.amount
+            if split.receivable_kind is ReceivableKind.CREDIT:
+                amount -= debt_split.amount
+            if amount:
+                splits.append(replace(split, amount=amount))
+        self.splits = [*splits, debt_split]
+
 
 def load_booked_rows(session: Session, chosen: TransactionFilter) -> tuple[TransactionRow, ...]:
     """Load the rows of the transactions that match a filter, latest first, with the share that their splits give."""
@@ -65,7 +79,9 @@ def load_booked_rows(session: Session, chosen: TransactionFilter) -> tuple[Trans
 
     categories = {category.id: category for category in session.scalars(select(FinanceCategory))}
     split_conditions = _build_split_conditions(chosen, list_category_ids(chosen, categories.values()))
-    conditions = _build_conditions(chosen, split_conditions)
+    origins = _load_origins(session, chosen, split_conditions)
+    chosen_refund_ids = {origin.refund_id for origin, debt_split in origins if debt_split.is_chosen}
+    conditions = _build_conditions(chosen, split_conditions, chosen_refund_ids)
 
     summaries: defaultdict[int, _SplitSummary] = defaultdict(_SplitSummary)
     for split in session.execute(_select_split_rows(split_conditions).where(*conditions)):
@@ -73,11 +89,45 @@ def load_booked_rows(session: Session, chosen: TransactionFilter) -> tuple[Trans
         summary.splits.append(_build_split_row(split, accounts, categories))
         _count_split(summary, split, chosen.account_id, with_statement)
 
+    merged_ids = set()
+    for origin, debt_split in origins:
+        if (refund := summaries.get(origin.refund_id)) is None:
+            continue
+        refund.show_refund_under(replace(_build_split_row(debt_split, accounts, categories), amount=-origin.amount))
+        if split_conditions and debt_split.is_chosen:
+            _count_refund(summaries, origin, is_on_account=chosen.account_id is not None)
+            merged_ids |= {origin.refund_id, origin.freed_by.transaction_id}
+
     currency = load_currency(session)
     return tuple(
         _build_transaction_row(row, summaries[row.id], accounts, with_statement, currency)
         for row in session.execute(_select_transactions().where(*conditions))
+        if chosen.ids is not None or row.id not in merged_ids or summaries[row.id].share
     )
+
+
+def _load_origins(
+    session: Session, chosen: TransactionFilter, split_conditions: list[ColumnElement[bool]]
+) -> list[tuple[RefundOrigin, Row[Any]]]:
+    """Load the origins of the refunds in a filter's period, each with the row of the split that freed the money."""
+    first_on = chosen.first_on or date.min
+    last_on = chosen.last_on or LATEST
+    origins = [origin for origin in load_refund_origins(session) if first_on <= origin.refunded_on <= last_on]
+    if not origins:
+        return []
+
+    query = _select_split_rows(split_conditions).where(Split.id.in_({origin.freed_by.id for origin in origins}))
+    rows = {row.id: row for row in session.execute(query)}
+    return [(origin, rows[origin.freed_by.id]) for origin in origins]
+
+
+def _count_refund(summaries: Mapping[int, _SplitSummary], origin: RefundOrigin, *, is_on_account: bool) -> None:
+    """Give a refund the share of the reallocation that prepared it, unless another period counts that one."""
+    reallocation = summaries.get(origin.freed_by.transaction_id)
+    if reallocation is not None:
+        reallocation.share += origin.amount
+    if reallocation is not None or is_on_account:  # a reallocation is on no account
+        summaries[origin.refund_id].share -= origin.amount
 
 
 def _count_split(
@@ -111,7 +161,7 @@ def _build_transaction_row(
     currency: Currency,
 ) -> TransactionRow:
     name = row.party_name or row.payer
-    description = row.description or _describe(row, name)
+    description = row.description or _describe(row, name, summary.splits)
 
     if row.slip_number:  # the statement shows the slip, not its cheques
         is_cleared = row.is_slip_cleared
@@ -196,8 +246,9 @@ def _build_split_conditions(chosen: TransactionFilter, category_ids: list[int] |
 
 
 def _build_conditions(
-    chosen: TransactionFilter, split_conditions: list[ColumnElement[bool]]
+    chosen: TransactionFilter, split_conditions: list[ColumnElement[bool]], refund_ids: Collection[int]
 ) -> list[ColumnElement[bool]]:
+    """Build the SQL conditions of a filter. ``refund_ids`` match the ``split_conditions`` by what they give back."""
     conditions = [is_booked(chosen.last_on or LATEST), Transaction.booked_on >= (chosen.first_on or date.min)]
     if chosen.ids is not None:
         return [*conditions, Transaction.id.in_(chosen.ids)]
@@ -205,7 +256,7 @@ def _build_conditions(
     of_splits = select(Split.transaction_id).correlate(None)
     if split_conditions:
         settling = of_splits.outerjoin(Receivable, Receivable.id == Split.receivable_id)
-        conditions.append(Transaction.id.in_(settling.where(*split_conditions)))
+        conditions.append(Transaction.id.in_(settling.where(*split_conditions)) | Transaction.id.in_(refund_ids))
     elif chosen.figure not in FIGURE_TARGETS:
         conditions.append(Transaction.kind != TransactionKind.REALLOCATION)
 
@@ -225,6 +276,7 @@ def _select_split_rows(split_conditions: list[ColumnElement[bool]]) -> Select[An
 
     return (
         select_splits(
+            Split.id,
             Split.transaction_id,
             Split.amount,
             Split.receivable_id,
@@ -313,11 +365,13 @@ def _is_refundable(split: Row[Any], category: FinanceCategory) -> bool:
     return split.kind is None
 
 
-def _describe(row: Row[Any], name: str) -> str:
+def _describe(row: Row[Any], name: str, splits: Collection[SplitRow]) -> str:
     """Describe a transaction for which nobody typed a label."""
     if row.kind is TransactionKind.DEPOSIT:
         return _("Cheque deposit {number}", number=row.number)
     if row.kind is TransactionKind.REALLOCATION:
+        if all(split.receivable_kind is ReceivableKind.CREDIT for split in splits if split.amount > 0):
+            return _("Overpayment of {name} kept as credit", name=name)
         return _("Payment of {name} reallocated", name=name)
     if row.kind is TransactionKind.REVERSAL and row.ending is PaymentReversal.BOUNCED:
         is_cheque = row.method is PaymentMethod.CHEQUE
@@ -325,5 +379,7 @@ def _describe(row: Row[Any], name: str) -> str:
     if row.kind is TransactionKind.REVERSAL and row.ending is None:
         return _("Correction of the payment of {name}", name=name)
     if row.kind in (TransactionKind.REVERSAL, TransactionKind.REFUND):
+        if all(split.receivable_kind is ReceivableKind.DUE for split in splits):
+            return _("Refund of dues to {name}", name=name)
         return _("Refund to {name}", name=name)
     return name

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
-from secretariat.core.money import Currency
+from secretariat.core.money import Currency, round_half_up
 from secretariat.core.text_normalization import search_key
 from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.features.association.queries import load_currency
@@ -21,6 +21,7 @@ from secretariat.features.ledger.queries.accounts import load_account_balances
 from secretariat.features.ledger.queries.booked_rows import list_category_ids, load_booked_rows
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
+from secretariat.features.ledger.queries.refunds import load_refund_origins
 from secretariat.features.ledger.rows.book import (
     BookRowKind,
     ReceivableFilter,
@@ -38,6 +39,7 @@ from secretariat.features.ledger.rules.kinds import (
     TransactionKind,
 )
 from secretariat.features.ledger.rules.periods import DAY
+from secretariat.features.ledger.rules.refund_origins import RefundOrigin
 from secretariat.features.members.models import Party
 
 _CAUSE_LABELS = {
@@ -54,8 +56,8 @@ _CAUSE_LABELS = {
 def load_transaction_rows(session: Session, chosen: TransactionFilter) -> tuple[TransactionRow, ...]:
     """Load the transactions that count and match a filter, latest first.
 
-    A reallocation moves no money, so it is listed only under what it concerns. The shares of a figure of the
-    financial report add up to it, with expenses negative.
+    A reallocation moves no money, so it is listed only under what it concerns, and not beside the refund that it
+    prepared. The shares of a figure of the financial report add up to it, with expenses negative.
     """
     if not chosen.is_report_figure:
         return load_booked_rows(session, chosen)
@@ -83,6 +85,7 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
 
     rows = []
     transaction_shares = {}
+    postings_by_transaction = {}
     for position, entry in enumerate(entries, start=1):
         postings = _filter_postings(entry, kinds, category_ids)
         share = ZERO - sum(posting.amount for posting in postings)
@@ -90,6 +93,7 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
             continue
         if entry.transaction_id is not None:
             transaction_shares[entry.transaction_id] = share
+            postings_by_transaction[entry.transaction_id] = postings
             continue
 
         name = entry.name if entry.party_id is None else names.get(entry.party_id, entry.name)
@@ -99,7 +103,25 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
         split = _build_entry_split(entry, postings[0], share, categories)
         rows.append(replace(row, name=name, party_id=entry.party_id, splits=(split,)))
 
-    return [*rows, *_load_rows_with_shares(session, chosen, transaction_shares)]
+    for origin in load_refund_origins(session):
+        reallocation_id = origin.freed_by.transaction_id
+        if reallocation_id in postings_by_transaction and first_on <= origin.refunded_on <= last_on:
+            # The figure keeps its total, and shows the refund instead of the reallocation that prepared it.
+            part = _compute_refunded_share(origin, postings_by_transaction[reallocation_id], currency)
+            transaction_shares[reallocation_id] -= part
+            transaction_shares[origin.refund_id] = transaction_shares.get(origin.refund_id, ZERO) + part
+
+    shares = {id_: share for id_, share in transaction_shares.items() if share}
+    return [*rows, *_load_rows_with_shares(session, chosen, shares)]
+
+
+def _compute_refunded_share(origin: RefundOrigin, postings: Collection[Posting], currency: Currency) -> Decimal:
+    """Return the part that a refund paid out of a reallocation's share in a figure, given its postings there."""
+    if any(posting.target.kind in FIGURE_TARGETS[BookFigure.CREDITS] for posting in postings):
+        return origin.amount
+    freed = origin.freed_by
+    taken = sum((posting.amount for posting in postings if posting.receivable_id == freed.receivable_id), ZERO)
+    return round_half_up(taken * origin.amount / freed.amount, currency)
 
 
 def _load_debts(session: Session, entries: Collection[BookEntry]) -> dict[int, ReceivableRow]:

@@ -220,6 +220,8 @@ def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Itera
     for payment in load_member_payments(session, party_id):
         route = PaymentRoute(payment.id)
         for rank, refund in enumerate(payment.refunds):
+            if refund.is_direct:  # it is listed with the other transactions
+                continue
             yield _build_money_line(
                 key=f"refund:{payment.id}:{rank}",
                 title=_("{amount} refunded", amount=format_money(refund.amount, currency)),
