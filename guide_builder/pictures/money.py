@@ -8,7 +8,7 @@ from PySide6.QtGui import QAction
 
 from guide_builder.scene import Scene, Subject, picture
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import BankLinesRoute, DuesRoute, HomeRoute
+from secretariat.core.routes import BankLinesRoute, DuesRoute, HomeRoute, MemberRoute
 from secretariat.features.accounts_tab.ui.transaction_form import TransactionForm
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import RecordPayment
@@ -137,3 +137,10 @@ def scale(scene: Scene) -> Subject:
 @picture("a-encaisser", on="cluster", size=_WIDE)
 def debts(scene: Scene) -> Subject:
     return scene.go_to(LateDuesRoute())
+
+
+@picture("releve-du-compte")
+def account_statement(scene: Scene) -> Subject:
+    member = next(row for row in scene.app.dues.season_list(None).rows if row.balance > 0 and not row.is_new)
+    scene.go_to(MemberRoute(member.id))
+    return scene.click("Relevé du compte")

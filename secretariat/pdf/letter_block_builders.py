@@ -175,11 +175,13 @@ def _lay_out_table(part: LetterTable) -> list[Strip]:
         rows.append(part.total)
 
     # The first column is wider if all the others hold numbers.
-    first_width = 5.0 if part.figures == set(range(1, len(part.titles))) else 1.0
+    widths = {0: 5.0} if part.figures == set(range(1, len(part.titles))) else {}
+    if part.wide_column is not None:
+        widths[part.wide_column] = 3.4
     columns: Sequence[PdfColumn] = [
         PdfColumn(
             title=title,
-            width=first_width if rank == 0 else 1.0,
+            width=widths.get(rank, 1.0),
             align=Align.RIGHT if rank in part.figures else Align.LEFT,
         )
         for rank, title in enumerate(part.titles)

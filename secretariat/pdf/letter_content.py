@@ -32,13 +32,17 @@ class LetterList(Struct, frozen=True, kw_only=True):
 
 
 class LetterTable(Struct, frozen=True, kw_only=True):
-    """Hold a small table. ``total`` is a bold last row; ``figures`` are the indexes of right-aligned columns."""
+    """Hold a small table. ``total`` is a bold last row; ``figures`` are the indexes of right-aligned columns.
+
+    ``wide_column`` is the index of a column of sentences, which gets the most room.
+    """
 
     title: str = ""
     titles: tuple[str, ...]
     rows: tuple[tuple[str, ...], ...]
     total: tuple[str, ...] = ()
     figures: frozenset[int] = frozenset()
+    wide_column: int | None = None
 
 
 class PaymentInstructions(Struct, frozen=True, kw_only=True):

@@ -13,6 +13,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.service.account_statements import AccountStatementService
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.invoices.commands import CreditInvoice
@@ -71,6 +72,7 @@ EXPECTED_READERS = {
     "payment_reminder": CONVENED | FORMER,
     "receipt": CONVENED | FORMER,
     "payment_certificate": CONVENED | FORMER,
+    "account_statement": CONVENED | FORMER | FUTURE,
     "invoice": CONVENED | FORMER,
     "credit_note": CONVENED | FORMER,
     "tax_receipt": CONVENED | FORMER,
@@ -247,6 +249,8 @@ def prepare_every_kind(year: Year) -> list[Correspondence]:
 def run_every_kind(year: Year) -> dict[str, list[int]]:
     """Return the readers' party ids by kind of mailing."""
     readers = {letters.kind: list_reachable(letters) for letters in prepare_every_kind(year)}
+    statements = map(year.app.service(AccountStatementService).prepare_letter, year.people.values())
+    readers["account_statement"] = [party_id for letters in statements for party_id in list_reachable(letters)]
     # The proxy form is a page of the convocation.
     return readers | {"proxy": readers["convocation"], "copy": send_copies(year.app)}
 

@@ -10,6 +10,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.routes import Route
 from secretariat.features.dues import FEATURE
 from secretariat.features.dues.queries.stale_letters import (
+    has_account_changed,
     has_cancelled_invoice,
     has_debt_changed,
     has_new_headcounts,
@@ -19,8 +20,10 @@ from secretariat.features.dues.queries.stale_letters import (
     has_reversed_payment,
 )
 from secretariat.features.dues.routes import MemberDuesRoute
+from secretariat.features.dues.service.account_statements import AccountStatementService
 from secretariat.features.dues.service.mailing_follow_up import check_no_concurrent_reminders, on_calls_sent
 from secretariat.features.dues.text.letter_template_types import (
+    ACCOUNT_STATEMENT,
     CERTIFICATE,
     DUES_CALL,
     DUES_REMINDER,
@@ -68,6 +71,9 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
         yield from map(letters.prepare_renewals, (year, next_year))
     elif template is RECEIPT:
         yield letters.prepare_receipts([row.id for row in app.dues.payments()[:MAX_SAMPLE_RECIPIENTS]])
+    elif template is ACCOUNT_STATEMENT:
+        for member in app.members.current_memberships()[:MAX_SAMPLE_RECIPIENTS]:
+            yield app.service(AccountStatementService).prepare_letter(member.party_id)
     else:
         yield letters.prepare_headcount_requests()
 
@@ -94,6 +100,7 @@ KINDS = (
     _declare(template=PAYMENT_REMINDER, stale_checks={has_other_debt_changed: StaleReason.OWED}),
     _declare(template=RECEIPT, stale_checks=_PAYMENT_CHECKS),
     _declare(template=CERTIFICATE, stale_checks={**MEMBERS_ONLY, **_PAYMENT_CHECKS}),
+    _declare(template=ACCOUNT_STATEMENT, stale_checks={has_account_changed: StaleReason.OWED}),
     MailingKind(name=COPY_MAILING_KIND, stale_checks={has_cancelled_invoice: StaleReason.OWED}),
 )
 MAILING_KINDS.add(FEATURE, KINDS, order=20)

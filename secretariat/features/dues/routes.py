@@ -164,3 +164,16 @@ class SendRenewalLettersRoute(ComposerRoute, frozen=True):
     @property
     def record_ids(self) -> tuple[int, ...]:
         return self.party_ids
+
+
+class SendAccountStatementRoute(ComposerRoute, frozen=True):
+    """Compose the statement of a member's account, by default with her family's."""
+
+    permission = Permission.MONEY
+
+    party_id: int
+    with_family: bool = True
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return (self.party_id,)

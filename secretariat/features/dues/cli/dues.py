@@ -20,6 +20,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import EUR, get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
+from secretariat.features.dues.cli.account_statements import add_statement_command
 from secretariat.features.dues.cli.dues_pay import add_pay_command
 from secretariat.features.dues.cli.enrolments import add_enrolment_commands
 from secretariat.features.dues.cli.never_reduced import add_never_reduced_options, format_price_name, read_never_reduced
@@ -82,6 +83,7 @@ def add_commands(commands: Subparsers) -> None:
     call_parser.add_argument("--due", metavar=_("DATE"))
 
     add_pay_command(dues)
+    add_statement_command(dues)
     _add_change_options(add_command(dues, "change", change_due, _("increase or reduce a due")))
 
     instalments_parser = add_command(dues, "instalments", agree_instalments, _("set up instalments for a due"))

@@ -95,9 +95,9 @@ def _print_or_send(context: CommandContext, letters: Correspondence, arguments: 
             raise UserError(
                 N_("No letter for {name} ({reason})"),
                 name=requested[0].name,
-                reason=_format_exclusion_reason(requested[0]),
+                reason=format_exclusion_reason(requested[0]),
             )
-        report = _deliver_letters(context, letters, recipients, arguments)
+        report = deliver_letters(context, letters, recipients, arguments)
 
     if arguments.json:
         echo_json([_serialize_addressee(addressee) for addressee in requested])
@@ -111,7 +111,7 @@ def _print_or_send(context: CommandContext, letters: Correspondence, arguments: 
     for addressee in requested:
         if addressee.exclusion_reason is not None:
             echo_error(
-                _("No letter for {name} ({reason})", name=addressee.name, reason=_format_exclusion_reason(addressee))
+                _("No letter for {name} ({reason})", name=addressee.name, reason=format_exclusion_reason(addressee))
             )
 
 
@@ -133,7 +133,7 @@ def _select_addressees(letters: Correspondence, numbers: set[str]) -> list[Addre
     return selected
 
 
-def _deliver_letters(
+def deliver_letters(
     context: CommandContext, letters: Correspondence, recipients: list[Addressee], arguments: Namespace
 ) -> list[str]:
     """Write the PDF and, with ``--send``, queue the e-mails. Return the lines that report what was done."""
@@ -165,11 +165,11 @@ def _serialize_addressee(addressee: Addressee) -> dict[str, Any]:
         "channel": addressee.channel,
         "email": addressee.email,
         "owes": addressee.detail,
-        "left_out": _format_exclusion_reason(addressee),
+        "left_out": format_exclusion_reason(addressee),
     }
 
 
-def _format_exclusion_reason(addressee: Addressee) -> str:
+def format_exclusion_reason(addressee: Addressee) -> str:
     """Return the translated reason why an addressee is left out, or an empty string."""
     if addressee.exclusion_reason is None:
         return ""

@@ -21,11 +21,14 @@ from secretariat.features.ledger.models import (
     Payment,
     Receivable,
     Refund,
+    Transaction,
 )
 from secretariat.features.ledger.queries.invoices import is_credited
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.members.models import Headcount, MemberActivity, MemberDiscount, Membership
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.family_directory import FamilyDirectory
 
 
 def has_cancelled_invoice(outgoing: PendingMessage) -> bool:
@@ -48,6 +51,26 @@ def has_debt_changed(outgoing: PendingMessage) -> bool:
         return True
     # An automatic due that is not owed after all is deleted, or handed to another member of the household.
     return has_automatic_dues(outgoing.session) and not load_open_charges(outgoing.session, outgoing.party_ids)
+
+
+def has_account_changed(outgoing: PendingMessage) -> bool:
+    """Return whether a statement's money has changed, or it names somebody who no longer shares that account."""
+    session = outgoing.session
+    on = outgoing.at.date()
+    relative_ids = session.scalar(select(Message.relative_ids).where(Message.id == outgoing.message_id)) or ()
+    shown_ids = {*outgoing.party_ids, *relative_ids}
+
+    allowed_ids: set[int] = set()
+    for party_id, reader in load_addressees(session, on, party_ids=outgoing.party_ids, with_non_members=True).items():
+        allowed_ids |= FamilyDirectory(session, on, party_id).find_account_sharer_ids(party_id)
+        allowed_ids |= reader.family.party_ids if reader.family else set()
+
+    due_ids = select(Due.id).where(is_due_of(shown_ids)).correlate(None)
+    return (
+        not shown_ids <= allowed_ids
+        or outgoing.has_changed(Receivable, Receivable.party_id.in_(shown_ids) | Receivable.id.in_(due_ids))
+        or outgoing.has_changed(Transaction, Transaction.party_id.in_(shown_ids))
+    )
 
 
 def has_renewed(outgoing: PendingMessage) -> bool:

@@ -291,3 +291,26 @@ CERTIFICATE = TemplateType(
     ),
     placeholders=(SHARES_TABLE, PAYMENTS),
 )
+
+STATEMENT_TABLES = Placeholder(
+    mark="[relevé]", label=N_("Statement of account"), origin=N_("one table a season, with its balance")
+)
+ACCOUNT_STATEMENT = TemplateType(
+    name="account_statement",
+    label=N_("Statement of account"),
+    fields=add_common_fields(
+        {
+            "account_names": MergeField(label=N_("Persons on the statement"), is_personal=True),
+            "balance_on": MergeField(label=N_("Date of the statement")),
+            "balance": MergeField(label=N_("Balance of the account"), is_personal=True),
+            "balance_notes": MergeField(
+                label=N_("Notes on the balance"),
+                is_personal=True,
+                if_so=N_("the balance needs a note"),
+                if_not=N_("the balance needs no note"),
+            ),
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(STATEMENT_TABLES,),
+)

@@ -46,6 +46,7 @@ from secretariat.features.dues.ui.season_columns import (
     build_season_columns,
     build_season_filters,
 )
+from secretariat.features.dues.ui.shared.account_statement_dialog import open_account_statement
 from secretariat.features.dues.ui.shared.enrolment_dialog import open_enrolment_dialog, open_renewal_dialog
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
@@ -616,6 +617,9 @@ class SeasonView(QWidget):
             actions += build_due_actions(dues[0], self.season.currency, self.season.on, self._context, self._open_form)
         elif dues:
             actions.append((_("Cancel the dues…"), partial(self._cancel_dues, members)))
+        if len(members) == 1:
+            show = partial(open_account_statement, self, self._context, members[0].id)
+            actions.append((_("Statement of account"), show))
         if any(due.can_be_settled for due in dues):
             settle = partial(self._set_settled, members, is_settled=True)
             actions.append((_("Mark as settled before the import"), settle))

@@ -16,6 +16,7 @@ BILLING_MAILING_KINDS = frozenset(
         "payment_reminder",
         "receipt",
         "payment_certificate",
+        "account_statement",
         "invoice",
         "credit_note",
         "headcount_request",

@@ -226,6 +226,39 @@ class FamilyDirectory:
             return set()
         return {id_ for id_, other in self._living.items() if id_ != party_id and self._live_together(subject, other)}
 
+    def find_account_sharer_ids(self, party_id: int) -> set[int]:
+        """Return the ids of a party and of the relatives whose money is shown with hers.
+
+        A child goes with her guardian. Whoever might live in either of two homes shares with neither.
+        """
+        subject = self._living.get(party_id)
+        if subject is None:
+            return {party_id}
+
+        payers = {id_: self._find_payer(relative) for id_, relative in self._living.items()}
+        homes = {
+            payer: {other for other in payers.values() if self._pay_together(payer, other)} for payer in payers.values()
+        }
+        return {id_ for id_, payer in payers.items() if homes[payer] == homes[payers[party_id]]}
+
+    def _find_payer(self, relative: _Relative) -> _Relative:
+        guardian = self._find_guardian(relative)
+        return guardian if guardian is not None and self._is_child(relative) else relative
+
+    def _pay_together(self, first: _Relative, second: _Relative) -> bool:
+        """Return whether two payers have one household and one home."""
+        if first is second:
+            return True
+        household_id = self._household_ids.get(first.person.party_id)
+        if household_id is None or household_id != self._household_ids.get(second.person.party_id):
+            return False
+
+        # A guardian without an address is written to at her child's, which may be the other parent's.
+        are_guardians = self._ids_of_guardians.issuperset((first.person.party_id, second.person.party_id))
+        if are_guardians and not (first.place.street and second.place.street):
+            return False
+        return self._live_together(first, second)
+
     def find_mailbox_borrowers(self, owner_ids: Collection[int]) -> set[int]:
         """Return the ids of the persons whose e-mails go to the address of one of these parties."""
         borrower_ids = set()

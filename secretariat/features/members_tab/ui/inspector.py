@@ -92,6 +92,7 @@ class MemberInspector(Inspector):
     payment_requested = Signal()
     due_payment_requested = Signal(int)  # the starting year of the due's season
     enrolment_requested = Signal()
+    statement_requested = Signal(object)  # a party id
     relative_requested = Signal(object)  # a party id
     menu_requested = Signal(QPoint)
     contact_requested = Signal(object)
@@ -257,7 +258,8 @@ class MemberInspector(Inspector):
             _("Dues"), link=_("Payment"), on_link=self.payment_requested.emit, needs=Permission.MONEY
         )
         self.discount = label("", "small", wrap=True)
-        dues.add(self.discount, self._dues, self._no_due)
+        self.statement = button(_("Statement of account"), "link", on=self._request_statement, compact=True)
+        dues.add(self.discount, self._dues, self._no_due, row(self.statement, None))
         self._add_section(dues)
 
         self.feature_sections = [
@@ -473,6 +475,10 @@ class MemberInspector(Inspector):
     def _on_occasion_clicked(self, index: int) -> None:
         if index < len(self._attended):
             self.occasion_requested.emit(self._attended[index])
+
+    def _request_statement(self) -> None:
+        if self.record is not None:
+            self.statement_requested.emit(self.record.overview.detail.id)
 
     def _on_relative_clicked(self, index: int) -> None:
         self.relative_requested.emit(self._relative_ids[index])

@@ -180,6 +180,9 @@ class MemberActions(QObject):
         change = menu.addAction(_("Change the enrolment…"), partial(self.change_enrolment, rows))
         change.setData(_("rate category activity class discount refund"))
         menu.addAction(pgettext("dues", "Certificate…"), partial(self.write_certificates, rows))
+        if len(rows) == 1:
+            statement = menu.addAction(_("Statement of account"), partial(self.show_statement, rows[0].id))
+            statement.setData(_("balance paid owed family history"))
 
     def _can_be_reminded(self, row: MemberRow) -> bool:
         return row.dues_status is DuesStatus.LATE or (
@@ -304,6 +307,12 @@ class MemberActions(QObject):
 
         if rows:
             open_renewal_dialog(self.page, [row.id for row in rows], self.page.year, self.page.view.clear_ticks)
+
+    def show_statement(self, party_id: int) -> None:
+        """Open the statement of a member's account."""
+        from secretariat.features.dues.ui.shared.account_statement_dialog import open_account_statement
+
+        open_account_statement(self.page, self.page.context, party_id)
 
     @needs(Permission.COMMON)
     def write_certificates(self, rows: Sequence[MemberRow]) -> None:

@@ -216,6 +216,7 @@ class MembersPage(BaseMembersPage):
         inspector.address_clicked.connect(lambda: actions.write_to(self.current_rows(), by_email=True))
         inspector.payment_requested.connect(actions.record_payment)
         inspector.due_payment_requested.connect(actions.pay_due)
+        inspector.statement_requested.connect(actions.show_statement)
         inspector.enrolment_requested.connect(lambda: actions.change_enrolment(self.current_rows()))
         inspector.relative_requested.connect(actions.open_relative)
         inspector.menu_requested.connect(lambda position: actions.show_menu(position, self.current_rows()))
