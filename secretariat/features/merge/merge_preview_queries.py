@@ -16,7 +16,7 @@ from secretariat.features.association.queries import load_currency, load_enabled
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Mandate
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.queries import load_due_rows
+from secretariat.features.dues.queries import load_due_rows, load_payment_rows
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.ledger.models import Payment, Receivable, Transaction
@@ -157,8 +157,8 @@ def _describe_contacts(
 def _describe_dues_and_payments(session: Session, ids: tuple[int, int]) -> Iterator[MergeEffect]:
     currency = load_currency(session)
     dues = load_due_rows(session, LATEST, Due.party_id.in_(ids), Due.cancelled_on.is_(None))
-    query = select(Payment).where(Payment.party_id.in_(ids), Payment.cancelled_on.is_(None))
-    payments = session.scalars(query.order_by(Payment.paid_on, Payment.id)).all()
+    query = select(Payment.id).where(Payment.party_id.in_(ids), Payment.cancelled_on.is_(None))
+    payments = load_payment_rows(session, ids=session.scalars(query).all())[::-1]
     if not dues and not payments:
         return
 
@@ -167,7 +167,7 @@ def _describe_dues_and_payments(session: Session, ids: tuple[int, int]) -> Itera
         f"{payment.number} · {format_short_date(payment.paid_on)} · {format_money(payment.amount, currency)}"
         for payment in payments
     ]
-    received = format_money(sum((payment.amount for payment in payments), ZERO), currency)
+    received = format_money(sum((payment.received for payment in payments), ZERO), currency)
     yield MergeEffect(
         icon="euro",
         title=format_row_counts((Due, len({due.year for due in dues})), (Payment, len(payments))),

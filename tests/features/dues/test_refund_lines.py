@@ -141,3 +141,30 @@ def test_one_refund_of_two_payments_is_one_line(app: Application, club: FamilyCl
 
     assert [line.amount for line in list_payment_lines(app.dues.payments())] == [-12, 8, 10]
     assert [payment.received for payment in app.dues.payments()] == [0, 6]
+
+
+def test_a_payment_cancelled_as_refunded_has_the_line_of_its_refund(
+    app: Application, club: FamilyClub, nina: int
+) -> None:
+    lower_due(app, nina, 50)
+    club.go_to(date(2027, 10, 5))
+    (row,) = app.dues.payments()
+    app.dues.cancel_payment(
+        CancelPayment(id=row.id, version=row.version, reason="Départ", ending=PaymentReversal.REFUNDED)
+    )
+
+    lines = list_payment_lines(app.dues.payments())
+
+    assert [(line.paid_on, line.listed_amount) for line in lines] == [
+        (date(2027, 10, 5), -50),
+        (date(2027, 2, 5), -100),
+        (date(2026, 9, 10), 150),
+    ]
+
+
+def test_the_preview_of_a_merge_subtracts_refunds(app: Application, club: FamilyClub, nina: int) -> None:
+    lower_due(app, nina, 50)
+
+    preview = app.merge.compare(nina, club.add("Nina Kosta", "Gratuit"))
+
+    assert "50,00 € encaissés depuis 2026" in [" ".join(effect.detail.split()) for effect in preview.effects]

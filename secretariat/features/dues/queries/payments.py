@@ -116,7 +116,7 @@ def load_payment_rows(
     refunds = _load_refunds(session, ids)
     amounts_by_payment, credits = _load_split_totals(session, since, ids)
     member_numbers = _load_member_numbers(session, ids)
-    reversal_dates = _load_reversal_dates(session, ids)
+    reversals = _load_reversals(session, ids)
     originals = load_replaced_payments(session)
 
     rows = []
@@ -126,6 +126,7 @@ def load_payment_rows(
         parts = tuple(build_payment_part(amount, names) for names, amount in amounts.items() if amount)
         allocated_to = ", ".join(part.reference for part in parts if part.reference)
         received_on = originals[payment.id].paid_on if payment.id in originals else payment.paid_on
+        reversal = reversals.get(payment.id)
 
         row = PaymentRow(
             id=payment.id,
@@ -158,7 +159,8 @@ def load_payment_rows(
             had_credit=payment.id in credits,
             is_reserved=payment.reserved_on is not None,
             reserved_year=payment.reserved_year,
-            reversed_on=reversal_dates.get(payment.id),
+            reversed_on=reversal.refunded_on if reversal else None,
+            final_refund=reversal if payment.ending is PaymentReversal.REFUNDED else None,
             is_waiting=payment.id in waiting,
             refunds=refunds.get(payment.id, ()),
             search_key=_build_search_key(
@@ -321,11 +323,15 @@ def _load_member_numbers(session: Session, payment_ids: Collection[int] | None) 
     return dict(session.execute(query).all())
 
 
-def _load_reversal_dates(session: Session, payment_ids: Collection[int] | None) -> dict[int | None, date]:
-    query = select(Reversal.payment_id, Reversal.paid_on)
+def _load_reversals(session: Session, payment_ids: Collection[int] | None) -> dict[int | None, RefundRow]:
+    """Load by payment id the money that went back when a payment was cancelled."""
+    query = select(Reversal)
     if payment_ids is not None:
         query = query.where(Reversal.payment_id.in_(payment_ids))
-    return dict(session.execute(query).all())
+    return {
+        row.payment_id: RefundRow(id=row.id, refunded_on=row.paid_on, amount=-row.amount, method=row.method)
+        for row in session.scalars(query)
+    }
 
 
 def _build_search_key(

@@ -14,14 +14,20 @@ def list_payment_lines(payments: Iterable[PaymentRow]) -> list[PaymentRow]:
     lines: dict[int, PaymentRow] = {}
     for payment in payments:
         lines[payment.id] = payment
-        for refund in payment.refunds:
-            if payment.cancelled_on and not refund.is_direct:  # all of it went back, so it counts for nothing
-                continue
+        for refund in _list_counted_refunds(payment):
             line = _build_refund_line(payment, refund)
             if (known := lines.get(refund.id)) is not None:  # one refund gives back several payments
                 line = replace(known, amount=known.amount + line.amount)
             lines[refund.id] = line
     return sorted(lines.values(), key=lambda line: (line.paid_on, line.id), reverse=True)
+
+
+def _list_counted_refunds(payment: PaymentRow) -> list[RefundRow]:
+    if payment.is_void:  # what went back with its own refunds is all that it brought
+        return [refund for refund in payment.refunds if refund.is_direct]
+    if payment.final_refund is None:
+        return list(payment.refunds)
+    return [*payment.refunds, replace(payment.final_refund, parts=payment.parts)]
 
 
 def _build_refund_line(payment: PaymentRow, refund: RefundRow) -> PaymentRow:

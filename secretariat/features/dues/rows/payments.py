@@ -85,6 +85,7 @@ class PaymentRow(Struct, frozen=True, kw_only=True):
     parts: tuple[PaymentPart, ...] = ()
     payer_name: str = ""  # of somebody else who paid for the member
     guardian_id: int | None = None  # if that was her guardian
+    final_refund: RefundRow | None = None  # of all that was left, which cancelled the payment
     refunded_payment_id: int | None = None
 
     @property
@@ -106,9 +107,14 @@ class PaymentRow(Struct, frozen=True, kw_only=True):
         return self.amount - sum(refund.amount for refund in self.refunds)
 
     @property
+    def is_void(self) -> bool:
+        """Return whether the payment was a mistake or has bounced. A refunded one did bring money in."""
+        return self.cancelled_on is not None and self.final_refund is None
+
+    @property
     def listed_amount(self) -> Decimal:
         """Return what the row adds to a list in which refunds have their own lines."""
-        return ZERO if self.cancelled_on or self.kept_until else self.amount
+        return ZERO if self.is_void or self.kept_until else self.amount
 
     @property
     def is_received(self) -> bool:

@@ -81,7 +81,7 @@ class PaymentsView(QWidget):
             (
                 str(method),
                 _(PAYMENT_METHOD_LABELS[method]),
-                lambda row, method=method: row.method is method and not row.cancelled_on,
+                lambda row, method=method: row.method is method and not row.is_void,
             )
             for method in PaymentMethod
         ]
