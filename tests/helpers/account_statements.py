@@ -36,9 +36,12 @@ def check_statements_agree(app: Application) -> int:
     others = app.ledger.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET, ReceivableKind.OTHER)))
 
     def add_up_screens(ids: set[int]) -> Decimal:
-        dues = sum(due.balance for due in (*to_collect, *early.values()) if ids.intersection(due.party_ids))
-        places = sum(debt.balance for debt in others if debt.party_id in ids and debt.amount >= 0)
+        dues = sum(due.unpaid for due in (*to_collect, *early.values()) if ids.intersection(due.party_ids))
+        places = sum(debt.balance - debt.held for debt in others if debt.party_id in ids and debt.amount >= 0)
         return Decimal(dues + places - sum(credit.amount for id_ in ids for credit in credits.get(id_, ())))
+
+    for row in app.overview.rows():
+        assert row.balance == sum(due.unpaid for due in to_collect if row.id in due.party_ids), row
 
     count = 0
     for party_id in party_ids:

@@ -112,7 +112,7 @@ def test_a_corrected_amount_reads_as_if_it_had_been_right_and_gives_no_reason(
     assert list_lines(load_statement(app, nina)) == {2026: [("Cotisation · Nina Costa", 90, 0, 0)]}
 
 
-def test_held_cheques_are_listed_but_not_counted_as_paid(app: Application, club: FamilyClub) -> None:
+def test_held_cheques_leave_nothing_to_pay_as_on_the_other_screens(app: Application, club: FamilyClub) -> None:
     nina = club.add("Nina Costa")
     cheques = (Cheque(Decimal(50), "1"), Cheque(Decimal(100), "2", FEBRUARY))
     app.dues.receive_payment(
@@ -123,9 +123,13 @@ def test_held_cheques_are_listed_but_not_counted_as_paid(app: Application, club:
 
     statement = load_statement(app, nina)
 
-    assert (statement.balance, statement.held) == (100, 100)
-    held_line = ("Paiement par chèque n° 2 : 100,00 € à encaisser à partir du 05/02/2027", 0, 0, 0)
+    assert (statement.balance, statement.held) == (0, 100)
+    held_line = ("Paiement par chèque n° 2, à encaisser à partir du 05/02/2027", 0, 100, 0)
     assert list_lines(statement)[2026][-1] == held_line
+    check_statements_agree(app)
+
+    lower_due(app, nina, 70, is_refunded=False)
+    check_statements_agree(app)
 
 
 def test_a_credit_and_a_refunded_place_count_in_the_balance(app: Application, club: FamilyClub) -> None:

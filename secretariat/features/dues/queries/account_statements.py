@@ -10,7 +10,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _, pgettext
-from secretariat.features.association.queries import load_currency
+from secretariat.features.association.queries import load_currency, load_member_kind
+from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.queries.statement_debts import load_statement_debts
 from secretariat.features.dues.queries.statement_payments import StatementPayments
 from secretariat.features.dues.rows.account_statements import (
@@ -35,15 +36,18 @@ def load_account_statement(session: Session, party_id: int, on: date, *, with_fa
     debts = load_statement_debts(session, party_ids, names, on)
     payments = StatementPayments(session, {debt.id: debt.year for debt in debts}, party_ids, family_ids, on)
 
+    has_seasons = not load_member_kind(session).has_organisations and load_period(session, on).starts_on.month != 1
+    season_title = N_("Season {year}") if has_seasons else N_("Year {year}")
+
     sections = []
     for year in sorted({debt.year for debt in debts}, reverse=True):
         of_season = [debt for debt in debts if debt.year == year]
         lines = [line for debt in of_season for line in debt.lines]
         section = AccountStatementSection(
             year=year,
-            title=_("Season {year}", year=of_season[0].season),
+            title=_(season_title, year=of_season[0].season),
             lines=_sort_lines([*lines, *payments.list_lines(year)]),
-            balance=sum((debt.balance for debt in of_season), ZERO),
+            balance=sum((debt.unpaid for debt in of_season), ZERO),
         )
         sections.append(section)
 
@@ -60,7 +64,7 @@ def load_account_statement(session: Session, party_id: int, on: date, *, with_fa
         currency=load_currency(session).code,
         sections=tuple(section for section in sections if section.lines),
         held=sum((debt.held for debt in debts), ZERO),
-        coming=sum((debt.balance - debt.held for debt in debts if debt.is_coming), ZERO),
+        coming=sum((debt.unpaid for debt in debts if debt.is_coming), ZERO),
     )
 
 

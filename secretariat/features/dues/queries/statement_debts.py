@@ -34,14 +34,14 @@ _CHANGE_LABELS = {
 
 
 class StatementDebt(Struct, frozen=True, kw_only=True):
-    """Hold a due, a place or a sale. ``balance`` and ``held`` are those that the other screens show."""
+    """Hold a due, a place or a sale. ``unpaid`` deducts the ``held`` cheques, as on the other screens."""
 
     id: int
     year: int
     season: str
     party_ids: frozenset[int]
     lines: tuple[AccountStatementLine, ...]
-    balance: Decimal
+    unpaid: Decimal
     held: Decimal
     is_coming: bool
 
@@ -72,7 +72,7 @@ def load_statement_debts(
         if debt.called_on > on and not (debt.renewed_on or paid or held):
             continue
 
-        debtor_ids = [debt.party_id, *(member.party_id for member in covered.get(debt.id, ()))]
+        debtor_ids = {debt.party_id, *(member.party_id for member in covered.get(debt.id, ()))}
         if debt.id in due_seasons:
             year, season = due_seasons[debt.id]
             subject = pgettext("one year", "Dues")
@@ -82,7 +82,7 @@ def load_statement_debts(
             season = period.label
             subject = debt.description or debt.reference
 
-        debtors = [names[id_] for id_ in debtor_ids if id_ in names and names[id_] not in subject]
+        debtors = [name for id_, name in names.items() if id_ in debtor_ids and name not in subject]
         label = join_details(subject, format_list(debtors))
         lines = _list_asked_lines(debt, changes[debt.id], label, on)
         if not lines and debt.id in refunded_ids:  # a place that was cancelled on its first day explains its refund
@@ -95,8 +95,8 @@ def load_statement_debts(
                 season=season,
                 party_ids=frozenset(debtor_ids),
                 lines=lines,
-                balance=balance,
-                held=min(held, max(balance, ZERO)),
+                unpaid=balance - held,
+                held=held,
                 is_coming=debt.called_on > on,
             )
         )

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.queries.payments import load_replaced_payments
 from secretariat.features.dues.rows.account_statements import AccountStatementLine
@@ -115,23 +115,14 @@ class StatementPayments:
     def list_lines(self, year: int | None) -> list[AccountStatementLine]:
         """List the lines of the season that starts in ``year`` or, without one, those of the credit."""
         return [
-            self._build_line(self._transactions[key.transaction_id], amount)
+            self._build_line(self._transactions[key.transaction_id], amount, is_credit=year is None)
             for key, amount in self._amounts.items()
             if amount and key.year == year
         ]
 
-    def _build_line(self, transaction: Transaction, amount: Decimal) -> AccountStatementLine:
+    def _build_line(self, transaction: Transaction, amount: Decimal, *, is_credit: bool) -> AccountStatementLine:
         payment = self._get_payment(transaction)
         day = self._replaced.get(transaction.id, transaction).paid_on
-        if transaction.booked_on is None or transaction.booked_on > self._on:
-            label = _(
-                "{payment}: {amount} to be banked from {day}",
-                payment=self._describe_payment(payment),
-                amount=format_money(amount, self._currency),
-                day=format_short_date(transaction.deposit_from or day),
-            )
-            return AccountStatementLine(on=day, label=label)
-
         if transaction.kind is TransactionKind.REVERSAL and payment.ending is PaymentReversal.BOUNCED:
             label = _("Returned unpaid: {payment}", payment=self._describe_payment(payment))
             return AccountStatementLine(on=day, label=label, paid=amount)
@@ -145,6 +136,13 @@ class StatementPayments:
         label = self._describe_payment(payment)
         if amount != payment.amount and payment.party_id in self._family_ids and payment.id not in self._shared_ids:
             label = _("{how} (out of {amount})", how=label, amount=format_money(payment.amount, self._currency))
+        if transaction.booked_on is not None and transaction.booked_on <= self._on:
+            return AccountStatementLine(on=day, label=label, paid=amount)
+
+        banked_from = format_short_date(transaction.deposit_from or transaction.booked_on or day)
+        label = _("{how}, to be banked from {day}", how=label, day=banked_from)
+        if is_credit:  # no screen shows a credit before its cheque is deposited
+            return AccountStatementLine(on=day, label=join_details(label, format_money(amount, self._currency)))
         return AccountStatementLine(on=day, label=label, paid=amount)
 
     def _describe_payment(self, payment: Transaction) -> str:

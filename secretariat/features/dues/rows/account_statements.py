@@ -10,7 +10,7 @@ from secretariat.features.ledger.rules.kinds import ZERO
 
 
 class AccountStatementLine(Struct, frozen=True, kw_only=True):
-    """Hold a sum asked, paid or refunded. A decrease and a bounced payment are negative; a held cheque has no sum."""
+    """Hold a sum asked, paid or refunded. A decrease and a bounced payment are negative."""
 
     on: date
     label: str
@@ -46,8 +46,8 @@ class AccountStatement(Struct, frozen=True, kw_only=True):
     Attributes:
         names: By party id, the member and the relatives who have a debt or a payment in it.
         has_family: Whether the member has relatives who may share her statement.
-        held: The part of the balance that cheques kept for later will pay.
-        coming: The part of the balance that is for a season not yet begun, and that no cheque covers.
+        held: The cheques kept for later. They count as paid, since the payer has nothing more to do (decision 042).
+        coming: The part of the balance that is for a season not yet begun.
     """
 
     names: dict[int, str]

@@ -57,7 +57,7 @@ def list_balance_notes(statement: AccountStatement) -> list[str]:
         notes.append(_("This balance deducts a credit of {amount}.", amount=amount))
     if statement.held:
         amount = format_money(statement.held, statement.currency)
-        notes.append(_("Cheques that are still to be banked will pay {amount} of it.", amount=amount))
+        notes.append(_("Deferred cheques for {amount} are counted as paid. They will be banked later.", amount=amount))
     if statement.coming > 0:
         amount = format_money(statement.coming, statement.currency)
         notes.append(_("It includes {amount} for a season that has not begun.", amount=amount))

@@ -9,7 +9,7 @@ from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.application import Application
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import SendAccountStatementRoute
@@ -137,7 +137,7 @@ def _build_columns() -> list[TableColumn]:
     return [
         TableColumn(
             key="section",
-            title=lambda: pgettext("statement of account", "Season"),
+            title=lambda: _("Period"),
             kind="strong",
             width=156,
             is_sortable=False,

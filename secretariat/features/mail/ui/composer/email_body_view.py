@@ -127,6 +127,8 @@ class EmailBodyView(QTextBrowser):
         elif isinstance(part, LetterList):
             self._insert_list(cursor, part)
         elif isinstance(part, LetterTable):
+            if part.title:
+                self._insert_paragraph(cursor, part.title, strong=True, gap=2)
             if self._is_narrow and len(part.titles) > _MAX_NARROW_COLUMNS:
                 self._insert_table_as_lines(cursor, part)
             else:
