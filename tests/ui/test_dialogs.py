@@ -26,6 +26,7 @@ from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
 from secretariat.features.dues.ui.new_season_dialog import NewSeasonDialog, open_new_season_dialog
 from secretariat.features.dues.ui.request_dues_dialogs import RequestAnnualDuesDialog, RequestMissingDuesDialog
+from secretariat.features.dues.ui.shared.account_statement_dialog import AccountStatementDialog
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
 from secretariat.features.dues.ui.shared.payment_edit_dialog import PaymentEditDialog, open_payment_edit_dialog
@@ -254,6 +255,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     AddressLabelsDialog: on_members(lambda actions, rows: actions.make_labels(rows)),
     AdmissionDialog: on_members(lambda actions, rows: actions.admit([row for row in rows if row.state == "candidate"])),
     BulkEditDialog: on_members(lambda actions, _rows: actions.open_bulk_change("channel")),
+    AccountStatementDialog: on_members(lambda actions, rows: actions.show_statement(rows[0].id)),
     EnrolmentDialog: on_members(lambda actions, rows: actions.change_enrolment(rows)),
     FormDialog: on_members(lambda actions, rows: actions.change_state(rows[:1])),
     MemberConflictDialog: open_conflict_dialog,
