@@ -34,7 +34,7 @@ def load_account_statement(session: Session, party_id: int, on: date, *, with_fa
 
     party_ids = family_ids if with_family else {party_id}
     debts = load_statement_debts(session, party_ids, names, on)
-    payments = StatementPayments(session, {debt.id: debt.year for debt in debts}, party_ids, family_ids, on)
+    payments = StatementPayments(session, debts, party_ids, family_ids, on)
 
     has_seasons = not load_member_kind(session).has_organisations and load_period(session, on).starts_on.month != 1
     season_title = N_("Season {year}") if has_seasons else N_("Year {year}")

@@ -34,7 +34,10 @@ _CHANGE_LABELS = {
 
 
 class StatementDebt(Struct, frozen=True, kw_only=True):
-    """Hold a due, a place or a sale. ``unpaid`` deducts the ``held`` cheques, as on the other screens."""
+    """Hold a due, a place or a sale.
+
+    As on the other screens, ``held`` is what held cheques cover of it, and ``unpaid`` what is left after them.
+    """
 
     id: int
     year: int
@@ -88,6 +91,7 @@ def load_statement_debts(
         if not lines and debt.id in refunded_ids:  # a place that was cancelled on its first day explains its refund
             lines = (AccountStatementLine(on=debt.called_on, label=_("Cancellation: {subject}", subject=label)),)
 
+        covered_amount = min(held, max(balance, ZERO))
         debts.append(
             StatementDebt(
                 id=debt.id,
@@ -95,8 +99,8 @@ def load_statement_debts(
                 season=season,
                 party_ids=frozenset(debtor_ids),
                 lines=lines,
-                unpaid=balance - held,
-                held=held,
+                unpaid=balance - covered_amount,
+                held=covered_amount,
                 is_coming=debt.called_on > on,
             )
         )

@@ -15,6 +15,7 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.queries.payments import load_replaced_payments
+from secretariat.features.dues.queries.statement_debts import StatementDebt
 from secretariat.features.dues.rows.account_statements import AccountStatementLine
 from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.ledger.models import Credit, Split, Transaction
@@ -43,7 +44,7 @@ class StatementPayments:
     A reallocation has no line, since it only changes what its payment pays.
 
     Args:
-        debt_years: The season of each debt of the statement, by receivable id.
+        debts: Those of the statement.
         party_ids: Those whose credit the statement shows.
         family_ids: Those whose payments may be described. Of anybody else's, only the part and the date are shown.
     """
@@ -51,7 +52,7 @@ class StatementPayments:
     def __init__(
         self,
         session: Session,
-        debt_years: Mapping[int, int],
+        debts: Collection[StatementDebt],
         party_ids: Collection[int],
         family_ids: Collection[int],
         on: date,
@@ -63,7 +64,7 @@ class StatementPayments:
         credits = select(Credit.id).join(Transaction, Transaction.id == Credit.payment_id)
         credit_ids = session.scalars(credits.where(Transaction.party_id.in_(party_ids)))
         self._years: dict[int | None, int | None] = dict.fromkeys(credit_ids)
-        self._years.update(debt_years.items())
+        self._years.update((debt.id, debt.year) for debt in debts)
 
         paying = select_splits(original_payment_id()).where(Split.receivable_id.in_(self._years))
         payment_ids = set(session.scalars(paying))
@@ -74,16 +75,34 @@ class StatementPayments:
         self._means_names: dict[int, str] = {}
         self._amounts: defaultdict[_LineKey, Decimal] = defaultdict(lambda: ZERO)
         self._shared_ids: set[int] = set()  # of the payments that also went to debts outside the statement
+        held: defaultdict[int, dict[int, Decimal]] = defaultdict(dict)  # by receivable id, then by line id
         for transaction, means_name, receivable_id, amount in session.execute(query):
             self._transactions[transaction.id] = transaction
             self._means_names[transaction.id] = means_name
             if receivable_id in self._years:
-                self._amounts[_LineKey(self._years[receivable_id], self._get_line_id(transaction))] += amount
+                line_id = self._get_line_id(transaction)
+                self._amounts[_LineKey(self._years[receivable_id], line_id)] += amount
+                if self._is_held(transaction):
+                    held[receivable_id][line_id] = held[receivable_id].get(line_id, ZERO) + amount
             elif receivable_id is not None:
                 self._shared_ids.add(transaction.payment_id or transaction.id)
 
         self._replaced = load_replaced_payments(session)
         self._move_refunds_under_debts(session, payment_ids)
+        for debt in debts:
+            self._move_excess_to_credit(debt, held[debt.id])
+
+    def _is_held(self, transaction: Transaction) -> bool:
+        return transaction.booked_on is None or transaction.booked_on > self._on
+
+    def _move_excess_to_credit(self, debt: StatementDebt, cheques: Mapping[int, Decimal]) -> None:
+        """Take off a debt what its held cheques, given by id, no longer cover because other money paid it since."""
+        excess = sum(cheques.values(), ZERO) - debt.held
+        for id_, amount in reversed(list(cheques.items())):
+            if (part := min(excess, amount)) > 0:
+                self._amounts[_LineKey(debt.year, id_)] -= part
+                self._amounts[_LineKey(None, id_)] += part
+                excess -= part
 
     def _get_line_id(self, transaction: Transaction) -> int:
         """Return the id of the transaction in whose line another counts. A mistake and its reversal cancel out."""
@@ -136,7 +155,7 @@ class StatementPayments:
         label = self._describe_payment(payment)
         if amount != payment.amount and payment.party_id in self._family_ids and payment.id not in self._shared_ids:
             label = _("{how} (out of {amount})", how=label, amount=format_money(payment.amount, self._currency))
-        if transaction.booked_on is not None and transaction.booked_on <= self._on:
+        if not self._is_held(transaction):
             return AccountStatementLine(on=day, label=label, paid=amount)
 
         banked_from = format_short_date(transaction.deposit_from or transaction.booked_on or day)
