@@ -135,7 +135,7 @@ def test_held_cheques_leave_nothing_to_pay_as_on_the_other_screens(app: Applicat
 def test_a_held_cheque_is_no_credit_when_other_money_has_paid_its_due(app: Application, club: FamilyClub) -> None:
     nina = club.add("Nina Costa")
     pay(app, nina, 150, method=PaymentMethod.CHEQUE, deposit_from=FEBRUARY)
-    pay(app, nina, 40, allocation={app.dues.member_dues(nina)[0].id: Decimal(40)})
+    pay(app, nina, 40, is_another=True)
 
     statement = load_statement(app, nina)
 
