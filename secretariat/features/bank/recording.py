@@ -37,6 +37,7 @@ from secretariat.features.dues.service.deposits import book_held_cheques
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.family_dues import offer_excess_to_family
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
+from secretariat.features.dues.service.sharing_notes import note_sharing
 from secretariat.features.ledger.bank_dates import bring_forward, load_later_cheque_dates, redate_transaction
 from secretariat.features.ledger.bank_matches import load_transfer_splits, move_to_account, tick_transaction
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
@@ -298,6 +299,9 @@ class BankMatchRecorder:
                 self._unit, money, is_on_statement=True, is_another=is_another, excluded_ids=explained_ids
             )
             add_transaction(self._unit, transaction, splits)
+
+        if isinstance(transaction, Payment) and party_id is not None and len(splits) > 1:
+            note_sharing(self._unit, [transaction])
 
         has_credit = any(not (split.receivable_id or split.category_id or split.account_id) for split in splits)
         is_reserved = any(share.is_credit and share.year is not None for share in shares)

@@ -10,12 +10,12 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_today
+from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.dues.models import (
     Due,
 )
 from secretariat.features.ledger.models import FinanceCategory, Invoice, Split, Transaction
-from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, TransactionKind
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.models import (
@@ -27,11 +27,39 @@ from secretariat.features.members.models import (
 def build_dues_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield notices about an action's effect on dues.
 
-    Covers debts of archived members, cancelled invoices still to be posted, and incomes that only look like dues.
+    Covers debts of archived members, cancelled invoices still to be posted, incomes that only look like dues, and money
+    that moves in an earlier financial year.
     """
     yield from _build_archived_debt_notices(unit)
     yield from _build_cancelled_invoice_notices(unit)
     yield from _build_misfiled_income_notices(unit)
+    yield from _build_earlier_year_notices(unit)
+
+
+def _build_earlier_year_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice for each earlier financial year in which payments moved, since its report may have been read."""
+    if unit.kind != "do" or not any(map(_may_move_payment, unit.row_changes)):
+        return
+
+    from secretariat.features.dues.queries.moved_money import load_moved_money
+
+    today = load_today(unit)
+    for year, amount in sorted(load_moved_money(unit).items(), key=lambda item: item[0].ends_on):
+        if year.ends_on < today:
+            yield _(
+                "This moves {amount} in the accounts of {year}.",
+                amount=format_money(amount, load_currency(unit.session)),
+                year=year.label,
+            )
+
+
+def _may_move_payment(change: RowChange) -> bool:
+    if change.table == Split.__tablename__:
+        return change.operation == "delete"
+    if change.table != Transaction.__tablename__:
+        return False
+    is_reallocation = (change.after or {}).get("kind") == TransactionKind.REALLOCATION
+    return is_reallocation or bool((change.before or {}).get("booked_on"))
 
 
 def _build_misfiled_income_notices(unit: WriteUnit) -> Iterator[str]:
@@ -84,7 +112,6 @@ def _build_archived_debt_notices(unit: WriteUnit) -> Iterator[str]:
     if not archived:
         return
 
-    from secretariat.features.association.queries import load_currency
     from secretariat.features.dues.queries import load_unpaid_dues  # every action comes here, and few need it
 
     of_archived = Due.party_id.in_(select(Party.id).where(Party.is_archived).correlate(None))

@@ -252,6 +252,7 @@ class RecordPayment(Struct, frozen=True, kw_only=True):
     renewals: Mapping[int, tuple[int, ...]] | None = None  # by year, exactly whom to enrol first
     allocation: Mapping[int, Decimal] | None = None
     is_allocation_proposed: bool = False  # the form worked it out from the amount, with nothing to tick
+    has_typed_shares: bool = False  # the user typed what another member gets, so no correction changes it
     keep_credit: bool = False
     rest_category: CategoryKey | int | None = None
     event_id: int | None = None  # of what goes to ``rest_category``
@@ -343,6 +344,14 @@ class AllocatePaymentCredit(Struct, frozen=True, kw_only=True):
     id: int
     version: int
     allocation: Mapping[int, Decimal]
+
+
+class SharePayment(Struct, frozen=True, kw_only=True):
+    """Say what a payment pays, as amounts by debt id. The rest becomes credit, and any gift or income stays."""
+
+    id: int
+    version: int | None = None
+    shares: Mapping[int, Decimal]
 
 
 class ReserveCredit(Struct, frozen=True, kw_only=True):

@@ -63,6 +63,12 @@ class BouncedPaymentRoute(PaymentsRoute, frozen=True):
     permission = Permission.MONEY
 
 
+class StrandedAdvanceRoute(PaymentsRoute, frozen=True):
+    """Offer to pay with a payment's advance what it left unpaid for a relative."""
+
+    permission = Permission.MONEY
+
+
 class CollectReceivableRoute(DuesRoute, frozen=True):
     """Enter a payment for one receivable, such as a place or a sale."""
 

@@ -33,6 +33,7 @@ from secretariat.features.ledger.rules.kinds import (
     CategoryKind,
     PaymentMethod,
     PaymentReversal,
+    PaymentSharing,
     ReceivableKind,
     TransactionKind,
 )
@@ -318,6 +319,8 @@ class Transaction(Record):
     # The season that a payment was typed for, and whether the program chose its debts. Either lets it be split again.
     season_year: Mapped[int | None] = mapped_column(default=None)
     is_split_automatic: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # None if the payment is for one member's dues alone, was imported, or was recorded before version 2.1.
+    sharing: Mapped[PaymentSharing | None] = mapped_column(EnumType(PaymentSharing), default=None)
 
 
 class Payment(Transaction):

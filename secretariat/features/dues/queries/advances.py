@@ -32,7 +32,7 @@ from secretariat.features.ledger.queries.conditions import (
     original_payment_id,
     select_splits,
 )
-from secretariat.features.ledger.rules.kinds import ZERO, ReceivableKind
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentSharing, ReceivableKind
 
 
 class AdvanceHistory(Struct):
@@ -102,15 +102,30 @@ def _load_splittable_payments(
     sharer_ids = select(Enrolment.party_id).where(Enrolment.due_id.in_(due_ids))
     moved_ids = select(Reallocation.payment_id).where(_is_set(Reallocation.payment_id), ~Reallocation.is_automatic)
     query = select(Payment).where(
-        _is_among(Payment.party_id, party_ids) | Payment.party_id.in_(sharer_ids),
+        _is_among(Payment.party_id, {*party_ids, *_load_fellow_payer_ids(session, party_ids)})
+        | Payment.party_id.in_(sharer_ids),
         condition,
         Payment.paid_on >= load_first_unlocked_date(session),
         is_booked() | is_held(),
-        Payment.is_split_automatic | Payment.season_year.is_not(None),
+        Payment.is_split_automatic | Payment.season_year.is_not(None) | (Payment.sharing == PaymentSharing.PROPOSED),
         Payment.reserved_on.is_(None) | (Payment.reserved_on > Payment.paid_on),
         Payment.id.not_in(moved_ids.correlate(None)),
     )
     return list(session.scalars(query.order_by(Payment.paid_on, Payment.id)))
+
+
+def _load_fellow_payer_ids(session: Session, party_ids: Collection[int]) -> set[int]:
+    """Load the payers and the debtors of the payments that are shared with some members."""
+    debt_ids = select(Receivable.id).where(_is_among(Receivable.party_id, party_ids)).correlate(None)
+    paying_ids = select(Split.transaction_id).where(Split.receivable_id.in_(debt_ids)).correlate(None)
+    query = select_splits(Transaction.party_id, Receivable.party_id).join(
+        Receivable, Receivable.id == Split.receivable_id
+    )
+    query = query.where(
+        _is_among(Transaction.party_id, party_ids) | Transaction.id.in_(paying_ids),
+        Transaction.party_id != Receivable.party_id,
+    )
+    return {party_id for pair in session.execute(query) for party_id in pair}
 
 
 def _is_set(id_column: InstrumentedAttribute[int | None]) -> ColumnElement[bool]:
@@ -138,10 +153,12 @@ def load_advance_history(session: Session, party_ids: Collection[int], open_on: 
             reserved_on=payment.reserved_on,
             reserved_year=payment.reserved_year,
             season_year=payment.season_year,
+            has_typed_shares=payment.sharing is PaymentSharing.TYPED,
             due_ids=set(payer_due_ids),
         )
     _add_moves(session, history, open_on)
     _add_limits(history)
+    _join_shares(history)
     return history
 
 
@@ -230,6 +247,9 @@ def _add_moves(session: Session, history: AdvanceHistory, open_on: date) -> None
         if booked_on is not None:
             moves = history.automatic if transaction.is_automatic and booked_on >= open_on else history.fixed
             moves.append(MoneyMove(booked_on, payment.id, due.id if due else None, amount))
+            is_share = transaction.id == payment.id or isinstance(transaction, Reallocation)
+            if due is not None and is_share and not transaction.is_automatic:
+                payment.shares.append(moves[-1])
 
     _mark_covers_of_settled_dues(history, with_credit_ids)
 
@@ -254,3 +274,19 @@ def _add_limits(history: AdvanceHistory) -> None:
             for due_id in parts.keys() - payment.due_ids:
                 totals[payment_id, due_id] += parts[due_id]
                 payment.limits[due_id] = max(payment.limits.get(due_id, ZERO), totals[payment_id, due_id])
+
+
+def _join_shares(history: AdvanceHistory) -> None:
+    """Let the payments that a member made on one day pass freed money on to each other's dues."""
+    together = defaultdict[tuple[int | None, date], list[AdvanceSource]](list)
+    for payment in history.payments.values():
+        if payment.party_id is not None:
+            together[payment.party_id, payment.paid_on].append(payment)
+
+    for payments in together.values():
+        due_ids = {share.due_id for payment in payments for share in payment.shares if share.due_id}
+        first_shares = [share for payment in payments for share in payment.shares if share.amount > 0]
+        for payment in payments:
+            payment.shares += [share._replace(amount=ZERO) for share in first_shares if share.payment_id != payment.id]
+            for due_id in due_ids - payment.due_ids:
+                payment.limits.setdefault(due_id, ZERO)

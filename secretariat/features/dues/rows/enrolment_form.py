@@ -72,6 +72,8 @@ class EnrolmentQuote(Struct, frozen=True, kw_only=True):
     relative_amounts: Mapping[str, Decimal] = msgspec.field(default_factory=dict)  # the other dues that change, by name
     received: Decimal = ZERO  # on these dues beforehand, with the cheques that are held
     excess: Decimal = ZERO  # received beyond the new amount
+    # What is freed but goes to the other debts of the same payments, by debtor's name. It is no part of ``excess``.
+    passed_on: Mapping[str, Decimal] = msgspec.field(default_factory=dict)
     held_surpluses: tuple[HeldSurplus, ...] = ()  # not received yet, so they cannot be refunded
     has_price: bool = True  # false for a prospect, or while a headcount is missing
     is_protected: bool = False

@@ -78,6 +78,10 @@ class DueTimeline(Struct, kw_only=True):
         days = [day for day in self.list_days() if first_on < day < last_on]
         return min(self.compute_amount(day) for day in (first_on, *days))
 
+    def compute_highest_amount(self, first_on: date) -> Decimal:
+        """Return the highest amount from a day on."""
+        return max(self.compute_amount(max(day, first_on)) for day in self.list_days())
+
     def list_days(self) -> list[date]:
         """List the days on which the due's amount changes."""
         return [self.exists_on, self.cancelled_on or self.exists_on, *(day for day, _change in self.changes)]
@@ -96,13 +100,24 @@ class AdvanceSource(Struct, kw_only=True):
     reserved_year: int | None
     due_ids: set[int]
     season_year: int | None = None  # the season that a user named
+    has_typed_shares: bool = False
     held_surplus: Decimal = ZERO  # the part of a held cheque that covers nothing
-    # For the dues of others, the most that it was given to pay.
+    # For the dues of others, the most that it was given to pay. Only money that another due frees goes beyond.
     limits: dict[int, Decimal] = msgspec.field(default_factory=dict)
+    # What it was given to pay on each due; zero on those that only the cheques handed in with it pay.
+    shares: list[MoneyMove] = msgspec.field(default_factory=list)
 
     @property
     def rank(self) -> tuple[date, int]:
         return self.paid_on, self.id
+
+    def sum_shares(self, on: date) -> dict[int, Decimal]:
+        """Return by due id what the payment had been given to pay by a day."""
+        totals = defaultdict[int, Decimal](Decimal)
+        for share in self.shares:
+            if share.due_id is not None and share.on <= on:
+                totals[share.due_id] += share.amount
+        return {due_id: total for due_id, total in totals.items() if total >= 0}
 
     def is_reserved(self, on: date) -> bool:
         return self.reserved_on is not None and self.reserved_on <= on
@@ -218,6 +233,8 @@ class _Replay:
         for payment in payments:
             self._take_back_shortfall(payment)
         for payment in payments:
+            self._pass_on_freed_money(payment)
+        for payment in payments:
             self._pay_open_dues(payment)
 
     def compute_position(self, payment: AdvanceSource) -> Position:
@@ -250,10 +267,19 @@ class _Replay:
             shortfall = max(-self._advances[payment.id], ZERO)
             self._move_to_due(payment.id, due.id, -min(shortfall, self._paid[due.id][payment.id]))
 
+    def _pass_on_freed_money(self, payment: AdvanceSource) -> None:
+        """Give what some dues no longer take of a payment to the others that it paid. Credit kept on its day stays."""
+        shares = {} if payment.has_typed_shares else payment.sum_shares(self._day)
+        freed = sum((share - self._paid[due_id].get(payment.id, ZERO) for due_id, share in shares.items()), ZERO)
+        for due in self._list_dues(payment):
+            part = min(freed, self._advances[payment.id], self._compute_uncovered(due))
+            if part > 0 and due.id in shares and payment.may_pay(due, self._day):
+                self._move_to_due(payment.id, due.id, part)
+                freed -= part
+
     def _pay_open_dues(self, payment: AdvanceSource) -> None:
         for due in self._list_dues(payment):
-            uncovered = self._compute_balance(due) - due.compute_held(self._day, with_lent=False)
-            part = min(self._advances[payment.id], uncovered)
+            part = min(self._advances[payment.id], self._compute_uncovered(due))
             if due.id in payment.limits:
                 part = min(part, payment.limits[due.id] - self._paid[due.id][payment.id])
             if part > 0 and payment.may_pay(due, self._day):
@@ -265,6 +291,9 @@ class _Replay:
 
     def _compute_balance(self, due: DueTimeline) -> Decimal:
         return due.compute_amount(self._day) - sum(self._paid[due.id].values(), ZERO)
+
+    def _compute_uncovered(self, due: DueTimeline) -> Decimal:
+        return self._compute_balance(due) - due.compute_held(self._day, with_lent=False)
 
     def _move_to_due(self, payment_id: int, due_id: int, amount: Decimal) -> None:
         """Move an amount from a payment's advance to a due, or back if it is negative."""

@@ -127,4 +127,5 @@ def _find_jointly_paid_ids(
     """Return the ids of the dues that a cheque and those handed in with it pay or cover."""
     joint_ids = {other.id for other in payments if (other.paid_on, other.due_ids) == (cheque.paid_on, cheque.due_ids)}
     paid_ids = {move.due_id for move in moves if move.due_id is not None and move.payment_id in joint_ids}
-    return paid_ids | {due.id for due in dues.values() for cover in due.covers if cover.payment_id in joint_ids}
+    paid_ids |= {due.id for due in dues.values() for cover in due.covers if cover.payment_id in joint_ids}
+    return paid_ids & cheque.due_ids if cheque.has_typed_shares else paid_ids

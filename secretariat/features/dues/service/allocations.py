@@ -48,22 +48,20 @@ def apply_credit(
 def allocate_credit(unit: WriteUnit, credit: Allocation, parts: Mapping[int, Decimal]) -> None:
     """Pay the debts that a user chose (amounts by id) from a credit, each on the first day that both existed."""
     credit_on = load_unspent_credit_date(unit.session, credit.payment_id) or date.min
-    days = {}
-    for debt_id in parts:
-        changed_on = _load_last_increase_date(unit, debt_id)
-        called_on = unit.get(Receivable, debt_id).called_on
-        days[debt_id] = min(max(credit_on, called_on, changed_on), load_today(unit))
+    credit_on = min(credit_on, load_today(unit))
+    days = {debt_id: max(credit_on, load_first_payable_date(unit, debt_id)) for debt_id in parts}
 
     for debt_id in sorted(parts, key=lambda debt_id: days[debt_id]):
         reallocate(unit, credit, {debt_id: parts[debt_id]}, announce_correction_date(unit, days[debt_id]))
 
 
-def _load_last_increase_date(unit: WriteUnit, debt_id: int) -> date:
-    """Return the last day on which a debt was raised or lost a payment; ``date.min`` if there is none."""
+def load_first_payable_date(unit: WriteUnit, debt_id: int) -> date:
+    """Load the last day on which a debt was called, was raised or lost a payment; today at the latest."""
     reopened = select_splits(func.max(Transaction.booked_on)).where(Split.receivable_id == debt_id, Split.amount < 0)
     raised = select(func.max(ReceivableAdjustment.noted_on)).filter_by(receivable_id=debt_id)
     raised = raised.where(ReceivableAdjustment.amount > 0, ReceivableAdjustment.kind != AdjustmentKind.SETTLED)
-    return max(unit.session.scalar(reopened) or date.min, unit.session.scalar(raised) or date.min)
+    days = (unit.get(Receivable, debt_id).called_on, unit.session.scalar(reopened), unit.session.scalar(raised))
+    return min(max(filter(None, days)), load_today(unit))
 
 
 def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date) -> dict[int, Decimal]:

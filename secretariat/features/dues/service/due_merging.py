@@ -19,6 +19,7 @@ from secretariat.features.ledger.invoicing import issue_credit_note
 from secretariat.features.ledger.models import (
     Invoice,
     Split,
+    Transaction,
 )
 from secretariat.features.ledger.queries.allocations import (
     load_allocations,
@@ -29,7 +30,7 @@ from secretariat.features.ledger.rules.kinds import ZERO
 
 
 def _merge_settlements(unit: WriteUnit, survivor: Due, other: Due, unpaid: Decimal, on: date) -> Decimal:
-    """Let the mark of the other due cover what is ``unpaid`` on the survivor, whose own mark its payments may replace.
+    """Give the survivor the mark of the other due. Its payments replace what exceeds the ``unpaid`` amount.
 
     Returns how much more than ``unpaid`` the survivor can take.
     """
@@ -37,10 +38,22 @@ def _merge_settlements(unit: WriteUnit, survivor: Due, other: Due, unpaid: Decim
     if len(states) < 2 or states[survivor.id].is_invoiced:
         return ZERO
 
-    gain = min(unpaid, states[other.id].settled + sum_replaced(unit, states[other.id]))
-    if gain > 0:
-        add_settlement_line(unit, survivor, gain, max(on, announce_change_date(unit, survivor, None)))
-    return states[survivor.id].settled
+    state = states[survivor.id]
+    gain = min(state.total - sum_replaced(unit, state), states[other.id].settled + sum_replaced(unit, states[other.id]))
+    if gain <= 0:
+        return state.settled
+
+    marked_on = max(on, announce_change_date(unit, survivor, None))
+    add_settlement_line(unit, survivor, gain, marked_on)
+
+    # The mark comes back if one of these payments turns out to be a mistake.
+    excess = gain - max(unpaid, ZERO)
+    for allocation in reversed(load_allocations(unit.session, Split.receivable_id == survivor.id)):
+        payment = unit.get(Transaction, allocation.payment_id)
+        if (part := min(excess, allocation.amount - state.replacements.get(payment.id, ZERO))) > 0:
+            add_settlement_line(unit, survivor, -part, max(marked_on, payment.paid_on), payment.id)
+            excess -= part
+    return state.settled
 
 
 def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date | None = None) -> None:

@@ -36,9 +36,10 @@ from secretariat.features.dues.service.payment_resplitting import (
     spend_excess,
 )
 from secretariat.features.dues.service.payment_saving import save_payment
+from secretariat.features.dues.service.sharing_notes import note_sharing
 from secretariat.features.ledger.models import Payment, Receivable, Split
 from secretariat.features.ledger.queries.allocations import load_held_amounts
-from secretariat.features.ledger.rules.kinds import LATEST, ZERO
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentSharing
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.company_groups import load_company_groups
 from secretariat.features.members.queries.households import load_own_relative_ids
@@ -199,6 +200,8 @@ def offer_amount_to_family(
             debts = apply_allocations(debts, parts)
             amount -= sum(parts.values(), ZERO)
 
+    if chosen:
+        note_sharing(unit, payments, is_typed=any(payment.sharing is PaymentSharing.TYPED for payment in payments))
     enrolment.link_payments([payment.id for payment in payments])
     return bool(chosen)
 

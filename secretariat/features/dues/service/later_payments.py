@@ -6,7 +6,7 @@ from datetime import date
 from decimal import Decimal
 from operator import attrgetter
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, func, select
 
 from secretariat.core.i18n import ngettext
 from secretariat.core.locale_formatting import format_first_few_names
@@ -21,7 +21,9 @@ from secretariat.features.dues.queries.advances import (
 from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
 from secretariat.features.dues.queries.other_debts import build_charge, load_other_debts
 from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.queries.shared_payments import load_named_debt_ids
 from secretariat.features.dues.rules.advances import compute_position_before
+from secretariat.features.dues.rules.payment_shares import fill_debts
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
 from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.due_changes import lock_due_creation, redate_due
@@ -29,6 +31,7 @@ from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolm
 from secretariat.features.dues.service.payer_debts import lock_debts
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.dues.service.payment_resplitting import (
+    load_original_excess,
     load_original_splits,
 )
 from secretariat.features.ledger.commands import SplitDraft
@@ -45,7 +48,7 @@ from secretariat.features.ledger.models import (
 )
 from secretariat.features.ledger.mutations import delete_transaction, replace_splits
 from secretariat.features.ledger.queries.conditions import is_booked, is_held, select_splits
-from secretariat.features.ledger.rules.kinds import LATEST, ZERO
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentSharing
 
 
 def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, edited: Payment | None = None) -> None:
@@ -125,7 +128,10 @@ def _follow_first_payments(unit: WriteUnit, party_ids: Collection[int]) -> None:
 
 
 class _Resplit:
-    """Split one payment among what its member owed on its day. Gifts and what it pays for others stay."""
+    """Split one payment among what its member owed on its day, and the other debts that it paid.
+
+    Gifts stay, like the shares that a user typed.
+    """
 
     def __init__(self, unit: WriteUnit, payment: Payment, *, is_edited: bool) -> None:
         self._unit = unit
@@ -133,24 +139,33 @@ class _Resplit:
         self._is_edited = is_edited
         self._party_id = _get_member_id(payment)
         self._season = load_payment_season(unit.session, load_today(unit), payment.season_year, payment.paid_on)
+        lock_debts(unit, self._party_id)
         self._splits = load_original_splits(unit, payment)
         self._paid = {split.receivable_id: split.amount for split in self._splits if split.receivable_id}
+        self._named_ids = load_named_debt_ids(unit.session, payment)
         self.has_reopened_other_debt = False
+
+        open_on = load_first_unlocked_date(unit.session)
+        history = load_advance_history(unit.session, [self._party_id], open_on, self._season.today)
+        self._history = history
+        self._source = history.payments[payment.id]
+        self._position = compute_position_before(self._source, history.dues, history.payments, history.fixed, open_on)
 
     def apply(self) -> bool:
         """Save the new split, and return whether it differs."""
-        lock_debts(self._unit, self._party_id)
-        other_debts = self._load_other_debts()
-        debts = [*self._load_dues(), *other_debts]
+        own_debts = [*self._load_dues(), *self._load_own_other_debts()]
+        shared_debts = self._load_shared_debts({debt.id for debt in own_debts})
+        debts = [*own_debts, *shared_debts]
         former = {debt.id: self._paid[debt.id] for debt in debts if debt.id in self._paid}
         unchanged_splits = [split for split in self._splits if split.receivable_id not in former]
         amount = self._payment.amount - sum((split.amount for split in unchanged_splits), ZERO)
 
-        parts = self._split(amount, [debt for debt in debts if debt.balance > 0])
+        parts = self._share(amount, own_debts, shared_debts) if shared_debts else self._split(amount, own_debts)
         if parts == former:
             return False
 
-        self.has_reopened_other_debt = any(parts.get(debt.id, ZERO) < former.get(debt.id, ZERO) for debt in other_debts)
+        other_ids = [debt.id for debt in debts if not debt.is_due]
+        self.has_reopened_other_debt = any(parts.get(id_, ZERO) < former.get(id_, ZERO) for id_ in other_ids)
 
         enrolment = PayerEnrolment(self._unit, self._payment.paid_on)
         splits = [SplitDraft(part, debt_id) for debt_id, part in enrolment.create_dues(parts).items()]
@@ -158,8 +173,31 @@ class _Resplit:
         enrolment.link_payments([self._payment.id])
         return True
 
+    def _share(self, amount: Decimal, own: Sequence[Charge], shared: Sequence[Charge]) -> Mapping[int, Decimal]:
+        """Split an amount among the debts that the user named, in their order, then among the member's others."""
+        payment = self._payment
+        by_id = {debt.id: debt for debt in (shared if payment.is_split_automatic else (*own, *shared))}
+        named = [by_id[debt_id] for debt_id in self._named_ids if debt_id in by_id]
+
+        # If the user may have typed the shares, only the money that a debt no longer takes moves.
+        parts: dict[int, Decimal] = {}
+        kept_credit = ZERO
+        if payment.sharing is None:
+            parts = {debt.id: max(min(self._paid.get(debt.id, ZERO), debt.balance), ZERO) for debt in named}
+            kept_credit = load_original_excess(self._unit, payment)
+
+        if payment.is_split_automatic:
+            parts |= self._split(amount - sum(parts.values()), own)
+        parts = fill_debts(amount - sum(parts.values()) - kept_credit, named, parts)
+
+        if not payment.is_split_automatic:
+            for debt_id, part in self._split(amount - sum(parts.values()), apply_allocations(own, parts)).items():
+                parts[debt_id] = parts.get(debt_id, ZERO) + part
+        return parts
+
     def _split(self, amount: Decimal, debts: Sequence[Charge]) -> Mapping[int, Decimal]:
         payment = self._payment
+        debts = [debt for debt in debts if debt.balance > 0]
         if not payment.is_split_automatic:
             debts = [debt for debt in debts if debt.year == payment.season_year or debt.id in self._paid]
 
@@ -177,46 +215,77 @@ class _Resplit:
 
     def _load_dues(self) -> list[Charge]:
         """Load the member's dues as they stood just before the payment, with the renewal that it could make."""
-        session = self._unit.session
         payment = self._payment
         year = payment.season_year or self._season.running_year
-        open_on = load_first_unlocked_date(session)
-        history = load_advance_history(session, [self._party_id], open_on, self._season.today)
-        source = history.payments[payment.id]
-        position = compute_position_before(source, history.dues, history.payments, history.fixed, open_on)
+        dues = self._unit.session.scalars(select(Due).where(Due.id.in_(self._source.due_ids))).all()
 
         charges = []
-        for due in session.scalars(select(Due).where(Due.id.in_(source.due_ids))):
+        for due in dues:
             if due.cancelled_on is not None and due.id in self._paid:
                 continue  # that part is an advance already, and shows that the season was paid
 
-            timeline = history.dues[due.id]
+            timeline = self._history.dues[due.id]
             if timeline.exists_on <= payment.paid_on or timeline.year == year:
-                # A held cheque gives up what its due loses before the deposit.
-                amount = timeline.compute_lowest_amount(payment.paid_on, payment.booked_on or date.max)
-                paid = position.paid[due.id] if timeline.exists_on <= payment.paid_on else position.advance
-                if payment.booked_on is not None and payment.booked_on > payment.paid_on:
-                    amount = min(amount, paid + history.compute_room_at_deposit(source, timeline, payment.booked_on))
-                held = position.held[due.id]
-                charges.append(
-                    Charge(
-                        id=due.id,
-                        year=timeline.year,
-                        amount=amount,
-                        called_on=due.called_on,
-                        due_on=due.due_on,
-                        starts_on=due.starts_on,
-                        ends_on=due.ends_on,
-                        paid=paid,
-                        held=held,
-                    )
-                )
+                charges.append(self._build_charge(due))
 
-        # If it paid this season and she is not enrolled, a user has removed her. A held cheque keeps no trace of that.
-        has_paid_season = any(due.year == year for due in history.dues.values() if due.id in self._paid)
-        if not has_paid_season and (self._is_edited or payment.booked_on == payment.paid_on):
-            charges += self._load_renewals(year, position.advance)
+        if self._may_renew([due for due in dues if self._history.dues[due.id].year == year], year):
+            charges += self._load_renewals(year, self._position.advance)
         return charges
+
+    def _build_charge(self, due: Due) -> Charge:
+        """Describe a due as it stood just before the payment."""
+        payment = self._payment
+        timeline = self._history.dues[due.id]
+
+        # A held cheque gives up what its due loses before the deposit.
+        amount = timeline.compute_lowest_amount(payment.paid_on, payment.booked_on or date.max)
+        paid = self._position.paid[due.id] if timeline.exists_on <= payment.paid_on else self._position.advance
+        if payment.booked_on is not None and payment.booked_on > payment.paid_on:
+            room = self._history.compute_room_at_deposit(self._source, timeline, payment.booked_on)
+            amount = min(amount, paid + room)
+
+        return Charge(
+            id=due.id,
+            year=timeline.year,
+            amount=amount,
+            called_on=due.called_on,
+            due_on=due.due_on,
+            starts_on=due.starts_on,
+            ends_on=due.ends_on,
+            paid=paid,
+            held=self._position.held[due.id],
+        )
+
+    def _may_renew(self, season_dues: Sequence[Due], year: int) -> bool:
+        """Return whether the payment may enrol its member for a season, which it must not if a user has removed her."""
+        payment = self._payment
+        if any(due.year == year for due in self._history.dues.values() if due.id in self._paid):
+            return False
+        if self._is_edited or payment.booked_on == payment.paid_on:
+            return True
+
+        # A held cheque keeps no trace of a removed due. One that ended with a cancelled payment was not a user's doing.
+        removed_ids = {due.id for due in season_dues if due.cancelled_on is not None}
+        is_cancelled = Split.receivable_id.in_(removed_ids) & Transaction.cancelled_on.is_not(None)
+        return removed_ids <= set(self._unit.session.scalars(select_splits(Split.receivable_id).where(is_cancelled)))
+
+    def _load_shared_debts(self, own_ids: Collection[int]) -> list[Charge]:
+        """Load as they stood before the payment the other debts that it was for: relatives' dues, places, sales."""
+        payment = self._payment
+        ids = [debt_id for debt_id in self._named_ids if debt_id not in own_ids]
+        if not ids or payment.sharing is PaymentSharing.TYPED or payment.cancelled_on is not None:
+            return []
+
+        lock_debts(self._unit, None, ids=ids)
+        debts = self._load_other_debts(Receivable.id.in_(ids))
+        query = select(Due).where(Due.id.in_(self._history.dues.keys() & ids), Due.cancelled_on.is_(None))
+        for due in self._unit.session.scalars(query):
+            # A share stays if the due rose to it after the payment's date: no advance would pay it in its place.
+            charge = self._build_charge(due)
+            highest = self._history.dues[due.id].compute_highest_amount(payment.paid_on)
+            with_share = min(charge.paid + self._paid.get(due.id, ZERO), highest)
+            debts.append(replace(charge, amount=max(charge.amount, with_share)))
+        return debts
 
     def _load_renewals(self, year: int, advance: Decimal) -> list[Charge]:
         session = self._unit.session
@@ -225,16 +294,20 @@ class _Resplit:
         expected = load_expected_dues(session, self._season, [self._party_id])
         return [replace(due.charge, paid=advance) for due in expected]
 
-    def _load_other_debts(self) -> list[Charge]:
-        """Load the member's places and sales at the payment's date, less what all other payments pay on them."""
-        payment = self._payment
-        if not payment.is_split_automatic or payment.cancelled_on is not None:
+    def _load_own_other_debts(self) -> list[Charge]:
+        """Load the member's places and sales, if the payment finds its debts by itself."""
+        if not self._payment.is_split_automatic or self._payment.cancelled_on is not None:
             return []
+        return self._load_other_debts(Receivable.party_id == self._party_id)
+
+    def _load_other_debts(self, condition: ColumnElement[bool]) -> list[Charge]:
+        """Load some places and sales at the payment's date, less what all other payments pay on them."""
+        payment = self._payment
 
         # A place that has since been cancelled, given up or repriced keeps what it had.
         changed_ids = select(ReceivableAdjustment.receivable_id).where(ReceivableAdjustment.noted_on > payment.paid_on)
         conditions = (
-            Receivable.party_id == self._party_id,
+            condition,
             Receivable.called_on <= payment.paid_on,
             Receivable.id.not_in(changed_ids.correlate(None)),
         )

@@ -563,6 +563,7 @@ def _build_replacement_values(locked: Payment, on: date) -> dict[str, object]:
         "reserved_year": locked.reserved_year,
         "season_year": locked.season_year,
         "is_split_automatic": locked.is_split_automatic,
+        "sharing": locked.sharing,
         # These describe the locked payment alone.
         "is_cleared": False,
         "operation": None,

@@ -44,6 +44,7 @@ from secretariat.features.dues.service.payment_checks import (
     validate_payment,
 )
 from secretariat.features.dues.service.payment_drafts import build_payment_values, build_splits, load_rest_category_id
+from secretariat.features.dues.service.sharing_notes import note_sharing
 from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction, SplitDraft
 from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import (
@@ -119,6 +120,8 @@ def save_payment(
     # There, paying another place makes money distinct, which is true only if the user named that place.
     check_not_duplicates(unit, command, cheques[1:] if command.allocation else cheques, payment, excluded_ids)
     ids = _receive_cheques(unit, payment, cheques, _build_all_splits(unit, command, split), excluded_ids)
+    if len(split.shares) > 1:
+        note_sharing(unit, [unit.get(Payment, id_) for id_ in ids], is_typed=command.has_typed_shares)
     if (receipt := _read_receipt(command)) is not None:
         set_receipt(unit, payment, receipt)
 
@@ -231,6 +234,7 @@ def _note_purpose(payment: Payment, command: RecordPayment, split: PaymentSplit,
     follows_date = command.is_allocation_proposed and next(iter(split.parts), None) in running_ids
     is_automatic = command.allocation is None or follows_date
 
+    payment.sharing = None
     payment.is_split_automatic = is_automatic and command.party_id is not None and not command.cheques
     if payment.is_split_automatic:
         payment.season_year = command.year

@@ -12,8 +12,10 @@ from secretariat.core.locale_formatting import (
     format_short_date,
     format_short_day_month,
     format_short_money,
+    join_details,
 )
 from secretariat.features.dues.rows.deposits import HeldCheque, HeldSurplus, PaymentBatchLine
+from secretariat.features.dues.rows.payment_shares import StrandedAdvance
 from secretariat.features.dues.rows.payments import PaymentPart, PaymentRow
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
 
@@ -56,6 +58,21 @@ def format_debt_names(labels: Iterable[tuple[str, bool]]) -> str:
     years = format_list([text for text, is_due in unique if is_due])
     dues = [pgettext("column", "Dues {year}", year=years)] if years else []
     return ", ".join((*dues, *(text for text, is_due in unique if not is_due)))
+
+
+def format_share_name(debtor: str, label: str, *, is_due: bool) -> str:
+    """Name a debt with its debtor, if it has one, such as « Léo Roux · Cotisation 2026-2027 »."""
+    return join_details(debtor, format_debt_names([(label, is_due)]))
+
+
+def describe_stranded_advance(advance: StrandedAdvance) -> str:
+    return _(
+        "Payment {number} left a credit for {name}. It was also for the dues of {names}, where {amount} is missing.",
+        number=advance.number,
+        name=advance.name,
+        amount=format_money(advance.amount, advance.currency),
+        names=format_list(advance.debtors),
+    )
 
 
 def describe_payment_parts(

@@ -20,6 +20,7 @@ from secretariat.features.dues.routes import (
     NewDepositSlipRoute,
     PaymentRoute,
     SlipPaymentsRoute,
+    StrandedAdvanceRoute,
 )
 from secretariat.features.dues.ui.debts_view import DebtsView
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView
@@ -29,6 +30,7 @@ from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.dues.ui.shared.payment_edit_dialog import open_payment_edit_dialog
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
@@ -193,6 +195,10 @@ class DuesPage(Page):
                 self._leave_batch()
                 self.payments.list.clear_filters()
                 self.payments.live.call_when_loaded(lambda: self.payments.list.table.select_id(shown_id))
+            case StrandedAdvanceRoute(int(advance_id)):
+                self._follow_route(PaymentRoute(advance_id))
+                dues = self.context.opened.dues
+                act(self.context, lambda _progress: dues.settle_stranded_advance(advance_id), owner=self)
             case SlipPaymentsRoute(number=number):
                 self._leave_batch(number)
             case BouncedPaymentRoute(int(bounced_id)):

@@ -84,6 +84,7 @@ class PaymentEntry(Struct, frozen=True, kw_only=True):
     bank: str = ""
     reference: str = ""
     others: tuple[tuple[PayerChoice, Decimal], ...] = ()
+    has_typed_shares: bool = False
     kept_until: date | None = None
     keeps_credit: bool = False
     category_id: int | None = None
@@ -233,6 +234,7 @@ class PaymentEntry(Struct, frozen=True, kw_only=True):
             deposit_from=self.kept_until if is_cheque else None,
             allocation=parts,
             is_allocation_proposed=not is_chosen,
+            has_typed_shares=self.has_typed_shares,
             renewals=self.ticked.compute_renewals(parts) if self.ticked else None,
             cheques=self.cheques,
             description=self.description,

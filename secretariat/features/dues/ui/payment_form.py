@@ -392,6 +392,7 @@ class PaymentForm(CardPanel):
             ticked=self.debts.value(),
             account_id=self.method.account_id() or self.account.value(),
             others=tuple((other.name.choice, other.part.value() or ZERO) for other in self.others if other.name.choice),
+            has_typed_shares=any(other.is_part_typed for other in self.others),
         )
 
     def show_entry(self, entry: PaymentEntry) -> None:
@@ -436,6 +437,8 @@ class PaymentForm(CardPanel):
             other = self.add_other_line()
             other.name.set_choice(member)
             other.part.set_value(part)
+            if not entry.has_typed_shares:
+                other.propose_part(part)
         self._on_edited()
 
     def _update_accounts(self) -> None:
@@ -784,7 +787,7 @@ class PaymentForm(CardPanel):
         # Renewing her too may give the family discount to those who are paid for already.
         for line in self.others:
             if line.part.value() == without_her.get_member_account(self.cache, line.name.choice).expected_amount:
-                line.part.set_value(entry.get_member_account(self.cache, line.name.choice).expected_amount or None)
+                line.propose_part(entry.get_member_account(self.cache, line.name.choice).expected_amount)
         entry = self.read_entry()
 
         account = entry.get_member_account(self.cache, other.name.choice)
@@ -793,7 +796,7 @@ class PaymentForm(CardPanel):
             self.amount.set_value(((entry.amount or ZERO) - spare + account.expected_amount) or None)
             spare = ZERO
         part = min(spare, account.remaining) if spare > 0 else account.expected_amount
-        other.part.set_value(part or None)
+        other.propose_part(part)
 
         self._on_edited()
         self.focus(other.part)

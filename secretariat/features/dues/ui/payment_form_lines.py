@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from datetime import date
+from decimal import Decimal
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
@@ -49,6 +50,7 @@ class OtherMemberLine(QWidget):
     def __init__(self, cache: PayerCache, screen: QWidget, payer: PayerNameEdit) -> None:
         super().__init__()
         self.is_unasked = False  # the form opened this line itself, for an excess
+        self._proposed_part: Decimal | None = None
         self.name = PayerNameEdit(cache, screen, payer)
         self.part = MoneyEdit(currency=get_currency(cache.currency))
         self.name_field = FieldRow(_("Also pays for"), self.name)
@@ -64,6 +66,14 @@ class OtherMemberLine(QWidget):
     @property
     def is_blank(self) -> bool:
         return not (self.name.text().strip() or self.part.text().strip())
+
+    @property
+    def is_part_typed(self) -> bool:
+        return self.name.choice is not None and self.part.value() != self._proposed_part
+
+    def propose_part(self, part: Decimal) -> None:
+        self._proposed_part = part or None
+        self.part.set_value(self._proposed_part)
 
 
 class DeferredDepositLine(QWidget):

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from decimal import Decimal
-
 from PySide6.QtCore import QPoint, Signal
 from PySide6.QtWidgets import QWidget
 
@@ -12,7 +9,7 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.roles import Permission
 from secretariat.features.dues.rows.payments import PaymentRow
-from secretariat.features.dues.text.payment_phrases import describe_payment_parts, format_means
+from secretariat.features.dues.text.payment_phrases import format_means, format_share_name
 from secretariat.features.dues.ui.payment_columns import (
     describe_payment_reversals,
     format_payment_status,
@@ -30,10 +27,11 @@ from secretariat.ui.widgets.layout_containers import Panel
 
 
 class PaymentInspector(SidePanel):
-    """Show one payment with three buttons; ``menu_requested`` carries the screen position for its other actions."""
+    """Show one payment with its buttons; ``menu_requested`` carries the screen position for its other actions."""
 
     receipt_requested = Signal()
     edit_requested = Signal()
+    shares_requested = Signal()
     credit_requested = Signal()
     menu_requested = Signal(QPoint)
     member_requested = Signal(int)
@@ -53,6 +51,9 @@ class PaymentInspector(SidePanel):
             _("Send the payment receipt"), icon="mail", on=self.receipt_requested.emit, needs=Permission.MONEY
         )
         self.edit = button(_("Edit the payment…"), icon="edit", on=self.edit_requested.emit, needs=Permission.MONEY)
+        self.shares = button(
+            _("Change the allocation…"), icon="list", on=self.shares_requested.emit, needs=Permission.MONEY
+        )
         self.credit = button(
             pgettext("payment", "Credit…"), icon="euro", on=self.credit_requested.emit, needs=Permission.MONEY
         )
@@ -60,7 +61,7 @@ class PaymentInspector(SidePanel):
 
         body = Panel("surface", margins=(16, 4, 16, 14), spacing=10)
         body.add(row(self.amount, None, self.pill), row(self.name, None), self.lines)
-        body.add(*(row(widget, None) for widget in (self.receipt, self.edit, self.credit, self.more)))
+        body.add(*(row(widget, None) for widget in (self.receipt, self.edit, self.shares, self.credit, self.more)))
         self.add_section(body, rule=False)
         self.body.add(None)
 
@@ -77,6 +78,8 @@ class PaymentInspector(SidePanel):
         has_record = payment.party_id is not None
         self.receipt.setVisible(payment.is_received and (has_record or bool(payment.parts)))
         self.edit.setVisible(payment.cancelled_on is None)
+        pays_debts = any(part.reference for part in payment.parts)
+        self.shares.setVisible(payment.cancelled_on is None and (pays_debts or bool(payment.credit and has_record)))
         self.credit.setVisible(payment.is_received and (bool(payment.credit) or (payment.had_credit and has_record)))
         self.more.setVisible(payment.cancelled_on is None or payment.slip_id is not None)
 
@@ -103,9 +106,10 @@ def _describe_payment(payment: PaymentRow, currency_code: str) -> list[str]:
     if payment.deposit_slip:
         lines.append(_("Deposited with slip {number}", number=payment.deposit_slip))
 
-    if parts := describe_payment_parts(payment, currency_code):
-        lines.append(_("Allocated to {references}", references=", ".join(parts)))
-        lines += _describe_debtors(payment, currency_code)
+    is_shared = any(part.debtor not in ("", payment.name) for part in payment.parts)
+    for part in payment.parts:
+        name = format_share_name(part.debtor if is_shared else "", part.label, is_due=part.is_due)
+        lines.append(_("{name}: {value}", name=name, value=format_money(part.amount, currency_code)))
     if payment.credit:
         lines.append(_("Credit: {amount}.", amount=format_money(payment.credit, currency_code)))
     if payment.credit and payment.is_reserved:
@@ -114,17 +118,3 @@ def _describe_payment(payment: PaymentRow, currency_code: str) -> list[str]:
     if payment.note:
         lines.append(payment.note)
     return [*lines, *describe_payment_reversals(payment, currency_code)]
-
-
-def _describe_debtors(payment: PaymentRow, currency_code: str) -> list[str]:
-    """Return a line for each member whose debts a payment paid, unless they are all those of its own member."""
-    amounts: dict[str, Decimal] = defaultdict(Decimal)
-    for part in payment.parts:
-        if part.debtor:
-            amounts[part.debtor] += part.amount
-
-    if amounts.keys() == {payment.name}:
-        return []
-    return [
-        _("{name}: {value}", name=name, value=format_money(amount, currency_code)) for name, amount in amounts.items()
-    ]

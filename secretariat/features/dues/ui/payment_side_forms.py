@@ -1,4 +1,4 @@
-"""Build the side forms that cancel a payment, or say what becomes of its credit."""
+"""Build the side forms that cancel a payment, or say what it pays and what becomes of its credit."""
 
 from __future__ import annotations
 
@@ -18,9 +18,15 @@ from secretariat.features.dues.commands import (
     GiveCredit,
     RefundCredit,
     ReserveCredit,
+    SharePayment,
 )
+from secretariat.features.dues.rows.payment_shares import PaymentSharesDraft
 from secretariat.features.dues.rows.payments import PaymentRow
-from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS, format_payment_reversal
+from secretariat.features.dues.text.payment_phrases import (
+    PAYMENT_METHOD_LABELS,
+    format_payment_reversal,
+    format_share_name,
+)
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.combo_field import ComboField
@@ -139,6 +145,36 @@ def _build_credit_command(payment: PaymentRow, values: Mapping[str, Any]) -> Cre
 
     year = int(use) if use.isdigit() else None
     return ReserveCredit(id=payment.id, version=payment.version, year=year, is_to_refund=use == _KEEP_FOR_REFUND)
+
+
+def build_shares_form(draft: PaymentSharesDraft, drafts: FormDrafts) -> FormPanel:
+    """Build the form in which the user types what a payment pays on each debt."""
+    form = FormWidget()
+    for share in draft.shares:
+        name = format_share_name(share.debtor, share.label, is_due=share.is_due)
+        amount = MoneyEdit(share.amount or None, currency=get_currency(draft.currency))
+        form.add(
+            share.field, name, amount, help=_("At most {amount}", amount=format_money(share.limit, draft.currency))
+        )
+
+    def build_command(values: Mapping[str, Any]) -> SharePayment:
+        shares = {share.debt_id: values[share.field] or ZERO for share in draft.shares}
+        return SharePayment(id=draft.id, version=draft.version, shares=shares)
+
+    hint = _(
+        "Allocate {amount}. The rest is a credit, which pays this member’s unpaid dues.",
+        amount=format_money(draft.available, draft.currency),
+    )
+    return FormPanel(
+        form,
+        build_command,
+        title=_("Allocation of the payment"),
+        subtitle=draft.number,
+        hint=hint if draft.shares else _("There is nothing left to pay."),
+        verb=_("Save"),
+        drafts=drafts,
+        draft_name=f"payment-shares:{draft.id}",
+    )
 
 
 def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:

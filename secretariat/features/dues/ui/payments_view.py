@@ -19,6 +19,7 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.commands import GiveCredit, RefundCredit
 from secretariat.features.dues.routes import SendReceiptsRoute
 from secretariat.features.dues.rows.payment_lines import list_payment_lines
+from secretariat.features.dues.rows.payment_shares import PaymentSharesDraft
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rows.scales import ScaleDetail
 from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
@@ -33,6 +34,7 @@ from secretariat.features.dues.ui.payment_side_forms import (
     build_bounce_form,
     build_cancel_payment_form,
     build_credit_form,
+    build_shares_form,
 )
 from secretariat.features.dues.ui.row_selection import get_single_row
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
@@ -143,6 +145,7 @@ class PaymentsView(QWidget):
         table.edit_requested.connect(lambda _row: self.edit_current())
         self.inspector.receipt_requested.connect(self.write_receipts)
         self.inspector.edit_requested.connect(self.edit_current)
+        self.inspector.shares_requested.connect(self._open_shares_form)
         self.inspector.credit_requested.connect(self._open_credit_form)
         self.inspector.menu_requested.connect(self._show_other_actions)
         self.inspector.closed.connect(self._split.hide_panel)
@@ -277,6 +280,18 @@ class PaymentsView(QWidget):
             self._open_form(form, self._save_credit_use)
 
         act(self._context, lambda _progress: load_seasons(), on_done=open_form, owner=self)
+
+    @needs(Permission.MONEY)
+    def _open_shares_form(self) -> None:
+        payment = get_single_row(self.list.table, self._context)
+        if payment is None:
+            return
+        dues = self._app.dues
+
+        def open_form(draft: PaymentSharesDraft) -> None:
+            self._open_form(build_shares_form(draft, self._context.drafts), dues.share_payment)
+
+        act(self._context, lambda _progress: dues.payment_shares(payment.id), on_done=open_form, owner=self)
 
     def _save_credit_use(self, command: CreditCommand) -> None:
         if isinstance(command, RefundCredit):

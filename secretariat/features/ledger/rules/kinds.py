@@ -35,6 +35,13 @@ class AccountingBasis(enum.StrEnum):
     ACCRUAL = "accrual"
 
 
+class PaymentSharing(enum.StrEnum):
+    """List who decided how a payment is shared between a due and the other debts that it pays."""
+
+    PROPOSED = "proposed"  # the user named the debts, which are paid in the order of its splits
+    TYPED = "typed"
+
+
 class BookFigure(enum.StrEnum):
     """List the figures of the financial report that are not the total of a category or of a kind of category."""
 

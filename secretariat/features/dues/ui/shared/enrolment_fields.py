@@ -126,15 +126,17 @@ class EnrolmentFields(QObject):
             text = _("{total} instead of {before}", total=text, before=self._format(quote.before))
 
         warning = format_held_surpluses(quote.held_surpluses, self._draft.currency)
-        detail = join_texts(warning, *self._explain_family_discount(quote), self._explain(quote))
+        detail = join_texts(warning, *self._explain_family(quote), self._explain(quote))
         self.total.set_result("warn" if warning or quote.cancels_invoice else "info", text, detail)
         self.amount.setPlaceholderText(amount)
 
-    def _explain_family_discount(self, quote: EnrolmentQuote) -> Iterator[str]:
+    def _explain_family(self, quote: EnrolmentQuote) -> Iterator[str]:
         if quote.family_reduction:
             yield _("The family discount of {amount} is deducted.", amount=self._format(quote.family_reduction))
         for name, amount in quote.relative_amounts.items():
             yield _("The due of {name} becomes {amount}.", name=name, amount=self._format(amount))
+        for name, amount in quote.passed_on.items():
+            yield _("The {amount} overpaid goes to what {name} owes.", name=name, amount=self._format(amount))
 
     def _explain(self, quote: EnrolmentQuote) -> str:
         season = self.offer.period.label
