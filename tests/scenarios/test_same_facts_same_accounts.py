@@ -39,6 +39,11 @@ SEEDS = sorted({*range(rounds(40, 200)), *REGRESSION_SEEDS})
 pytestmark = pytest.mark.gate
 
 
+def is_drawn_freely(seed: int) -> bool:
+    """Return whether a seed may draw the facts that were added since the regression seeds found their faults."""
+    return seed not in REGRESSION_SEEDS
+
+
 def parametrize_seeds(*, gate: tuple[int, int]) -> pytest.MarkDecorator:
     """Run a test with two seeds in the gate, and with the others before a release.
 
@@ -69,16 +74,6 @@ def careless_treasurer(empty_file: Path, tmp_path: Path, seed: int) -> Iterator[
         app.close_without_backup()
 
 
-@pytest.fixture
-def unshared_payments(careful_treasurer: Treasurer, careless_treasurer: Treasurer) -> None:
-    """Keep each payment and bank line for the member whom it names.
-
-    Sharing it among relatives is a choice made on what they seem to owe, and no correction changes it (decision 043).
-    """
-    careful_treasurer.shares_payments = False
-    careless_treasurer.shares_payments = False
-
-
 def check_same_figures(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, read: Callable[[Treasurer], Figures] = read_figures
 ) -> None:
@@ -103,12 +98,11 @@ def test_facts_entered_late_give_the_same_accounts_as_facts_entered_on_time(
 
 
 @parametrize_seeds(gate=(1, 2))
-@pytest.mark.usefixtures("unshared_payments")
 def test_corrected_mistakes_give_the_same_accounts_as_correct_entries(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
     random = Random(f"corrected {seed}")
-    facts = ClubLife(random, careful_treasurer).live()
+    facts = ClubLife(random, careful_treasurer, pays_for_families=is_drawn_freely(seed)).live()
 
     enter_with_mistakes(random, careless_treasurer, facts)
 
@@ -121,7 +115,8 @@ def test_family_discounts_entered_late_give_the_same_accounts_as_on_time(
 ) -> None:
     random = Random(f"family late {seed}")
     with answering(follows_family_discount):
-        facts = FamilyClubLife(random, careful_treasurer, refunds_orders=True).live()
+        life = FamilyClubLife(random, careful_treasurer, refunds_orders=True, pays_for_families=is_drawn_freely(seed))
+        facts = life.live()
 
         enter_late(random, careless_treasurer, lock_when_complete(careless_treasurer, facts))
 
@@ -129,13 +124,12 @@ def test_family_discounts_entered_late_give_the_same_accounts_as_on_time(
 
 
 @parametrize_seeds(gate=(1, 2))
-@pytest.mark.usefixtures("unshared_payments")
 def test_corrected_mistakes_give_the_same_family_discounts_as_correct_entries(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
     random = Random(f"family corrected {seed}")
     with answering(follows_family_discount):
-        facts = FamilyClubLife(random, careful_treasurer).live()
+        facts = FamilyClubLife(random, careful_treasurer, pays_for_families=is_drawn_freely(seed)).live()
 
         enter_with_mistakes(random, careless_treasurer, facts)
 
@@ -143,7 +137,6 @@ def test_corrected_mistakes_give_the_same_family_discounts_as_correct_entries(
 
 
 @parametrize_seeds(gate=(0, 3))
-@pytest.mark.usefixtures("unshared_payments")
 def test_corrections_after_a_lock_leave_the_locked_years_and_give_the_same_final_accounts(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int, request: pytest.FixtureRequest
 ) -> None:
@@ -153,7 +146,7 @@ def test_corrections_after_a_lock_leave_the_locked_years_and_give_the_same_final
         request.applymarker(pytest.mark.xfail(reason="the wrong sibling holds a shared due", strict=True))
 
     random = Random(f"locked {seed}")
-    facts = ClubLife(random, careful_treasurer).live()
+    facts = ClubLife(random, careful_treasurer, pays_for_families=is_drawn_freely(seed)).live()
 
     enter_with_mistakes(random, careless_treasurer, lock_too_early(random, careless_treasurer, facts))
 
@@ -185,7 +178,6 @@ def test_invoices_issued_late_give_the_same_final_accounts(
 
 
 @parametrize_seeds(gate=(1, 2))
-@pytest.mark.usefixtures("unshared_payments")
 def test_invoices_corrected_by_credit_notes_after_a_lock_give_the_same_final_accounts(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:

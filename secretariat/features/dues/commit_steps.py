@@ -6,6 +6,7 @@ Every start imports this module, so the modules that do the work are imported on
 from __future__ import annotations
 
 from collections.abc import Iterable
+from datetime import date
 
 from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
@@ -185,13 +186,20 @@ def _resplit_after_correction(unit: WriteUnit) -> None:
             days.append(payment.paid_on)
             party_ids.add(payment.party_id)
 
-    if party_ids or (days and min(days) < load_today(unit)):
+    if party_ids or (days and (min(days) < load_today(unit) or _has_shared_payment_since(unit, min(days)))):
         from secretariat.features.dues.queries.advances import load_debtor_ids
         from secretariat.features.dues.service.later_payments import resplit_payments
 
         party_ids |= load_debtor_ids(unit.session, unit.list_changed_ids(Due))
         resplit_payments(unit, party_ids, min(days))
         unit.session.flush()
+
+
+def _has_shared_payment_since(unit: WriteUnit, day: date) -> bool:
+    """Return whether a due that the action changed was paid from a day on, together with other debts."""
+    from secretariat.features.dues.queries.shared_payments import has_shared_payment
+
+    return has_shared_payment(unit.session, unit.list_changed_ids(Due), day)
 
 
 def _may_move_advance(change: RowChange) -> bool:

@@ -83,7 +83,7 @@ def reverse_payment(
     delete_reallocations(unit, payment, ended_on + timedelta(days=1))
     reversal = Reversal(
         payment_id=payment.id,
-        account_id=_load_holding_account_id(unit, slip or payment),
+        account_id=load_holding_account_id(unit, slip or payment),
         paid_on=ended_on,
         amount=-rest,
         method=payment.method,
@@ -190,7 +190,7 @@ def _is_reimbursed_voucher(unit: WriteUnit, payment: Payment, amount: Decimal) -
     return balance - received_later < amount
 
 
-def _load_holding_account_id(unit: WriteUnit, transaction: Transaction) -> int | None:
+def load_holding_account_id(unit: WriteUnit, transaction: Transaction) -> int | None:
     """Load the account that holds a transaction's money; a locked cheque reaches the bank by a separate transfer."""
     is_in_hand = unit.get(Account, transaction.account_id).kind is AccountKind.CHEQUES
     is_transferred = is_in_hand and transaction.method is PaymentMethod.CHEQUE and transaction.deposit_from is None

@@ -66,6 +66,7 @@ from secretariat.features.ledger.mutations import (
     add_receivable,
     add_transaction,
 )
+from secretariat.features.ledger.overpaid_sales import offer_overpayment_as_credit
 from secretariat.features.ledger.queries.accounts import (
     load_account_rows,
     load_category_id,
@@ -265,6 +266,9 @@ class LedgerService(BaseService):
             adjusted_amount, paid = (
                 (ZERO, ZERO) if command.id is None else load_amount_and_paid(unit.session, command.id)
             )
+            if command.id is not None and 0 < amount < adjusted_amount:
+                paid -= offer_overpayment_as_credit(unit, receivable, amount)
+
             # A ratio also suits bills, whose amounts are negative, and refuses a change of sign.
             if paid and not 0 < paid / amount <= 1:
                 message = N_("{paid} are paid already: the amount cannot be lower.")

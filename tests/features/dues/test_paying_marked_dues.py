@@ -224,6 +224,21 @@ def test_a_payment_still_gives_the_mark_back_after_a_merge(club: MarkedClub, car
     assert read(club) == (0, 0, 0, 80)
 
 
+@pytest.mark.parametrize("keeps_marked", [True, False])
+@pytest.mark.parametrize("amount", [30, 80])
+def test_a_merge_keeps_the_whole_mark_behind_a_payment_of_the_duplicate(
+    club: MarkedClub, carla: int, keeps_marked: bool, amount: int
+) -> None:
+    duplicate = add_person(club.app, "Carla Kosta")
+    payment_id = club.pay(duplicate, amount)
+    kept_id, absorbed_id = (carla, duplicate) if keeps_marked else (duplicate, carla)
+    club.app.merge.merge(MergeRecords(kept_id=kept_id, absorbed_id=absorbed_id))
+    assert read(club) == (amount, 0, 0, 80 - amount)
+
+    club.app.dues.edit_payment(EditPayment(id=payment_id, party_id=club.find("Bruno").id))
+    assert read(club) == (0, 0, 0, 80)
+
+
 def test_a_locked_payment_that_is_corrected_changes_the_mark_from_the_first_open_day(
     club: MarkedClub, carla: int
 ) -> None:

@@ -65,7 +65,10 @@ class ClubLife:
     _names = NAMES  # in the order in which they join
     _rates = ("Foyer", "Foyer", "Adulte")
 
-    def __init__(self, random: Random, treasurer: Treasurer, *, refunds_orders: bool = False) -> None:
+    def __init__(
+        self, random: Random, treasurer: Treasurer, *, refunds_orders: bool = False, pays_for_families: bool = False
+    ) -> None:
+        self._pays_for_families = pays_for_families
         self._refunds_orders = refunds_orders
         self._random = random
         self._treasurer = treasurer
@@ -172,6 +175,22 @@ class ClubLife:
         )
         self._enter(fact)
         self._first_seasons[name] = fact.year
+        if self._pays_for_families and relatives and self._happens(0.7):
+            self._pay_for_family(fact)
+
+    def _pay_for_family(self, joining: Join) -> None:
+        """Receive, under the name of any of them, what a newcomer and her enrolled relatives owe, or a little less."""
+        family = [name for name in self._first_seasons if get_last_name(name) == get_last_name(joining.name)]
+        enrolled = [name for name in family if self._treasurer.find_due(name, joining.year)]
+        if len(enrolled) < 2:
+            return
+
+        name, *relatives = self._random.sample(enrolled, len(enrolled))
+        method = self._random.choice(METHODS)
+        fact = Pay(self._day, next(self._numbers), name, ZERO, method, joining.year, True, relatives=tuple(relatives))
+        total = sum((due.expected for due in fact.tick_dues(self._treasurer).dues), ZERO)
+        if amount := max(total - self._random.choice((0, 0, 0, 5)), ZERO):
+            self._receive(replace(fact, amount=amount))
 
     def _enrol(self) -> None:
         name, year = self._choose_member()
@@ -207,6 +226,9 @@ class ClubLife:
         fact = Pay(self._day, next(self._numbers), name, self._choose_amount(name, year), self._random.choice(METHODS))
         if self._happens(0.7):
             fact = replace(fact, year=year, is_ticked=self._happens(0.5))
+        self._receive(fact)
+
+    def _receive(self, fact: Pay) -> None:
         if fact.method is PaymentMethod.CHEQUE and self._happens(0.2):
             fact = replace(fact, held_until=self._day + timedelta(days=45))
         self._enter(fact)
@@ -214,7 +236,7 @@ class ClubLife:
         if fact.method is PaymentMethod.CHEQUE:
             self._cheques_in_hand.append(fact)
         elif fact.method is PaymentMethod.TRANSFER:
-            self._add_bank_line(f"VIR {name.upper()}", fact.amount, fact.number)
+            self._add_bank_line(f"VIR {fact.name.upper()}", fact.amount, fact.number)
 
     def _transfer_unannounced(self) -> None:
         """Receive a transfer that the treasurer will only learn of from a statement."""

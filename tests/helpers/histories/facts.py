@@ -14,6 +14,7 @@ from secretariat.features.dues.commands import (
     SaveEnrolment,
     StartSeason,
 )
+from secretariat.features.dues.rows.payments import PaymentChoices
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.ui.payment_entry import TickedDebts
@@ -34,6 +35,7 @@ from tests.helpers.histories.treasurer import (
     Treasurer,
     UnexpectedScreenError,
     find_season,
+    follows_family_discount,
 )
 from tests.helpers.services import event_tickets
 from tests.helpers.services.events import draft
@@ -118,7 +120,6 @@ class SetFamilyDiscount(Fact):
     rule: FamilyDiscount | None
 
     def enter(self, treasurer: Treasurer) -> None:
-        treasurer.has_family_discount = True
         dues = treasurer.app.dues
         dues.start_season(
             StartSeason(year=self.year, rates=dues.season_draft(self.year).rates, family_discount=self.rule)
@@ -190,6 +191,7 @@ class Pay(Fact):
     """Receive a member's money. Without ``year``, the program chooses the season.
 
     With ``is_ticked``, the season's dues are ticked in the payment form; otherwise the amount finds its debts.
+    The dues of ``relatives`` are ticked too.
     """
 
     number: int
@@ -199,6 +201,7 @@ class Pay(Fact):
     year: int | None = None
     is_ticked: bool = False
     held_until: date | None = None
+    relatives: tuple[str, ...] = ()
 
     def move_to(self, day: date) -> Self:
         # The new date would choose another season, and a cheque cannot be held until a day before it is received.
@@ -206,6 +209,15 @@ class Pay(Fact):
         if year is None and find_season(day) != find_season(self.day):
             year = find_season(self.day)
         return replace(self, day=day, year=year, held_until=self.held_until and max(self.held_until, day))
+
+    def tick_dues(self, treasurer: Treasurer) -> TickedDebts:
+        """Open the member's payment form, which pays her own dues first."""
+        relative_ids = frozenset(treasurer.member_ids[name] for name in self.relatives)
+        choices = PaymentChoices(with_family=bool(relative_ids), kept_ids=relative_ids)
+        form = treasurer.app.dues.members_draft([treasurer.member_ids[self.name]], self.year, choices)
+        dues = form.list_ticked({}) if relative_ids else [due for due in form.dues if due.is_proposed]
+        first_ids = tuple(due.charge.id for due in dues if relative_ids and not due.debtor)
+        return TickedDebts(dues=tuple(dues), first_ids=first_ids, owed=form.owed)
 
     def enter(self, treasurer: Treasurer) -> None:
         party_id = treasurer.member_ids[self.name]
@@ -221,12 +233,11 @@ class Pay(Fact):
         )
 
         if self.is_ticked:
-            form = treasurer.app.dues.payment_draft(party_id, self.year)
-            ticked = TickedDebts(dues=tuple(due for due in form.dues if due.is_proposed), first_ids=(), owed=form.owed)
+            ticked = self.tick_dues(treasurer)
             parts = ticked.split(self.amount).parts
             command = replace(command, year=None, allocation=parts, renewals=ticked.compute_renewals(parts))
 
-        with answering(treasurer.answer_about_payment):
+        with answering(follows_family_discount):
             treasurer.transaction_ids[self.number] = treasurer.app.dues.record_payment(command)
 
 

@@ -192,9 +192,6 @@ def match_corrected_slips(treasurer: Treasurer, lines: Sequence[StatementLine]) 
 def _choose_proposal(treasurer: Treasurer, row: ReconciliationLineRow, line: StatementLine) -> BankMatchProposal | None:
     typed_ids = treasurer.get_typed_ids(line.confirms) if line.confirms else {None}
     for proposal in row.proposals:
-        is_for_relative = not line.confirms and any(share.name.upper() not in line.text for share in proposal.shares)
-        if is_for_relative and not treasurer.shares_payments:
-            continue
         if {share.transaction_id for share in proposal.shares} == typed_ids:
             return proposal
     return None

@@ -9,7 +9,8 @@ from random import Random
 from typing import Any
 
 from secretariat.core.questions import ActionQuestion, answering
-from secretariat.features.dues.commands import CancelPayment, EditPayment
+from secretariat.features.dues.commands import CancelPayment, EditPayment, SaveEnrolment
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rules.invoice_tax import Taxation
@@ -20,8 +21,6 @@ from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.enrolments import load_enrolment
 from tests.helpers.histories.facts import (
     GUEST_SURCHARGE,
-    Bounce,
-    Deposit,
     Enrol,
     Fact,
     GiveUpDebt,
@@ -31,7 +30,6 @@ from tests.helpers.histories.facts import (
     OpenSeason,
     Pay,
     PayRent,
-    RefundAdvance,
     SetFamilyDiscount,
 )
 from tests.helpers.histories.files import MembersFile, Reconcile
@@ -87,12 +85,6 @@ class WrongPayment(Mistake):
     unrenewed: tuple[str, ...] = ()  # those whose renewal the mistake may make, or fail to make
 
     def is_revealed_by(self, fact: Fact) -> bool:
-        # A cheque that has bounced can no longer be edited.
-        if isinstance(fact, Bounce):
-            return fact.cheque == self.fact.number
-        # Nor can the season of a payment that was given back.
-        if isinstance(fact, RefundAdvance):
-            return self.field == "year" and fact.paid_on == self.fact.day
         # The wrong member's form may show no renewal to tick, and a payment with nothing ticked names no season.
         if isinstance(fact, Pay) and fact.is_ticked and fact.year == SEASONS[1]:
             return fact.name == self.value and fact.name in self.unrenewed
@@ -127,7 +119,12 @@ class WrongPayment(Mistake):
             command = replace(command, year=find_season(fact.day))
 
         # A locked payment is replaced by another.
-        treasurer.transaction_ids[fact.number] = treasurer.app.dues.edit_payment(command)
+        with answering(self._answer):
+            treasurer.transaction_ids[fact.number] = treasurer.app.dues.edit_payment(command)
+
+    def _answer(self, question: ActionQuestion) -> bool:
+        """Let a higher amount reach the relatives for whom it was paid."""
+        return bool(self.fact.relatives) and question.alternative == "Régler ces cotisations"
 
 
 @dataclass
@@ -135,17 +132,9 @@ class PaymentTwice(Mistake):
     fact: Pay
 
     def is_revealed_by(self, fact: Fact) -> bool:
-        # The treasurer would have to choose between the two, and a payment with a refund cannot be cancelled.
-        if isinstance(fact, RefundAdvance):
-            return fact.paid_on == self.fact.day
-        if isinstance(fact, Enrol) and fact.refund:
-            return get_last_name(fact.name) == get_last_name(self.fact.name)
         # If the second payment has renewed the member, there is no renewal left to type.
         if fact == Enrol(fact.day, self.fact.name, SEASONS[1]):
             return True
-        # A held cheque renews nobody whose advance covers the season, and no correction makes it do so afterwards.
-        if isinstance(fact, Pay) and fact.held_until and fact.year == SEASONS[1]:
-            return fact.name == self.fact.name
         return _accepts_a_season(fact, self.fact.name)
 
     @property
@@ -159,21 +148,16 @@ class PaymentTwice(Mistake):
 
     def correct(self, treasurer: Treasurer) -> None:
         payment = treasurer.find_payment(self._duplicate_number)
-        treasurer.app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason=_REASON))
+        with answering(lambda _question: False):
+            treasurer.app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason=_REASON))
 
 
 @dataclass
 class PaymentAsIncome(Mistake):
-    """File a member's money under sundry income, then say in the transaction's form which due it pays."""
+    """File a member's money under sundry income, then give it her name and the category of dues."""
 
     fact: Pay
-    due_id: int
-
-    def is_revealed_by(self, fact: Fact) -> bool:
-        # The form only offers a due that is still open, so it must be used before anything else settles or changes it.
-        if isinstance(fact, Pay | Enrol | Join | Leave):
-            return get_last_name(fact.name) == get_last_name(self.fact.name)
-        return not isinstance(fact, PayRent | HoldDinner)
+    year: int
 
     def _build_command(self, split: SplitDraft) -> SaveTransaction:
         return SaveTransaction(paid_on=self.fact.day, splits=(split,), method=self.fact.method, is_another=True)
@@ -185,22 +169,20 @@ class PaymentAsIncome(Mistake):
         treasurer.transaction_ids[self.fact.number] = ledger.save_transaction(command)
 
     def correct(self, treasurer: Treasurer) -> None:
-        command = replace(
-            self._build_command(SplitDraft(self.fact.amount, self.due_id)),
-            id=treasurer.transaction_ids[self.fact.number],
-            party_id=treasurer.member_ids[self.fact.name],
-        )
-        treasurer.app.ledger.save_transaction(command)
+        ledger = treasurer.app.ledger
+        dues = next(category for category in ledger.categories() if category.key is CategoryKey.DUES)
+        income_id = treasurer.transaction_ids[self.fact.number]
+        command = self._build_command(SplitDraft(self.fact.amount, category_id=dues.id))
+        with answering(lambda question: question.needs_consent and question.highlights_alternative):
+            ledger.save_transaction(replace(command, id=income_id, party_id=treasurer.member_ids[self.fact.name]))
+
+        if treasurer.app.dues.payment_edit_draft(income_id).year != self.year:
+            treasurer.app.dues.edit_payment(EditPayment(id=income_id, year=self.year))
 
 
 @dataclass
 class ChequeAsIncome(PaymentAsIncome):
     """File a member's cheque under sundry income, perhaps deposit it, then choose her season in the payment's form."""
-
-    year: int
-
-    def is_revealed_by(self, fact: Fact) -> bool:
-        return not isinstance(fact, Deposit) and super().is_revealed_by(fact)
 
     def _build_command(self, split: SplitDraft) -> SaveTransaction:
         return replace(super()._build_command(split), payer=self.fact.name)
@@ -215,9 +197,6 @@ class ChequeAsIncome(PaymentAsIncome):
 class MemberTwice(Mistake):
     fact: Join
     duplicate_id: int = 0
-
-    def is_revealed_by(self, fact: Fact) -> bool:
-        return _may_end_due(fact, self.fact.name)
 
     def make(self, treasurer: Treasurer) -> None:
         self.fact.enter(treasurer)
@@ -239,16 +218,14 @@ class WrongAgreedAmount(Mistake):
     fact: Join
     excess: int
 
-    def is_revealed_by(self, fact: Fact) -> bool:
-        return _may_end_due(fact, self.fact.name)
-
     def make(self, treasurer: Treasurer) -> None:
         assert self.fact.amount is not None
         replace(self.fact, amount=self.fact.amount + self.excess).enter(treasurer)
 
     def correct(self, treasurer: Treasurer) -> None:
         due = treasurer.find_due(self.fact.name, self.fact.year)
-        assert due is not None
+        if due is None:
+            return  # a credit note has ended the debt
         _cancel_invoice(treasurer, Debt(self.fact.name, self.fact.year))
 
         # After a credit note the form no longer takes the day of joining. Without a date, it corrects a mistake too.
@@ -257,24 +234,37 @@ class WrongAgreedAmount(Mistake):
 
 
 @dataclass
+class WrongRate(Mistake):
+    """Give one member of a family another rate, which her renewal then copies."""
+
+    fact: Join
+    rate: str
+
+    def make(self, treasurer: Treasurer) -> None:
+        replace(self.fact, rate=self.rate).enter(treasurer)
+
+    def correct(self, treasurer: Treasurer) -> None:
+        party_id = treasurer.member_ids[self.fact.name]
+        edit = EnrolmentEdit(category_id=treasurer.rate_ids[self.fact.rate])
+        for year in SEASONS:
+            enrolment = load_enrolment(treasurer.app, party_id, year)
+            if enrolment is not None and enrolment.category_id == treasurer.rate_ids[self.rate]:
+                command = SaveEnrolment(party_ids=(party_id,), year=year, edit=edit, is_mistake=True)
+                with answering(_accepts_correction):
+                    treasurer.app.dues.save_enrolment(command)
+
+
+@dataclass
 class ForgottenActivities(Mistake):
     fact: Join
-    has_family_discount: bool = False
 
     def is_revealed_by(self, fact: Fact) -> bool:
-        # The false advance may keep a cheque from renewing her, and one that has bounced is not split again.
-        if isinstance(fact, Bounce):
-            return self.fact.year == SEASONS[0] and fact.day >= RENEWAL_DAY
         # An invoiced due changes only from its credit note, so the renewal would keep what the false advance paid.
         if isinstance(fact, Bill):
             return fact.debt == Debt(self.fact.name, SEASONS[0])
-        # Family reductions follow as of one date. Across a later change they end right, but may fall in another year.
-        if self.has_family_discount and isinstance(fact, Enrol) and (fact.starts or fact.stops):
-            return get_last_name(fact.name) == get_last_name(self.fact.name)
         return _may_end_due(fact, self.fact.name)
 
     def make(self, treasurer: Treasurer) -> None:
-        self.has_family_discount = treasurer.has_family_discount
         replace(self.fact, activities=()).enter(treasurer)
 
     def correct(self, treasurer: Treasurer) -> None:
@@ -370,10 +360,6 @@ class WrongSaleAmount(Mistake):
     fact: Sell
     excess: int
 
-    def is_revealed_by(self, fact: Fact) -> bool:
-        # The form refuses an amount below what a payment has given to the sale.
-        return self.excess > 0 and isinstance(fact, Pay | Reconcile)
-
     def make(self, treasurer: Treasurer) -> None:
         replace(self.fact, amount=self.fact.amount + self.excess).enter(treasurer)
 
@@ -382,7 +368,8 @@ class WrongSaleAmount(Mistake):
 
         sale = treasurer.find_receivable(self.fact.debt)
         command = replace(self.fact.build_command(treasurer), id=sale.id, version=sale.version)
-        treasurer.app.ledger.save_receivable(command)
+        with answering(lambda question: question.highlights_alternative):
+            treasurer.app.ledger.save_receivable(command)
 
 
 @dataclass
@@ -430,9 +417,24 @@ def draw_mistake(random: Random, fact: Fact, typed_on: date, names: Sequence[str
     return random.choice(mistakes) if mistakes else None
 
 
-def find_misfiled_payment(treasurer: Treasurer, fact: Fact) -> PaymentAsIncome | None:
+def draw_wrong_rate(random: Random, fact: Fact, facts: Sequence[Fact]) -> WrongRate | None:
+    """Draw another rate for every other newcomer whose dues are paid together with a relative's."""
+    shared = [other for other in facts if isinstance(other, Pay) and other.relatives]
+    if not isinstance(fact, Join) or not any(fact.name in (other.name, *other.relatives) for other in shared):
+        return None
+    if fact.amount is not None or random.random() < 0.5:
+        return None
+    return WrongRate(fact, random.choice(("Junior", "Soutien")))
+
+
+def find_misfiled_payment(treasurer: Treasurer, fact: Fact, pending: Sequence[Mistake]) -> PaymentAsIncome | None:
     """Return the mistake of filing a payment as an income, if it is all for the one due that its member owes."""
     if not isinstance(fact, Pay) or fact.held_until is not None:  # the form of an income holds no cheque
+        return None
+
+    # While another payment of the family is misfiled, the screens do not tell what this one was for.
+    misfiled_names = {get_last_name(made.fact.name) for made in pending if isinstance(made, PaymentAsIncome)}
+    if get_last_name(fact.name) in misfiled_names:
         return None
 
     due = treasurer.find_due(fact.name, find_season(fact.day) if fact.year is None else fact.year)
@@ -440,8 +442,8 @@ def find_misfiled_payment(treasurer: Treasurer, fact: Fact) -> PaymentAsIncome |
     if due is None or [debt.id for debt in debts] != [due.id] or fact.amount > due.balance:
         return None
     if fact.method is PaymentMethod.CHEQUE:
-        return ChequeAsIncome(fact, due.id, due.year)
-    return PaymentAsIncome(fact, due.id)
+        return ChequeAsIncome(fact, due.year)
+    return PaymentAsIncome(fact, due.year)
 
 
 def _cancel_invoice(treasurer: Treasurer, debt: Debt) -> None:

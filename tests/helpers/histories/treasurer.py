@@ -35,7 +35,7 @@ RENEWAL_DAY = date(2027, 6, 10)
 LAST_DAY = date(2028, 8, 31)
 READING_DAY = date(2028, 10, 10)
 
-RATE_PRICES = {"Foyer": 20, "Adulte": 60}
+RATE_PRICES = {"Foyer": 20, "Adulte": 60, "Junior": 36, "Soutien": 84}
 ACTIVITY_PRICES = {"Éveil": 200, "Jazz": 300, "Licence": 50, "Yoga": 180}
 FAMILY_DISCOUNTS = (
     FamilyDiscount(Discount(amount=Decimal(20))),
@@ -84,8 +84,6 @@ class Treasurer:
 
         self.rate_ids = {rate.name: rate.category_id or 0 for rate in app.dues.rates()}
         self.activity_ids = {activity.name: activity.activity_id or 0 for activity in app.dues.activities()}
-        self.has_family_discount = False
-        self.shares_payments = True  # whether she agrees that a member's money pays the dues of relatives
         self.member_ids: dict[str, int] = {}
         self.event_ids: dict[str, int] = {}
         self.transaction_ids: dict[int, int] = {}  # by the number of the fact
@@ -94,12 +92,6 @@ class Treasurer:
         self.billed_debts: list[Debt] = []
         self.typed_days: dict[date, date] = {}  # by true date, where that was refused
         self.locked_figures: dict[FinancialYear, dict[str, Decimal | int]] = {}
-
-    def answer_about_payment(self, question: ActionQuestion) -> bool:
-        """Return whether she takes the alternative of a question that the payment form asks."""
-        if question.alternative.startswith("Seulement pour"):
-            return not self.shares_payments
-        return follows_family_discount(question)
 
     def go_to(self, day: date) -> None:
         self.app.store.clock = FixedClock(datetime(day.year, day.month, day.day, 10, tzinfo=UTC))

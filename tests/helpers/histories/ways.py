@@ -13,7 +13,7 @@ from tests.helpers.histories.facts import Fact
 from tests.helpers.histories.files import AcceptProposals, Reconcile, match_corrected_slips
 from tests.helpers.histories.invoices import Bill, CancelInvoice
 from tests.helpers.histories.locks import unlock_if_told
-from tests.helpers.histories.mistakes import Mistake, draw_mistake, find_misfiled_payment
+from tests.helpers.histories.mistakes import Mistake, draw_mistake, draw_wrong_rate, find_misfiled_payment
 from tests.helpers.histories.treasurer import READING_DAY, Debt, Treasurer, UnexpectedScreenError, find_season
 
 _MISTAKE_RATE = 0.3
@@ -64,19 +64,13 @@ def enter_with_mistakes(random: Random, treasurer: Treasurer, facts: Sequence[Fa
         for _day, made in pending:
             made.witness(fact)
 
-        mistake = draw_mistake(random, fact, today, list(treasurer.member_ids))
-        if mistake is not None and random.random() < _MISTAKE_RATE and _make(treasurer, mistake):
+        mistake = draw_wrong_rate(random, fact, facts) or _draw_rare_mistake(random, treasurer, fact)
+        if mistake is not None and _make(treasurer, mistake):
             noticed_on = today + timedelta(days=random.choice((0, 150, 1000, 1000)))
             pending.append((max(today, min(noticed_on, mistake.last_day)), mistake))
             continue
 
-        try:
-            _enter_as_told(treasurer, fact)
-        except (UnexpectedScreenError, UserError) as error:
-            treasurer.note(f"refused: {error}")
-            pending = [(today, earlier) for _day, earlier in pending]
-            _correct_until(treasurer, pending, today)
-            _enter_around_credit_notes(treasurer, fact)
+        _enter_among_mistakes(treasurer, fact, pending)
 
     _correct_until(treasurer, pending, READING_DAY)
 
@@ -97,17 +91,14 @@ def enter_payments_as_income(treasurer: Treasurer, facts: Sequence[Fact]) -> int
     count = 0
 
     for fact in facts:
-        pending = [(fact.day if made.is_revealed_by(fact) else day, made) for day, made in pending]
-        _correct_until(treasurer, pending, fact.day)
         treasurer.go_to(fact.day)
-
-        if mistake := find_misfiled_payment(treasurer, fact):
+        if mistake := find_misfiled_payment(treasurer, fact, [made for _day, made in pending]):
             treasurer.note(mistake)
             mistake.make(treasurer)
             pending.append((mistake.last_day, mistake))
             count += 1
         else:
-            enter_on(treasurer, fact.day, fact)
+            _enter_among_mistakes(treasurer, fact, pending)
 
     _correct_until(treasurer, pending, READING_DAY)
     return count
@@ -124,6 +115,23 @@ def shuffle_files(random: Random, files: Sequence[Fact]) -> list[Fact]:
     steps += [AcceptProposals(files[0].day)] * random.choice((0, 1, 3))
     random.shuffle(steps)
     return steps
+
+
+def _draw_rare_mistake(random: Random, treasurer: Treasurer, fact: Fact) -> Mistake | None:
+    mistake = draw_mistake(random, fact, treasurer.app.today, list(treasurer.member_ids))
+    return mistake if mistake is not None and random.random() < _MISTAKE_RATE else None
+
+
+def _enter_among_mistakes(treasurer: Treasurer, fact: Fact, pending: list[tuple[date, Mistake]]) -> None:
+    """Enter a fact. If a screen does not allow it, first correct the ``pending`` mistakes."""
+    today = treasurer.app.today
+    try:
+        _enter_as_told(treasurer, fact)
+    except (UnexpectedScreenError, UserError) as error:
+        treasurer.note(f"refused: {error}")
+        pending[:] = [(today, earlier) for _day, earlier in pending]
+        _correct_until(treasurer, pending, today)
+        _enter_around_credit_notes(treasurer, fact)
 
 
 def _enter_around_credit_notes(treasurer: Treasurer, fact: Fact) -> None:

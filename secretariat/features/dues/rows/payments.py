@@ -94,6 +94,11 @@ class PaymentRow(Struct, frozen=True, kw_only=True):
         return f"{self.payer_name} ({self.name})" if self.payer_name else self.name
 
     @property
+    def can_be_edited(self) -> bool:
+        """Return whether the payment was really received, even if it has bounced or gone back since."""
+        return self.cancelled_on is None or (self.ending is not None and self.reversed_on is not None)
+
+    @property
     def gift(self) -> Decimal:
         return sum((part.amount for part in self.parts if part.is_gift), ZERO)
 

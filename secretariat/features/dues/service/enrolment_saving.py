@@ -1,6 +1,6 @@
 """Save the form of an enrolment, within a unit of work. Its running total rehearses the same code (decision 067)."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -21,6 +21,7 @@ from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote, SeasonOffer
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.service.change_approval import accept_changes, keep_protected
+from secretariat.features.dues.service.choice_backdating import backdating_choices
 from secretariat.features.dues.service.collection import change_due_amount
 from secretariat.features.dues.service.enrolling import check_can_enrol
 from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quote_unenrolled
@@ -153,6 +154,17 @@ def _change_enrolments(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOff
             change_due_amount(unit, state.due, command.amount, command.reason, on)
             return
 
+    with backdating_choices(unit, repricing, choices, on):
+        _apply_choices(unit, command, offer, repricing, choices)
+
+
+def _apply_choices(
+    unit: WriteUnit,
+    command: SaveEnrolment,
+    offer: SeasonOffer,
+    repricing: Repricing,
+    choices: Mapping[int, SeasonChoice],
+) -> None:
     for party_id in sorted(offer.enrolled_ids):
         member = repricing.members[party_id]
         choice = choices[party_id]

@@ -13,7 +13,9 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.commands import EditPayment
+from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.expected_dues import load_expected_charges, load_payment_season
+from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.other_debts import build_charge, load_other_debts
 from secretariat.features.dues.queries.season_periods import load_season
@@ -27,6 +29,7 @@ from secretariat.features.ledger.models import FinanceCategory, Payment, Receiva
 from secretariat.features.ledger.mutations import replace_splits
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import load_held_amounts
+from secretariat.features.ledger.queries.conditions import is_booked, select_splits
 from secretariat.features.ledger.receiving import convert_to_payment
 from secretariat.features.ledger.rules.kinds import LATEST, CategoryKey, CategoryKind, ReceivableKind
 from secretariat.features.members.models import Party
@@ -179,4 +182,10 @@ def _find_year_to_pay(unit: WriteUnit, party_id: int, paid_on: date) -> int | No
     expected = load_expected_charges(session, season, [party_id], with_next=True).get(party_id, ())
 
     dues = season.select_dues([*debts, *expected]) or [due for due in debts if due.balance > 0] or debts
-    return min((due.year for due in dues), default=None)
+    if dues:
+        return min(due.year for due in dues)
+
+    # A season that only later payments have settled was still owed on that day.
+    later = select_splits(Campaign.year).join(Due, Due.id == Split.receivable_id).join(Campaign)
+    later = later.where(is_due_of([party_id]), Due.cancelled_on.is_(None), is_booked(), Transaction.paid_on > paid_on)
+    return session.scalar(later.order_by(Campaign.year).limit(1))

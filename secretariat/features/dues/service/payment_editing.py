@@ -4,6 +4,7 @@ from datetime import date
 from decimal import Decimal
 
 from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
@@ -73,9 +74,11 @@ from secretariat.features.ledger.mutations import add_transaction, replace_split
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
 from secretariat.features.ledger.queries.allocations import UNKNOWN_PAYER_ID, check_not_refunded, load_allocations
 from secretariat.features.ledger.queries.conditions import is_of_payments
-from secretariat.features.ledger.reallocations import allocate_anew
+from secretariat.features.ledger.reallocations import allocate_anew, delete_reallocations, load_net_splits
 from secretariat.features.ledger.receiving import IncomingMoney, name_payer, receive_money_in_bulk
+from secretariat.features.ledger.reversals import load_holding_account_id
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod
+from secretariat.features.ledger.rules.periods import DAY
 from secretariat.features.members.models import Party
 
 _OUTSIDE_BANK = (PaymentMethod.CASH, PaymentMethod.VOUCHER)
@@ -88,7 +91,7 @@ class PaymentEditActions(BaseService):
         """Load what the form starts from. Raises ``PaymentCancelledError``."""
         with self._store.read() as unit:
             payment = unit.get(Payment, payment_id)
-            _check_not_cancelled(payment)
+            _find_reversal(unit.session, payment)
             return load_payment_edit_draft(unit.session, self._today(unit), payment)
 
     def preview_payment_edit(self, command: EditPayment) -> PaymentEditPreview:
@@ -125,8 +128,8 @@ class _PaymentEditor:
         lock_due_creation(unit)
         unit.session.execute(select(Payment.id).where(Payment.id == command.id).with_for_update())
         payment = unit.load(Payment, command.id, command.version)
-        _check_not_cancelled(payment)
 
+        self._reversal = _find_reversal(unit.session, payment)
         self._unit = unit
         self._command = command
         self._payment = payment
@@ -152,6 +155,7 @@ class _PaymentEditor:
         self._validate()
         self._warn_of_receipt()
 
+        self._suspend_reversal()
         if self._is_locked and self._moves_money:
             self._replace_locked_payment()
         self._update_slip()
@@ -162,6 +166,7 @@ class _PaymentEditor:
         self._update_member()
         self._update_payer(former_party_id)
         self._update_details()
+        self._restore_reversal()
         if not was_cheque and self._payment.deposit_from == self._payment.paid_on:
             offer_earlier_slip(unit, self._payment)
 
@@ -232,6 +237,39 @@ class _PaymentEditor:
                 refunded_on, N_("This payment was refunded on {date}. Enter that date at the latest.")
             )
 
+    def _suspend_reversal(self) -> None:
+        """Empty the reversal of a payment that went back, so that the edit finds what the payment paid."""
+        reversal = self._reversal
+        if reversal is None:
+            return
+        if self._is_locked:
+            raise UserError(N_("This payment went back, and is in a locked period. Unlock the accounts first."))
+        if self._paid_on > reversal.paid_on:
+            message = N_("This payment went back on {date}. Enter that date at the latest.")
+            raise _build_field_error("paid_on", message, date=format_short_date(reversal.paid_on))
+
+        if self._loses_bank_match:
+            release_lines(self._unit, {reversal.id})
+        reversal.amount = ZERO
+        replace_splits(self._unit, reversal, ())
+
+    def _restore_reversal(self) -> None:
+        """Let the corrected payment go back on the same day as before."""
+        reversal = self._reversal
+        if reversal is None:
+            return
+
+        delete_reallocations(self._unit, self._payment, reversal.paid_on + DAY)
+        splits = load_net_splits(self._unit, self._payment, sign=-1)
+        reversal.amount = sum((split.amount for split in splits), ZERO)
+        if self._payment.booked_on is None or reversal.amount >= 0:
+            raise UserError(N_("This change would leave nothing to go back. Check the amount and the dates."))
+        replace_splits(self._unit, reversal, splits)
+
+        if reversal.method is not self._method and not reversal.is_cleared:
+            reversal.method = self._method
+            reversal.account_id = load_holding_account_id(self._unit, self._payment)
+
     def _check_date_until(self, last_on: date, message: str) -> None:
         if self._paid_on > last_on:
             raise _build_field_error("paid_on", message, date=format_short_date(last_on))
@@ -274,7 +312,7 @@ class _PaymentEditor:
     def _offer_increase(self, increase: Decimal) -> None:
         """Offer what an increase would add to the payer's credit to her relatives' dues, or else as a gift."""
         payment = self._payment
-        if increase <= 0 or payment.party_id is None:
+        if increase <= 0 or payment.party_id is None or self._reversal is not None:
             return
 
         excess = min(increase, load_original_excess(self._unit, payment))
@@ -502,7 +540,7 @@ class _PaymentEditor:
 
     def _check_season_is_used(self) -> None:
         """Refuse a season to which none of the payment goes."""
-        if self._command.year is None or is_for_dues(self._unit, self._payment):
+        if self._command.year is None or self._reversal is not None or is_for_dues(self._unit, self._payment):
             return
 
         # A payment that finds its own debts keeps the season, which counts whenever it is split again.
@@ -525,9 +563,17 @@ class _PaymentEditor:
             raise _build_field_error("amount", message, missing=format_money(missing, load_currency(session)))
 
 
-def _check_not_cancelled(payment: Payment) -> None:
-    if payment.cancelled_on is not None:
+def _find_reversal(session: Session, payment: Payment) -> Reversal | None:
+    """Return the transaction by which a payment bounced or went back, if it did.
+
+    Raises ``PaymentCancelledError`` for a payment that was cancelled in another way, which leaves nothing to correct.
+    """
+    if payment.cancelled_on is None:
+        return None
+    reversal = session.scalar(select(Reversal).filter_by(payment_id=payment.id))
+    if reversal is None or payment.ending is None:
         raise PaymentCancelledError(N_("This payment was already cancelled."))
+    return reversal
 
 
 def _build_field_error(field: str, message: str, **values: object) -> ValidationError:

@@ -38,12 +38,12 @@ def backdate_price_change(
     moved = ZERO
     for day, next_day in pairwise(sorted(days)):
         last_day = max(next_day - DAY, prices.terms.starts_on)
-        members = _load_enrollees_on(unit, state.enrollees, prices.terms.year, last_day)
-        if not members or not all(_has_one_price(season, members[0]) for season in (former, prices)):
+        members = load_enrollees_on(unit, state.enrollees, prices.terms.year, last_day)
+        if not members or not all(has_one_price(season, members[0]) for season in (former, prices)):
             continue
 
-        others = _load_enrollees_on(unit, relatives, prices.terms.year, last_day)
-        part = _compute_price(prices, members, others) - _compute_price(former, members, others) - moved
+        others = load_enrollees_on(unit, relatives, prices.terms.year, last_day)
+        part = compute_family_price(prices, members, others) - compute_family_price(former, members, others) - moved
         if part:
             line = ReceivableAdjustment(
                 receivable_id=state.due.id,
@@ -63,7 +63,7 @@ def backdate_price_change(
         correction.kind = get_adjustment_kind(correction.amount)
 
 
-def _load_enrollees_on(unit: WriteUnit, enrollees: Sequence[Enrollee], season: int, day: date) -> list[Enrollee]:
+def load_enrollees_on(unit: WriteUnit, enrollees: Sequence[Enrollee], season: int, day: date) -> list[Enrollee]:
     """Load those who had joined by a day, with the choices that they had then. Their activities have no price."""
     members = []
     for member in enrollees:
@@ -83,12 +83,13 @@ def _load_enrollees_on(unit: WriteUnit, enrollees: Sequence[Enrollee], season: i
     return members
 
 
-def _has_one_price(prices: SeasonPrices, member: Enrollee) -> bool:
+def has_one_price(prices: SeasonPrices, member: Enrollee) -> bool:
     lines = prices.lines.get(member.category_id, ())
     return len(lines) == 1 and lines[0].is_flat
 
 
-def _compute_price(prices: SeasonPrices, members: Sequence[Enrollee], relatives: Sequence[Enrollee]) -> Decimal:
+def compute_family_price(prices: SeasonPrices, members: Sequence[Enrollee], relatives: Sequence[Enrollee]) -> Decimal:
+    """Return the listed price of the due of some members, with the discount that their relatives give them."""
     family = [replace(other, activities=prices.price_activities(other.activities)) for other in (*members, *relatives)]
     reductions = prices.compute_family_reductions(family, {})
 

@@ -13,10 +13,9 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Campaign, Enrolment
-from secretariat.features.dues.queries.due_states import DueState, select_received
+from secretariat.features.dues.queries.due_states import select_received
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
-from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.service.agreed_amounts import settle_agreed_amounts
 from secretariat.features.dues.service.change_approval import DuesChange, format_changes
 from secretariat.features.dues.service.later_payments import resplit_payments
@@ -112,14 +111,7 @@ def _apply_new_prices(
 
     for due_id, state in states.items():
         if may_backdate and len(state.lines) > line_counts[due_id]:
-            backdate_price_change(unit, state, _list_relatives(repricing, state), former, prices)
-
-
-def _list_relatives(repricing: Repricing, state: DueState) -> list[Enrollee]:
-    """List the enrollees who are in the family of a due's members, but not on that due."""
-    household_ids = {id_ for member in state.enrollees for id_ in member.household_ids}
-    relatives = [member for member in repricing.members.values() if member.household_ids & household_ids]
-    return [member for member in relatives if repricing.find_state(member.party_id) is not state]
+            backdate_price_change(unit, state, repricing.list_relatives(state), former, prices)
 
 
 @contextmanager

@@ -141,6 +141,12 @@ class Repricing:
         due_id = self._enrolments[party_id].due_id
         return None if due_id is None else self._states.get(due_id)
 
+    def list_relatives(self, state: DueState) -> list[Enrollee]:
+        """List the enrollees who are in the family of a due's members, but not on that due."""
+        household_ids = {id_ for member in state.enrollees for id_ in member.household_ids}
+        relatives = [member for member in self.members.values() if member.household_ids & household_ids]
+        return [member for member in relatives if self.find_state(member.party_id) is not state]
+
     def list_running_ids(self) -> set[int]:
         """List the party ids of the enrollees for whom the season is not over."""
         return {party_id for party_id, member in self.members.items() if not self.prices.is_over_for(member)}

@@ -77,7 +77,7 @@ class PaymentInspector(SidePanel):
 
         has_record = payment.party_id is not None
         self.receipt.setVisible(payment.is_received and (has_record or bool(payment.parts)))
-        self.edit.setVisible(payment.cancelled_on is None)
+        self.edit.setVisible(payment.can_be_edited)
         pays_debts = any(part.reference for part in payment.parts)
         self.shares.setVisible(payment.cancelled_on is None and (pays_debts or bool(payment.credit and has_record)))
         self.credit.setVisible(payment.is_received and (bool(payment.credit) or (payment.had_credit and has_record)))

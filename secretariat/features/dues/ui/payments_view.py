@@ -250,7 +250,7 @@ class PaymentsView(QWidget):
     def edit_current(self) -> None:
         """Open the form that edits the selected payment."""
         payment = self._get_single_payment()
-        if payment is not None and payment.cancelled_on is None:
+        if payment is not None and payment.can_be_edited:
             self.edit_requested.emit(payment.id)
 
     @needs(Permission.MONEY)
@@ -342,7 +342,7 @@ class PaymentsView(QWidget):
         if any(self._get_payment(row).is_received for row in rows):
             menu.addAction(_("Send the payment receipt"), self.write_receipts)
         if is_single:
-            if payment.cancelled_on is None:
+            if payment.can_be_edited:
                 menu.addAction(_("Edit the payment…"), self.edit_current)
             self._add_other_actions(menu.add_group(_("Other actions")), payment)
         if party_id is not None:

@@ -51,12 +51,13 @@ def save_credit_form(screen: Screen, **values: object) -> PaymentRow:
     return screen.context.opened.dues.payments()[-1]
 
 
-def test_a_deposited_cheque_with_a_credit_has_three_buttons_and_a_menu(view: PaymentsView) -> None:
+def test_a_deposited_cheque_with_a_credit_has_four_buttons_and_a_menu(view: PaymentsView) -> None:
     buttons = [button for button in view.inspector.findChildren(QPushButton) if button is not view.inspector.name]
 
     assert [button.text() for button in buttons if button.isVisible() and button.text()] == [
         "Envoyer un reçu",
         "Modifier le paiement…",
+        "Modifier la répartition…",
         "Avance…",
         "Autres actions",
     ]
