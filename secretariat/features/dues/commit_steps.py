@@ -151,10 +151,12 @@ def _redo_allocations(unit: WriteUnit) -> None:
     from secretariat.features.dues.queries.advances import load_advance_holder_ids
     from secretariat.features.dues.service.advances import redo_allocations, release_held_excess, warn_of_held_surpluses
     from secretariat.features.dues.service.freed_advances import file_freed_advances
+    from secretariat.features.dues.service.freed_money import complete_other_debts
 
     new_holder_ids = set[int]()
     if unit.kind == "do":
         release_held_excess(unit)
+        complete_other_debts(unit, unit.list_changed_ids(ReceivableAdjustment))
         # This reads the credit of every outside payer, which a new payment does not free.
         if not all(map(_leaves_earlier_money, unit.row_changes)):
             new_holder_ids = file_freed_advances(unit)

@@ -125,7 +125,8 @@ def test_a_cheque_passes_freed_money_to_the_due_of_the_cheque_handed_in_with_it(
     assert club.read_balances() == (0, 0, 0)
 
 
-def test_a_corrected_due_frees_money_for_a_sale_that_the_payment_left_short(club: Siblings) -> None:
+@pytest.mark.parametrize("is_mistake", [True, False])
+def test_a_lowered_due_frees_money_for_a_sale_that_the_payment_left_short(club: Siblings, is_mistake: bool) -> None:
     sale_id = club.app.ledger.save_receivable(build_sale(club, 50))
     shares = {club.get_due_id(club.leo): Decimal(166), sale_id: Decimal(26)}
     club.app.dues.record_payment(
@@ -133,7 +134,7 @@ def test_a_corrected_due_frees_money_for_a_sale_that_the_payment_left_short(club
     )
     club.go_to(MARCH)
 
-    club.set_rate(club.leo, "Enfant")
+    club.set_rate(club.leo, "Enfant", is_mistake=is_mistake)
 
     assert (club.read_balances(), club.app.dues.other_debts()) == ((0, 166, 0), ())
 

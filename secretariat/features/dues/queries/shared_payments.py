@@ -57,7 +57,10 @@ def load_debts_to_complete(session: Session, payment: Transaction) -> list[Charg
     """Load the unpaid debts that take first the money which a lowered due gives back to a payment."""
     if payment.sharing is PaymentSharing.TYPED or payment.reserved_on is not None:
         return []
-    return load_unpaid_debts(session, load_named_debt_ids(session, payment))
+
+    # Nobody named the places and sales of a payment that finds its debts by itself.
+    debts = load_unpaid_debts(session, load_named_debt_ids(session, payment))
+    return [debt for debt in debts if debt.is_due or not payment.is_split_automatic]
 
 
 def load_stranded_advances(session: Session, *conditions: ColumnElement[bool]) -> list[StrandedAdvance]:
