@@ -14,9 +14,10 @@ from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.db.store import Store
 from secretariat.features.ledger.rules.kinds import AccountingBasis
-from tests.helpers.histories.club_life import ClubLife, FamilyClubLife, InvoicingClubLife
+from tests.helpers.histories.club_life import ClubLife, FamilyClubLife, InvoicingClubLife, JointlyPayingClubLife
 from tests.helpers.histories.figures import Figures, list_differences, read_figures, read_final_figures
 from tests.helpers.histories.locks import check_locked_years, lock_too_early, lock_when_complete
+from tests.helpers.histories.mistakes import draw_wrong_rate
 from tests.helpers.histories.orders import draw_files
 from tests.helpers.histories.treasurer import Bookkeeping, Treasurer, follows_family_discount
 from tests.helpers.histories.ways import (
@@ -37,11 +38,6 @@ REGRESSION_SEEDS = (67, 84)  # they found faults in the instalments of orders th
 SEEDS = sorted({*range(rounds(40, 200)), *REGRESSION_SEEDS})
 
 pytestmark = pytest.mark.gate
-
-
-def is_drawn_freely(seed: int) -> bool:
-    """Return whether a seed may draw the facts that were added since the regression seeds found their faults."""
-    return seed not in REGRESSION_SEEDS
 
 
 def parametrize_seeds(*, gate: tuple[int, int]) -> pytest.MarkDecorator:
@@ -102,7 +98,7 @@ def test_corrected_mistakes_give_the_same_accounts_as_correct_entries(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
     random = Random(f"corrected {seed}")
-    facts = ClubLife(random, careful_treasurer, pays_for_families=is_drawn_freely(seed)).live()
+    facts = ClubLife(random, careful_treasurer).live()
 
     enter_with_mistakes(random, careless_treasurer, facts)
 
@@ -115,8 +111,7 @@ def test_family_discounts_entered_late_give_the_same_accounts_as_on_time(
 ) -> None:
     random = Random(f"family late {seed}")
     with answering(follows_family_discount):
-        life = FamilyClubLife(random, careful_treasurer, refunds_orders=True, pays_for_families=is_drawn_freely(seed))
-        facts = life.live()
+        facts = FamilyClubLife(random, careful_treasurer, refunds_orders=True).live()
 
         enter_late(random, careless_treasurer, lock_when_complete(careless_treasurer, facts))
 
@@ -129,24 +124,32 @@ def test_corrected_mistakes_give_the_same_family_discounts_as_correct_entries(
 ) -> None:
     random = Random(f"family corrected {seed}")
     with answering(follows_family_discount):
-        facts = FamilyClubLife(random, careful_treasurer, pays_for_families=is_drawn_freely(seed)).live()
+        facts = FamilyClubLife(random, careful_treasurer).live()
 
         enter_with_mistakes(random, careless_treasurer, facts)
 
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
+@parametrize_seeds(gate=(1, 2))
+def test_a_wrong_rate_in_a_family_that_pays_together_gives_the_same_accounts_once_corrected(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
+    random = Random(f"wrong rate {seed}")
+    with answering(follows_family_discount):
+        facts = JointlyPayingClubLife(random, careful_treasurer).live()
+
+        enter_with_mistakes(random, careless_treasurer, facts, draw_wrong_rate)
+
+    check_same_figures(careful_treasurer, careless_treasurer)
+
+
 @parametrize_seeds(gate=(0, 3))
 def test_corrections_after_a_lock_leave_the_locked_years_and_give_the_same_final_accounts(
-    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int, request: pytest.FixtureRequest
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
-    if seed == 84:
-        # A misdated cheque enrols the elder too early, and a class added later confirms that date, so she stays the
-        # holder of the household's due after the correction. The file never learns her true date (decision 067).
-        request.applymarker(pytest.mark.xfail(reason="the wrong sibling holds a shared due", strict=True))
-
     random = Random(f"locked {seed}")
-    facts = ClubLife(random, careful_treasurer, pays_for_families=is_drawn_freely(seed)).live()
+    facts = ClubLife(random, careful_treasurer).live()
 
     enter_with_mistakes(random, careless_treasurer, lock_too_early(random, careless_treasurer, facts))
 

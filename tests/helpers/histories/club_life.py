@@ -65,10 +65,7 @@ class ClubLife:
     _names = NAMES  # in the order in which they join
     _rates = ("Foyer", "Foyer", "Adulte")
 
-    def __init__(
-        self, random: Random, treasurer: Treasurer, *, refunds_orders: bool = False, pays_for_families: bool = False
-    ) -> None:
-        self._pays_for_families = pays_for_families
+    def __init__(self, random: Random, treasurer: Treasurer, *, refunds_orders: bool = False) -> None:
         self._refunds_orders = refunds_orders
         self._random = random
         self._treasurer = treasurer
@@ -175,22 +172,6 @@ class ClubLife:
         )
         self._enter(fact)
         self._first_seasons[name] = fact.year
-        if self._pays_for_families and relatives and self._happens(0.7):
-            self._pay_for_family(fact)
-
-    def _pay_for_family(self, joining: Join) -> None:
-        """Receive, under the name of any of them, what a newcomer and her enrolled relatives owe, or a little less."""
-        family = [name for name in self._first_seasons if get_last_name(name) == get_last_name(joining.name)]
-        enrolled = [name for name in family if self._treasurer.find_due(name, joining.year)]
-        if len(enrolled) < 2:
-            return
-
-        name, *relatives = self._random.sample(enrolled, len(enrolled))
-        method = self._random.choice(METHODS)
-        fact = Pay(self._day, next(self._numbers), name, ZERO, method, joining.year, True, relatives=tuple(relatives))
-        total = sum((due.expected for due in fact.tick_dues(self._treasurer).dues), ZERO)
-        if amount := max(total - self._random.choice((0, 0, 0, 5)), ZERO):
-            self._receive(replace(fact, amount=amount))
 
     def _enrol(self) -> None:
         name, year = self._choose_member()
@@ -363,6 +344,33 @@ class FamilyClubLife(ClubLife):
         super()._enrol()
         if self._happens(0.5):
             super()._enrol()
+
+
+class JointlyPayingClubLife(FamilyClubLife):
+    """Draw the history of a club where each member has a rate of her own, and a family pays when one of them joins."""
+
+    _rates = ("Adulte",)
+
+    def _join(self) -> None:
+        first_rank = len(self._facts)
+        super()._join()
+        for fact in self._facts[first_rank:]:
+            if isinstance(fact, Join) and fact.housemate:
+                self._pay_for_family(fact)
+
+    def _pay_for_family(self, joining: Join) -> None:
+        """Receive, under the name of any of them, what a newcomer and her enrolled relatives owe, or a little less."""
+        family = [name for name in self._first_seasons if get_last_name(name) == get_last_name(joining.name)]
+        enrolled = [name for name in family if self._treasurer.find_due(name, joining.year)]
+        if len(enrolled) < 2:
+            return
+
+        name, *relatives = self._random.sample(enrolled, len(enrolled))
+        method = self._random.choice(METHODS)
+        fact = Pay(self._day, next(self._numbers), name, ZERO, method, joining.year, True, relatives=tuple(relatives))
+        total = sum((due.expected for due in fact.tick_dues(self._treasurer).dues), ZERO)
+        if total > 5:
+            self._receive(replace(fact, amount=total - self._random.choice((0, 0, 0, 5))))
 
 
 class InvoicingClubLife(ClubLife):

@@ -49,6 +49,7 @@ from tests.helpers.histories.treasurer import (
 from tests.helpers.services.events import edited
 
 _REASON = "Erreur de saisie"
+_MISTAKE_RATE = 0.3
 
 
 @dataclass
@@ -83,8 +84,12 @@ class WrongPayment(Mistake):
     field: str
     value: Any
     unrenewed: tuple[str, ...] = ()  # those whose renewal the mistake may make, or fail to make
+    renewed: frozenset[str] = frozenset()  # those whom the wrong payment has renewed
 
     def is_revealed_by(self, fact: Fact) -> bool:
+        # She would not type a renewal that the screen shows as done, so the file would never learn its date.
+        if any(fact == Enrol(fact.day, name, SEASONS[1]) for name in self.renewed):
+            return True
         # The wrong member's form may show no renewal to tick, and a payment with nothing ticked names no season.
         if isinstance(fact, Pay) and fact.is_ticked and fact.year == SEASONS[1]:
             return fact.name == self.value and fact.name in self.unrenewed
@@ -97,7 +102,9 @@ class WrongPayment(Mistake):
                 name for name in names if not load_enrolment(treasurer.app, treasurer.member_ids[name], SEASONS[1])
             )
 
+        enrolled = _list_renewed_names(treasurer)
         replace(self.fact, **{self.field: self.value}).enter(treasurer)
+        self.renewed = _list_renewed_names(treasurer) - enrolled
 
     def correct(self, treasurer: Treasurer) -> None:
         fact = self.fact
@@ -119,12 +126,7 @@ class WrongPayment(Mistake):
             command = replace(command, year=find_season(fact.day))
 
         # A locked payment is replaced by another.
-        with answering(self._answer):
-            treasurer.transaction_ids[fact.number] = treasurer.app.dues.edit_payment(command)
-
-    def _answer(self, question: ActionQuestion) -> bool:
-        """Let a higher amount reach the relatives for whom it was paid."""
-        return bool(self.fact.relatives) and question.alternative == "Régler ces cotisations"
+        treasurer.transaction_ids[fact.number] = treasurer.app.dues.edit_payment(command)
 
 
 @dataclass
@@ -386,8 +388,10 @@ class WrongTaxation(Mistake):
             self.fact.enter(treasurer)
 
 
-def draw_mistake(random: Random, fact: Fact, typed_on: date, names: Sequence[str]) -> Mistake | None:
-    """Draw a way to mistype a fact, if there is one. ``names`` are the members in the file."""
+def draw_mistake(random: Random, treasurer: Treasurer, fact: Fact) -> Mistake | None:
+    """Draw whether a fact is mistyped today, and how."""
+    typed_on = treasurer.app.today
+    names = list(treasurer.member_ids)
     earlier_day = max(FIRST_DAY, fact.day - timedelta(days=random.choice((30, 120, 365))))
     wrong_day = typed_on if typed_on > fact.day else earlier_day
 
@@ -414,15 +418,15 @@ def draw_mistake(random: Random, fact: Fact, typed_on: date, names: Sequence[str
             mistakes = [WrongSaleAmount(fact, random.choice((-30, 30)))]
         case Bill():
             mistakes = [WrongTaxation(fact, Taxation.OUTSIDE if fact.taxation.is_vat else Taxation.VAT)]
-    return random.choice(mistakes) if mistakes else None
-
-
-def draw_wrong_rate(random: Random, fact: Fact, facts: Sequence[Fact]) -> WrongRate | None:
-    """Draw another rate for every other newcomer whose dues are paid together with a relative's."""
-    shared = [other for other in facts if isinstance(other, Pay) and other.relatives]
-    if not isinstance(fact, Join) or not any(fact.name in (other.name, *other.relatives) for other in shared):
+    if not mistakes:
         return None
-    if fact.amount is not None or random.random() < 0.5:
+    mistake = random.choice(mistakes)
+    return mistake if random.random() < _MISTAKE_RATE else None
+
+
+def draw_wrong_rate(random: Random, _treasurer: Treasurer, fact: Fact) -> WrongRate | None:
+    """Draw a cheaper or a dearer rate for every other newcomer who pays the listed price."""
+    if not isinstance(fact, Join) or fact.amount is not None or random.random() < 0.5:
         return None
     return WrongRate(fact, random.choice(("Junior", "Soutien")))
 
@@ -444,6 +448,10 @@ def find_misfiled_payment(treasurer: Treasurer, fact: Fact, pending: Sequence[Mi
     if fact.method is PaymentMethod.CHEQUE:
         return ChequeAsIncome(fact, due.year)
     return PaymentAsIncome(fact, due.year)
+
+
+def _list_renewed_names(treasurer: Treasurer) -> frozenset[str]:
+    return frozenset(row.name for row in treasurer.app.dues.season_list(SEASONS[1]).rows if row.is_enrolled)
 
 
 def _cancel_invoice(treasurer: Treasurer, debt: Debt) -> None:

@@ -1,7 +1,7 @@
 """Enter facts late, with mistakes, or in another order. Each step is logged, so a failure shows the whole story."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date, timedelta
 from functools import partial
 from random import Random
@@ -13,10 +13,8 @@ from tests.helpers.histories.facts import Fact
 from tests.helpers.histories.files import AcceptProposals, Reconcile, match_corrected_slips
 from tests.helpers.histories.invoices import Bill, CancelInvoice
 from tests.helpers.histories.locks import unlock_if_told
-from tests.helpers.histories.mistakes import Mistake, draw_mistake, draw_wrong_rate, find_misfiled_payment
+from tests.helpers.histories.mistakes import Mistake, draw_mistake, find_misfiled_payment
 from tests.helpers.histories.treasurer import READING_DAY, Debt, Treasurer, UnexpectedScreenError, find_season
-
-_MISTAKE_RATE = 0.3
 
 
 def enter_on(treasurer: Treasurer, day: date, fact: Fact) -> None:
@@ -50,7 +48,12 @@ def invoice_at_the_end(facts: Sequence[Fact], invoices: Mapping[Debt, InvoiceRow
     return [*others, *(Bill(READING_DAY, debt, invoice.taxation) for debt, invoice in invoices.items())]
 
 
-def enter_with_mistakes(random: Random, treasurer: Treasurer, facts: Sequence[Fact]) -> None:
+def enter_with_mistakes(
+    random: Random,
+    treasurer: Treasurer,
+    facts: Sequence[Fact],
+    draw: Callable[[Random, Treasurer, Fact], Mistake | None] = draw_mistake,
+) -> None:
     """Mistype some facts. Correct each at once, months later, at the end, or when it keeps another from being typed."""
     delay = timedelta(days=random.choice((0, 0, 40)))
     pending: list[tuple[date, Mistake]] = []
@@ -64,7 +67,7 @@ def enter_with_mistakes(random: Random, treasurer: Treasurer, facts: Sequence[Fa
         for _day, made in pending:
             made.witness(fact)
 
-        mistake = draw_wrong_rate(random, fact, facts) or _draw_rare_mistake(random, treasurer, fact)
+        mistake = draw(random, treasurer, fact)
         if mistake is not None and _make(treasurer, mistake):
             noticed_on = today + timedelta(days=random.choice((0, 150, 1000, 1000)))
             pending.append((max(today, min(noticed_on, mistake.last_day)), mistake))
@@ -115,11 +118,6 @@ def shuffle_files(random: Random, files: Sequence[Fact]) -> list[Fact]:
     steps += [AcceptProposals(files[0].day)] * random.choice((0, 1, 3))
     random.shuffle(steps)
     return steps
-
-
-def _draw_rare_mistake(random: Random, treasurer: Treasurer, fact: Fact) -> Mistake | None:
-    mistake = draw_mistake(random, fact, treasurer.app.today, list(treasurer.member_ids))
-    return mistake if mistake is not None and random.random() < _MISTAKE_RATE else None
 
 
 def _enter_among_mistakes(treasurer: Treasurer, fact: Fact, pending: list[tuple[date, Mistake]]) -> None:
