@@ -5,8 +5,7 @@ Every start imports this module, so the modules that do the work are imported on
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from datetime import date
+from collections.abc import Iterable, Sequence
 
 from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
@@ -188,7 +187,7 @@ def _resplit_after_correction(unit: WriteUnit) -> None:
             days.append(payment.paid_on)
             party_ids.add(payment.party_id)
 
-    if party_ids or (days and (min(days) < load_today(unit) or _has_shared_payment_since(unit, min(days)))):
+    if party_ids or (days and (min(days) < load_today(unit) or _raises_shared_due(unit, adjustments))):
         from secretariat.features.dues.queries.advances import load_debtor_ids
         from secretariat.features.dues.service.later_payments import resplit_payments
 
@@ -197,11 +196,12 @@ def _resplit_after_correction(unit: WriteUnit) -> None:
         unit.session.flush()
 
 
-def _has_shared_payment_since(unit: WriteUnit, day: date) -> bool:
-    """Return whether a due that the action changed was paid from a day on, together with other debts."""
+def _raises_shared_due(unit: WriteUnit, adjustments: Sequence[ReceivableAdjustment | None]) -> bool:
+    """Return whether adjustments raise a due that was paid today together with other debts."""
     from secretariat.features.dues.queries.shared_payments import has_shared_payment
 
-    return has_shared_payment(unit.session, unit.list_changed_ids(Due), day)
+    raised_ids = {line.receivable_id for line in adjustments if line is not None and line.amount > 0}
+    return has_shared_payment(unit.session, raised_ids, load_today(unit))
 
 
 def _may_move_advance(change: RowChange) -> bool:

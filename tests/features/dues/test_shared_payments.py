@@ -25,7 +25,7 @@ from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.rules.errors import PartlyRefundedError
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod, PaymentReversal
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
-from tests.helpers.services.siblings import JOINED_ON, MARCH, PAID_ON, SEASON, Siblings
+from tests.helpers.services.siblings import JOINED_ON, MARCH, PAID_ON, SEASON, Siblings, is_only_for_payer
 from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases
@@ -197,6 +197,7 @@ def test_a_correction_in_the_running_year_names_no_year(club: Siblings) -> None:
 
 def test_a_corrected_rate_counts_from_the_enrolment_despite_a_later_class(club: Siblings) -> None:
     club.app.dues.save_activities([PricedActivity(name="Yoga", amount=Decimal(30))])
+    club.pay(club.leo, 10, 0)
     yoga = EnrolmentEdit(added_ids=frozenset({club.app.dues.activities()[0].activity_id}))
     club.go_to(MARCH)
     club.app.dues.save_enrolment(SaveEnrolment(party_ids=(club.leo,), year=SEASON, edit=yoga))
@@ -204,7 +205,7 @@ def test_a_corrected_rate_counts_from_the_enrolment_despite_a_later_class(club: 
     club.set_rate(club.leo, "Enfant")
 
     balances = [[debt.balance for debt in club.app.dues.debts(day)] for day in (date(2026, 12, 31), MARCH)]
-    assert [sorted(amounts) for amounts in balances] == [[142, 166], [166, 172]]
+    assert [sorted(amounts) for amounts in balances] == [[132, 166], [162, 166]]
 
 
 def test_typed_shares_replace_those_of_a_payment_from_its_date(club: Siblings) -> None:
@@ -284,7 +285,8 @@ def cancel(club: Siblings, payment_id: int, ending: PaymentReversal | None = Non
 
 def pay_again(club: Siblings) -> int:
     command = RecordPayment(party_id=club.leo, paid_on=PAID_ON, amount=Decimal(166), keep_credit=True, is_another=True)
-    return club.app.dues.record_payment(command)
+    with answering(is_only_for_payer):
+        return club.app.dues.record_payment(command)
 
 
 @pytest.mark.parametrize("is_deposited", [False, True])
@@ -303,7 +305,9 @@ def test_a_held_cheque_enrols_for_its_season_once_a_false_advance_is_cancelled(
         deposit_from=NEXT_OCTOBER,
         keep_credit=True,
     )
-    cheque_id = club.app.dues.record_payment(cheque)
+    with answering(is_only_for_payer):
+        cheque_id = club.app.dues.record_payment(cheque)
+    assert not club.app.dues.season_list(SEASON + 1).totals.asked
     club.go_to(NEXT_OCTOBER)
 
     steps = [lambda: cancel(club, duplicate_id), lambda: club.app.dues.create_deposit_slip([cheque_id])]

@@ -6,6 +6,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.dues.commands import RecordPayment, SaveEnrolment
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import Rate
@@ -18,6 +19,11 @@ JOINED_ON = date(2026, 9, 5)
 PAID_ON = date(2026, 9, 19)
 MARCH = date(2027, 3, 10)
 _PRICES = {"Enfant": 142, "Ado": 166, "Adulte": 206}
+
+
+def is_only_for_payer(question: ActionQuestion) -> bool:
+    """Decline the proposal to share a payment that happens to be the family's total."""
+    return question.alternative.startswith("Seulement pour")
 
 
 class Siblings:
@@ -46,7 +52,8 @@ class Siblings:
         command = RecordPayment(
             party_id=party_id, paid_on=self.app.today, amount=amount, allocation=shares, keep_credit=True, **fields
         )
-        return self.app.dues.record_payment(command)
+        with answering(is_only_for_payer):
+            return self.app.dues.record_payment(command)
 
     def forget_sharing(self, payment_id: int) -> None:
         """Leave a payment as version 2.0 stored it."""

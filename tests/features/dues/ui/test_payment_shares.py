@@ -68,14 +68,14 @@ def test_only_a_share_that_was_typed_in_the_form_stays_after_a_correction(
     user = SimulatedUser(lambda: [page.context.runner])
     user.type("Léo", into=form.name)
     user.press("Return")
-    form.amount.selectAll()
+    form.amount.clear()
     user.type("308", into=form.amount)
 
     form.add_other_member()
     user.type("Manon", into=form.others[0].name)
     user.press("Return")
     if typed:
-        form.others[0].part.selectAll()
+        form.others[0].part.clear()
         user.type(typed, into=form.others[0].part)
     form.record.click()
     make_settle(page.context.runner)()
