@@ -8,6 +8,7 @@ from functools import partial
 from itertools import count
 from random import Random
 
+from secretariat.core.questions import ActionQuestion
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from tests.helpers.enrolments import load_enrolment
@@ -49,7 +50,9 @@ from tests.helpers.histories.treasurer import (
     Debt,
     Treasurer,
     find_season,
+    follows_family_discount,
     get_last_name,
+    is_about_family_total,
 )
 from tests.helpers.services.online_orders import SampleOrder
 
@@ -212,7 +215,18 @@ class ClubLife:
     def _receive(self, fact: Pay) -> None:
         if fact.method is PaymentMethod.CHEQUE and self._happens(0.2):
             fact = replace(fact, held_until=self._day + timedelta(days=45))
-        self._enter(fact)
+
+        # If the amount happens to be the family's total, then that is what it was paid for.
+        questions = []
+
+        def accept(question: ActionQuestion) -> bool:
+            questions.append(question)
+            return follows_family_discount(question)
+
+        self._treasurer.note(fact)
+        fact.enter(self._treasurer, accept)
+        fact = replace(fact, is_family_total=any(map(is_about_family_total, questions)))
+        self._facts.append(fact)
 
         if fact.method is PaymentMethod.CHEQUE:
             self._cheques_in_hand.append(fact)

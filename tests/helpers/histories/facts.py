@@ -1,12 +1,13 @@
 """Define the facts that a treasurer types. Each enters itself through the service that its screen calls."""
 
 from abc import ABC, abstractmethod
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from typing import Self
 
-from secretariat.core.questions import answering
+from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.dues.commands import (
     CancelPayment,
     RecordPayment,
@@ -36,6 +37,7 @@ from tests.helpers.histories.treasurer import (
     UnexpectedScreenError,
     find_season,
     follows_family_discount,
+    is_about_family_total,
 )
 from tests.helpers.services import event_tickets
 from tests.helpers.services.events import draft
@@ -191,7 +193,7 @@ class Pay(Fact):
     """Receive a member's money. Without ``year``, the program chooses the season.
 
     With ``is_ticked``, the season's dues are ticked in the payment form; otherwise the amount finds its debts.
-    The dues of ``relatives`` are ticked too.
+    The dues of ``relatives`` are ticked too. ``is_family_total`` says that the amount is what her whole family owes.
     """
 
     number: int
@@ -202,6 +204,7 @@ class Pay(Fact):
     is_ticked: bool = False
     held_until: date | None = None
     relatives: tuple[str, ...] = ()
+    is_family_total: bool = False
 
     def move_to(self, day: date) -> Self:
         # The new date would choose another season, and a cheque cannot be held until a day before it is received.
@@ -219,7 +222,13 @@ class Pay(Fact):
         first_ids = tuple(due.charge.id for due in dues if relative_ids and not due.debtor)
         return TickedDebts(dues=tuple(dues), first_ids=first_ids, owed=form.owed)
 
-    def enter(self, treasurer: Treasurer) -> None:
+    def answer(self, question: ActionQuestion) -> bool:
+        """Decline to share a payment that only a mistake makes equal to the family's total."""
+        if is_about_family_total(question):
+            return not self.is_family_total
+        return follows_family_discount(question)
+
+    def enter(self, treasurer: Treasurer, answer: Callable[[ActionQuestion], bool] | None = None) -> None:
         party_id = treasurer.member_ids[self.name]
         command = RecordPayment(
             party_id=party_id,
@@ -237,7 +246,7 @@ class Pay(Fact):
             parts = ticked.split(self.amount).parts
             command = replace(command, year=None, allocation=parts, renewals=ticked.compute_renewals(parts))
 
-        with answering(follows_family_discount):
+        with answering(answer or self.answer):
             treasurer.transaction_ids[self.number] = treasurer.app.dues.record_payment(command)
 
 

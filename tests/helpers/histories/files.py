@@ -1,7 +1,7 @@
 """Define the facts that come as files: HelloAsso's lists and the bank's statements."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
@@ -12,7 +12,7 @@ from secretariat.features.bank.rules.proposals import BankMatchProposal
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers, LineStatus, MemberImportAction
 from tests.helpers.histories.facts import Fact
-from tests.helpers.histories.treasurer import Treasurer, get_last_name
+from tests.helpers.histories.treasurer import Treasurer, UnexpectedScreenError, get_last_name
 from tests.helpers.services.bank_sample import accept_first_proposals, statement
 from tests.helpers.services.online_orders import (
     SampleOrder,
@@ -147,9 +147,14 @@ class StatementFile(Fact):
 
 @dataclass(frozen=True)
 class Reconcile(Fact):
-    """Match the lines of a statement. One that was typed waits until its own transaction is proposed."""
+    """Match the lines of a statement. One that was typed waits until its own transaction is proposed.
+
+    The first file in which it is entered tells the ``beneficiaries`` of each line, by its text. In another, the
+    treasurer passes over a proposal for other relatives.
+    """
 
     lines: tuple[StatementLine, ...]
+    beneficiaries: dict[str, set[str]] = field(default_factory=dict, repr=False)
 
     @property
     def first_day(self) -> date:
@@ -169,7 +174,12 @@ class Reconcile(Fact):
         commands = []
         for row in treasurer.bank.unmatched_lines():
             line = by_text.get(row.line.text)
-            if line and (proposal := _choose_proposal(treasurer, row, line)):
+            proposal = line and _choose_proposal(treasurer, row, line, self.beneficiaries.get(line.text))
+            if line and proposal:
+                names = {share.name for share in proposal.shares}
+                relatives = {name for name in self.beneficiaries.setdefault(line.text, names) if _is_other(name, line)}
+                if treasurer.has_pending_mistakes and not line.confirms and not relatives <= names:
+                    raise UnexpectedScreenError("a relative for whom this transfer was made seems to owe nothing")
                 commands.append(MatchLine(line_id=row.id, shares=proposal.shares))
 
         if commands:
@@ -189,9 +199,18 @@ def match_corrected_slips(treasurer: Treasurer, lines: Sequence[StatementLine]) 
             treasurer.bank.match([MatchLine(line_id=row.id, shares=tuple(shares))])
 
 
-def _choose_proposal(treasurer: Treasurer, row: ReconciliationLineRow, line: StatementLine) -> BankMatchProposal | None:
+def _choose_proposal(
+    treasurer: Treasurer, row: ReconciliationLineRow, line: StatementLine, beneficiaries: set[str] | None
+) -> BankMatchProposal | None:
     typed_ids = treasurer.get_typed_ids(line.confirms) if line.confirms else {None}
     for proposal in row.proposals:
+        others = {share.name for share in proposal.shares if _is_other(share.name, line)}
+        if not line.confirms and beneficiaries is not None and not others <= beneficiaries:
+            continue
         if {share.transaction_id for share in proposal.shares} == typed_ids:
             return proposal
     return None
+
+
+def _is_other(name: str, line: StatementLine) -> bool:
+    return name.upper() not in line.text

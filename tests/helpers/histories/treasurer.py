@@ -84,6 +84,7 @@ class Treasurer:
 
         self.rate_ids = {rate.name: rate.category_id or 0 for rate in app.dues.rates()}
         self.activity_ids = {activity.name: activity.activity_id or 0 for activity in app.dues.activities()}
+        self.has_pending_mistakes = False
         self.member_ids: dict[str, int] = {}
         self.event_ids: dict[str, int] = {}
         self.transaction_ids: dict[int, int] = {}  # by the number of the fact
@@ -157,6 +158,10 @@ class Treasurer:
 def follows_family_discount(question: ActionQuestion) -> bool:
     """Let a paid due follow the family discount even upwards, and take the proposed answer to any other question."""
     return "réduction famille" in question.title.lower() and question.alternative.startswith("Modifier")
+
+
+def is_about_family_total(question: ActionQuestion) -> bool:
+    return question.alternative.startswith("Seulement pour")
 
 
 def get_last_name(name: str) -> str:

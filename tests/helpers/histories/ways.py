@@ -123,12 +123,14 @@ def shuffle_files(random: Random, files: Sequence[Fact]) -> list[Fact]:
 def _enter_among_mistakes(treasurer: Treasurer, fact: Fact, pending: list[tuple[date, Mistake]]) -> None:
     """Enter a fact. If a screen does not allow it, first correct the ``pending`` mistakes."""
     today = treasurer.app.today
+    treasurer.has_pending_mistakes = bool(pending)
     try:
         _enter_as_told(treasurer, fact)
     except (UnexpectedScreenError, UserError) as error:
         treasurer.note(f"refused: {error}")
         pending[:] = [(today, earlier) for _day, earlier in pending]
         _correct_until(treasurer, pending, today)
+        treasurer.has_pending_mistakes = False
         _enter_around_credit_notes(treasurer, fact)
 
 
