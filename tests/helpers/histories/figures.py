@@ -122,14 +122,18 @@ def _sum_results(reports: Sequence[FinancialReport]) -> Figures:
 
 
 def _read_family_balances(app: Application) -> Figures:
-    """Read what each family has paid, and what it owes less its advances."""
+    """Read what each member has paid, what her family got back, and what it owes less its advances.
+
+    A refund is booked on the payments that were paying the lowered debt, so it may be on a relative's.
+    """
     figures: Figures = {}
     for debt in app.ledger.receivables(ReceivableFilter()):
         _add(figures, f"balance of the {get_last_name(debt.name)} family", debt.balance)
     for payment in app.dues.payments():
         if payment.is_received:
             _add(figures, f"balance of the {get_last_name(payment.name)} family", -payment.credit)
-            _add(figures, f"paid by {payment.name}", payment.received)
+            _add(figures, f"paid by {payment.name}", payment.amount)
+            _add(figures, f"kept from the {get_last_name(payment.name)} family", payment.received)
     return figures
 
 

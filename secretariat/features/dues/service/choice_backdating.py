@@ -7,16 +7,18 @@ from decimal import Decimal
 
 from sqlalchemy import select
 
-from secretariat.core.i18n import _
 from secretariat.core.structs import Struct
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.queries.due_states import DueState
-from secretariat.features.dues.service.due_changes import get_adjustment_kind
-from secretariat.features.dues.service.price_backdating import compute_family_price, has_one_price, load_enrollees_on
+from secretariat.features.dues.service.price_backdating import (
+    compute_family_price,
+    has_one_price,
+    load_enrollees_on,
+    shift_amount,
+)
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.corrections import load_first_changeable_date
-from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import FormerChoice
 from secretariat.features.members.season_rows import SeasonChoice
@@ -123,26 +125,5 @@ def _restore_gaps(unit: WriteUnit, before: _DueHistory, after: _DueHistory) -> N
     added = ZERO
     for day, gap in before.gaps.items():
         if part := gap - after.gaps[day] - added:
-            line = ReceivableAdjustment(
-                receivable_id=after.state.due.id,
-                kind=get_adjustment_kind(part),
-                amount=part,
-                reason=_("Enrolment changed"),
-                noted_on=day,
-                is_automatic=True,
-            )
-            _add_or_offset(unit, line)
-            unit.touch(after.state.due)
+            shift_amount(unit, after.state.due, part, day)
             added += part
-
-
-def _add_or_offset(unit: WriteUnit, line: ReceivableAdjustment) -> None:
-    """Add a line to a due, or remove the opposite one that this action has just added on the same day."""
-    query = select(ReceivableAdjustment).filter_by(
-        receivable_id=line.receivable_id, noted_on=line.noted_on, amount=-line.amount, is_automatic=True
-    )
-    new_ids = unit.list_changed_ids(ReceivableAdjustment)
-    if (opposite := unit.session.scalar(query.where(ReceivableAdjustment.id.in_(new_ids)))) is not None:
-        unit.delete(opposite)
-    else:
-        unit.add(line)

@@ -26,7 +26,7 @@ from secretariat.features.dues.rules.advances import compute_position_before
 from secretariat.features.dues.rules.payment_shares import fill_debts
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
 from secretariat.features.dues.service.advances import redo_allocations
-from secretariat.features.dues.service.due_changes import lock_due_creation, redate_due
+from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
 from secretariat.features.dues.service.payer_debts import lock_debts
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
@@ -34,6 +34,7 @@ from secretariat.features.dues.service.payment_resplitting import (
     load_original_excess,
     load_original_splits,
 )
+from secretariat.features.dues.service.renewal_dates import detach_changed_enrolments, follow_payment_date
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import (
@@ -90,6 +91,7 @@ def _resplit_in_order(unit: WriteUnit, payments: Sequence[Payment], edited: Paym
         resplit = _Resplit(unit, payment, is_edited=payment is edited)
         has_changed = resplit.apply()
         if has_changed:
+            detach_changed_enrolments(unit, payment)
             end_unpaid_enrolments(unit)
             changed.add(payment)
 
@@ -122,7 +124,7 @@ def _follow_first_payments(unit: WriteUnit, party_ids: Collection[int]) -> None:
         former_on = due.renewed_on or due.called_on
         paid_on = unit.get(Transaction, payment_id).paid_on
         if len({enrolment.payment_id for enrolment in enrolments}) == 1 and min(former_on, paid_on) >= open_on:
-            redate_due(unit, due, former_on, paid_on)
+            follow_payment_date(unit, due, enrolments, paid_on)
             for enrolment in enrolments:
                 enrolment.payment_id = payment_id
 
@@ -225,12 +227,23 @@ class _Resplit:
                 continue  # that part is an advance already, and shows that the season was paid
 
             timeline = self._history.dues[due.id]
-            if timeline.exists_on <= payment.paid_on or timeline.year == year:
+            if timeline.year != year and self._has_renewed_by_mistake(due):
+                charges.append(replace(self._build_charge(due), amount=ZERO))
+            elif timeline.exists_on <= payment.paid_on or timeline.year == year:
                 charges.append(self._build_charge(due))
 
         if self._may_renew([due for due in dues if self._history.dues[due.id].year == year], year):
             charges += self._load_renewals(year, self._position.advance)
         return charges
+
+    def _has_renewed_by_mistake(self, due: Due) -> bool:
+        """Return whether a due would not exist on the payment's day, had the user named the right season at first."""
+        payment = self._payment
+        if not (self._is_edited and payment.is_split_automatic and payment.season_year and due.id in self._paid):
+            return False
+
+        query = select(Enrolment.payment_id).where(Enrolment.due_id == due.id, Enrolment.enrolled_on <= payment.paid_on)
+        return set(self._unit.session.scalars(query)) == {payment.id}
 
     def _build_charge(self, due: Due) -> Charge:
         """Describe a due as it stood just before the payment."""

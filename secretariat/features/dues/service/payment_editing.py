@@ -32,7 +32,7 @@ from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.season_periods import load_period, load_season
 from secretariat.features.dues.rows.payment_edits import PaymentEditDraft, PaymentEditPreview
 from secretariat.features.dues.service.advances import redo_allocations
-from secretariat.features.dues.service.due_changes import lock_due_creation, redate_due, redate_enrolments
+from secretariat.features.dues.service.due_changes import lock_due_creation, redate_enrolments
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
 from secretariat.features.dues.service.family_dues import offer_amount_to_family
 from secretariat.features.dues.service.later_payments import resplit_payments
@@ -52,6 +52,7 @@ from secretariat.features.dues.service.payment_resplitting import (
     offer_excess_as_gift,
     resize_splits,
 )
+from secretariat.features.dues.service.renewal_dates import detach_changed_enrolments, follow_payment_date
 from secretariat.features.dues.service.slip_corrections import correct_slip, offer_earlier_slip
 from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
 from secretariat.features.ledger.bank_matches import release_lines
@@ -170,6 +171,7 @@ class _PaymentEditor:
         if not was_cheque and self._payment.deposit_from == self._payment.paid_on:
             offer_earlier_slip(unit, self._payment)
 
+        detach_changed_enrolments(unit, self._payment)
         end_unpaid_enrolments(unit)
         debtor_ids = unit.session.scalars(select(Due.party_id).where(Due.id.in_(debt_ids)))
         party_ids = {party_id for party_id in (former_party_id, self._party_id, *debtor_ids) if party_id}
@@ -463,12 +465,16 @@ class _PaymentEditor:
         query = select(Due).where(Due.id.in_(due_ids), Due.id.not_in(select(InvoiceItem.receivable_id)))
 
         paid_on = max(self._paid_on, self._open_on)
+        moved_ids = []
         for due in session.scalars(query.where(Due.called_on >= self._open_on)).all():
-            if former_on >= self._open_on and former_on in (due.called_on, due.renewed_on):
-                redate_due(self._unit, due, former_on, paid_on)
+            made = session.scalars(select(Enrolment).filter_by(due_id=due.id, payment_id=self._payment.id)).all()
+            days = {due.called_on, due.renewed_on, *(enrolment.enrolled_on for enrolment in made)}
+            if former_on >= self._open_on and former_on in days:
+                follow_payment_date(self._unit, due, made, paid_on)
+                moved_ids.append(due.id)
 
         # A locked due keeps the date of its call.
-        for due in session.scalars(query.where(Due.renewed_on == former_on)).all():
+        for due in session.scalars(query.where(Due.renewed_on == former_on, Due.id.not_in(moved_ids))).all():
             due.renewed_on = self._paid_on if self._paid_on < due.called_on else None
             redate_enrolments(self._unit, due, former_on, min(self._paid_on, due.called_on))
 

@@ -8,8 +8,10 @@ from itertools import pairwise
 
 from sqlalchemy import select
 
+from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.due_states import DueState
 from secretariat.features.dues.queries.season_prices import SeasonPrices
 from secretariat.features.dues.rules.pricing import Enrollee
@@ -61,6 +63,29 @@ def backdate_price_change(
     else:
         correction.amount -= moved
         correction.kind = get_adjustment_kind(correction.amount)
+
+
+def shift_amount(unit: WriteUnit, due: Due, amount: Decimal, day: date) -> None:
+    """Add a signed amount to a due from a day on, or remove the opposite line that this action has just added."""
+    query = select(ReceivableAdjustment).filter_by(
+        receivable_id=due.id, noted_on=day, amount=-amount, is_automatic=True
+    )
+    unit.session.flush()
+    new_ids = unit.list_changed_ids(ReceivableAdjustment)
+    unit.touch(due)
+    if (opposite := unit.session.scalar(query.where(ReceivableAdjustment.id.in_(new_ids)))) is not None:
+        unit.delete(opposite)
+        return
+
+    line = ReceivableAdjustment(
+        receivable_id=due.id,
+        kind=get_adjustment_kind(amount),
+        amount=amount,
+        reason=_("Enrolment changed"),
+        noted_on=day,
+        is_automatic=True,
+    )
+    unit.add(line)
 
 
 def load_enrollees_on(unit: WriteUnit, enrollees: Sequence[Enrollee], season: int, day: date) -> list[Enrollee]:

@@ -128,6 +128,7 @@ class Repricing:
         self._edited_ids: set[int] = set()
         self._regrouped_ids: set[int] = set()
         self._new_rate_ids: set[int] = set()
+        self._holder_ids: set[int] = set()
         self._reset_ids: set[int] = set()  # they are edited only if their family reduction changes
         self._reverted_ids: set[int] = set()
         self._stopping_ids: set[int] = set()  # their only change is to stop activities
@@ -206,6 +207,11 @@ class Repricing:
     def regroup(self, party_id: int) -> None:
         """Decide again, from her present household, with whom an enrollee shares a due."""
         self._regrouped_ids.add(party_id)
+
+    def make_holder(self, party_id: int) -> None:
+        """Ask an enrollee to pay the due that she shares, with her own discount, even if that due is protected."""
+        self._holder_ids.add(party_id)
+        self.recompute(party_id)
 
     def remove(self, party_id: int) -> None:
         """End an enrolment."""
@@ -434,7 +440,9 @@ class Repricing:
             party_ids = [member.party_id for member in group.members]
             keeps_holder = self._regrouped_ids.isdisjoint(party_ids)
             members = put_holder_first(group.members, charged.party_id if charged and keeps_holder else None)
-            if group.kept and group.kept.is_protected:
+            if not self._holder_ids.isdisjoint(party_ids):
+                members = put_holder_first(members, min(self._holder_ids.intersection(party_ids)))
+            elif group.kept and group.kept.is_protected:
                 # Another holder would bring another discount, and an invoice names its debtor.
                 holder_id = group.kept.due.party_id
                 members = tuple(sorted(members, key=lambda member: member.party_id != holder_id))
