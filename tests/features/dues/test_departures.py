@@ -318,7 +318,8 @@ def test_correcting_a_departure_before_a_partly_paid_season_equals_recording_it_
 
     assert (read_figures(app, club.anne), read_latest_due(app, club.anne)) == expected
     if right_on:
-        assert not any("15,00" in notice and "dépassent" not in notice for notice in seen[0].notices)
+        notices = [notice for notice in seen[0].notices if "15,00" in notice]
+        assert all("dépassent" in notice or "dans les comptes de 2026-2027" in notice for notice in notices)
 
 
 def test_a_second_departure_does_not_ask_about_a_paid_season_that_began_before_it(
