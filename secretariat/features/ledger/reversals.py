@@ -24,7 +24,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.mutations import add_transaction, set_booking_date
+from secretariat.features.ledger.mutations import add_transaction, replace_splits, set_booking_date
 from secretariat.features.ledger.queries.accounts import (
     load_account_balances,
     load_account_id_for,
@@ -92,6 +92,17 @@ def reverse_payment(
         reversal.account_id = load_default_account_id(session)
         reversal.method = PaymentMethod.TRANSFER
     return add_transaction(unit, reversal, load_net_splits(unit, payment, sign=-1))
+
+
+def mirror_payment(unit: WriteUnit, reversal: Reversal, payment: Payment) -> None:
+    """Let a reversal take back what its payment pays now."""
+    reversal.amount = ZERO
+    replace_splits(unit, reversal, ())
+    delete_reallocations(unit, payment, reversal.paid_on + timedelta(days=1))
+
+    splits = load_net_splits(unit, payment, sign=-1)
+    reversal.amount = sum((split.amount for split in splits), ZERO)
+    replace_splits(unit, reversal, splits)
 
 
 def refund_credit(

@@ -356,3 +356,22 @@ def test_a_sale_lowered_below_its_payment_frees_an_advance_on_request(club: Sibl
         club.app.ledger.save_receivable(build_sale(club, 50, sale_id))
 
     assert (club.read_balances(), club.app.dues.other_debts()) == ((136, 166, 0), ())
+
+
+def test_a_bounced_cheque_enrols_for_its_season_once_a_false_advance_is_cancelled(club: Siblings) -> None:
+    club.pay(club.leo, 166, 0)
+    duplicate_id = pay_again(club)
+    club.go_to(NEXT_OCTOBER)
+    cheque = RecordPayment(
+        party_id=club.leo, paid_on=NEXT_OCTOBER, amount=Decimal(166), method=PaymentMethod.CHEQUE, keep_credit=True
+    )
+    with answering(is_only_for_payer):
+        cheque_id = club.app.dues.record_payment(cheque)
+    club.app.dues.create_deposit_slip([cheque_id])
+    club.go_to(date(2027, 11, 3))
+    cancel(club, cheque_id, PaymentReversal.BOUNCED)
+
+    cancel(club, duplicate_id)
+
+    totals = club.app.dues.season_list(SEASON + 1).totals
+    assert (totals.asked, totals.received) == (166, 0)

@@ -93,7 +93,10 @@ class WrongPayment(Mistake):
         # The wrong member's form may show no renewal to tick, and a payment with nothing ticked names no season.
         if isinstance(fact, Pay) and fact.is_ticked and fact.year == SEASONS[1]:
             return fact.name == self.value and fact.name in self.unrenewed
-        return any(_depends_on_renewal(fact, name) for name in self.unrenewed)
+        # A renewal that the mistake made takes the date of the next change of its classes.
+        is_change = isinstance(fact, Enrol) and fact.year == SEASONS[1]
+        names = set(self.unrenewed) - self.renewed if is_change else self.unrenewed
+        return any(_depends_on_renewal(fact, name) for name in names)
 
     def make(self, treasurer: Treasurer) -> None:
         if self.fact.day >= RENEWAL_DAY and self.field in ("name", "year"):
@@ -476,7 +479,7 @@ def _list_wrong_payments(random: Random, fact: Pay, wrong_day: date, names: Sequ
 def _depends_on_renewal(fact: Fact, name: str) -> bool:
     """Return whether a fact changes, by hand or by an order, the enrolments of a member's household.
 
-    That confirms a renewal, or makes it with its own date, or changes what it will copy (decision 067). A newcomer
+    That makes a renewal with its own date, or rules it out, or changes what it will copy (decision 067). A newcomer
     matters only if she shares the renewal's due, which keeps its date and, once paid, its holder.
     """
     if isinstance(fact, Join) and (fact.rate, fact.year) != ("Foyer", SEASONS[1]):

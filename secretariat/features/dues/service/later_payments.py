@@ -24,7 +24,7 @@ from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.queries.shared_payments import load_named_debt_ids
 from secretariat.features.dues.rules.advances import compute_position_before
 from secretariat.features.dues.rules.payment_shares import fill_debts
-from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
+from secretariat.features.dues.rules.settlement import Charge, ExpectedDueId, apply_allocations, split_payment
 from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
@@ -44,11 +44,13 @@ from secretariat.features.ledger.models import (
     Reallocation,
     Receivable,
     ReceivableAdjustment,
+    Reversal,
     Split,
     Transaction,
 )
 from secretariat.features.ledger.mutations import delete_transaction, replace_splits
 from secretariat.features.ledger.queries.conditions import is_booked, is_held, select_splits
+from secretariat.features.ledger.reversals import mirror_payment
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentSharing
 
 
@@ -173,6 +175,11 @@ class _Resplit:
         splits = [SplitDraft(part, debt_id) for debt_id, part in enrolment.create_dues(parts).items()]
         self._save([*unchanged_splits, *splits, SplitDraft(amount - sum(parts.values(), ZERO))])
         enrolment.link_payments([self._payment.id])
+
+        # Otherwise the new due would seem never to have been paid, and its enrolment would end at once.
+        if self._payment.cancelled_on is not None and any(isinstance(id_, ExpectedDueId) for id_ in parts):
+            for reversal in self._unit.session.scalars(select(Reversal).filter_by(payment_id=self._payment.id)).all():
+                mirror_payment(self._unit, reversal, self._payment)
         return True
 
     def _share(self, amount: Decimal, own: Sequence[Charge], shared: Sequence[Charge]) -> Mapping[int, Decimal]:

@@ -75,11 +75,10 @@ from secretariat.features.ledger.mutations import add_transaction, replace_split
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
 from secretariat.features.ledger.queries.allocations import UNKNOWN_PAYER_ID, check_not_refunded, load_allocations
 from secretariat.features.ledger.queries.conditions import is_of_payments
-from secretariat.features.ledger.reallocations import allocate_anew, delete_reallocations, load_net_splits
+from secretariat.features.ledger.reallocations import allocate_anew
 from secretariat.features.ledger.receiving import IncomingMoney, name_payer, receive_money_in_bulk
-from secretariat.features.ledger.reversals import load_holding_account_id
+from secretariat.features.ledger.reversals import load_holding_account_id, mirror_payment
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod
-from secretariat.features.ledger.rules.periods import DAY
 from secretariat.features.members.models import Party
 
 _OUTSIDE_BANK = (PaymentMethod.CASH, PaymentMethod.VOUCHER)
@@ -261,12 +260,9 @@ class _PaymentEditor:
         if reversal is None:
             return
 
-        delete_reallocations(self._unit, self._payment, reversal.paid_on + DAY)
-        splits = load_net_splits(self._unit, self._payment, sign=-1)
-        reversal.amount = sum((split.amount for split in splits), ZERO)
+        mirror_payment(self._unit, reversal, self._payment)
         if self._payment.booked_on is None or reversal.amount >= 0:
             raise UserError(N_("This change would leave nothing to go back. Check the amount and the dates."))
-        replace_splits(self._unit, reversal, splits)
 
         if reversal.method is not self._method and not reversal.is_cleared:
             reversal.method = self._method
