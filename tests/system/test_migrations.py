@@ -123,6 +123,8 @@ FROZEN = {
     "0101_former_quorums.py": "d71d0ad110796bcc",
     "0102_former_statute_rules.py": "f2cf181fa4143094",
     "0103_listed_discounts.py": "04ba366a2a14feb8",
+    "0104_dues_letter_sentences.py": "8e4a6d2e09414595",
+    "0105_payment_sharing.py": "18db5db4c5330e8f",
 }
 
 

@@ -139,7 +139,7 @@ def keep_used_prices(unit: WriteUnit) -> None:
     check_prices_unused_since(unit)
 
 
-@notice(FEATURE, follows=(Party, Invoice, Split), after=("ledger.report_credit_notes",))
+@notice(FEATURE, follows=(Party, Invoice, Payment, Split), after=("ledger.report_credit_notes",))
 def report_dues(unit: WriteUnit) -> Iterable[str]:
     from secretariat.features.dues.action_notices import build_dues_notices
 

@@ -5,8 +5,8 @@ from secretariat.features.dues.service.collection import DueActions
 from secretariat.features.dues.service.deposits import DepositSlipActions
 from secretariat.features.dues.service.enrolments import EnrolmentActions
 from secretariat.features.dues.service.payment_editing import PaymentEditActions
-from secretariat.features.dues.service.payments import PaymentActions
 from secretariat.features.dues.service.payment_shares import PaymentShareActions
+from secretariat.features.dues.service.payments import PaymentActions
 from secretariat.features.dues.service.rates import RateActions
 from secretariat.features.dues.service.refunds import RefundActions
 from secretariat.features.dues.service.scales import ScaleActions
