@@ -157,9 +157,10 @@ def test_lowering_a_due_names_the_relative_who_gets_the_credit(app: Application,
     (due,) = app.dues.member_dues(family.lea)
     set_due_amount(app, due, 25, "Blessée")
 
-    (notice,) = notices
+    notice, about_payment = notices
     assert "15,00" in notice
     assert "Hugo Chevalier" in notice
+    assert "ce que règle le paiement" in about_payment
 
 
 def test_a_brothers_credit_that_is_to_be_refunded_stops_no_reminder(app: Application, family: Families) -> None:
