@@ -130,9 +130,9 @@ def _read_family_balances(app: Application) -> Figures:
     for debt in app.ledger.receivables(ReceivableFilter()):
         _add(figures, f"balance of the {get_last_name(debt.name)} family", debt.balance)
     for payment in app.dues.payments():
+        _add(figures, f"paid by {payment.name}", payment.listed_amount)
         if payment.is_received:
             _add(figures, f"balance of the {get_last_name(payment.name)} family", -payment.credit)
-            _add(figures, f"paid by {payment.name}", payment.amount)
             _add(figures, f"kept from the {get_last_name(payment.name)} family", payment.received)
     return figures
 

@@ -283,7 +283,7 @@ class PaymentsView(QWidget):
 
     @needs(Permission.MONEY)
     def _open_shares_form(self) -> None:
-        payment = get_single_row(self.list.table, self._context)
+        payment = self._get_single_payment()
         if payment is None:
             return
         dues = self._app.dues
