@@ -224,7 +224,7 @@ class BackupManager:
         if not absent:
             return ""
         return _(
-            "The backups in “{place}” are not protected by this key yet. Plug that disk in, then make a backup.",
+            "The backups in “{place}” will be protected once you have plugged that disk in and made a backup.",
             place=", ".join(mirror.name or str(mirror) for mirror in absent),
         )
 

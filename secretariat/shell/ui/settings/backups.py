@@ -323,7 +323,7 @@ def _describe_mirror(status: BackupStatus) -> tuple[Tone, str]:
 
 def _describe_action(entry: HistoryRow) -> str:
     if entry.message in _KEPT_BY_A_RESTORE:
-        return _("{action} (this stays)", action=entry.sentence)
+        return _("{action} (restoring does not undo this)", action=entry.sentence)
     return entry.sentence
 
 
