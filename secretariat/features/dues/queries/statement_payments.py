@@ -148,9 +148,7 @@ class StatementPayments:
 
         if transaction.amount < 0:
             how = format_payment_method(transaction.method, "", self._means_names[transaction.id])
-            return AccountStatementLine(
-                on=day, label=f"{pgettext('payment', 'Refund')} {how}".strip(), refunded=-amount
-            )
+            return AccountStatementLine(on=day, label=_join_words(pgettext("payment", "Refund"), how), refunded=-amount)
 
         label = self._describe_payment(payment)
         if amount != payment.amount and payment.party_id in self._family_ids and payment.id not in self._shared_ids:
@@ -168,4 +166,8 @@ class StatementPayments:
         if payment.party_id not in self._family_ids:
             return _("Payment by somebody else")
         how = format_payment_method(payment.method, payment.cheque_number, self._means_names[payment.id])
-        return f"{_('Payment')} {how}".strip()
+        return _join_words(_("Payment"), how)
+
+
+def _join_words(noun: str, how: str) -> str:
+    return f"{noun} {how}" if how else noun
