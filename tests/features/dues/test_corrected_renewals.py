@@ -1,14 +1,15 @@
-"""Test the enrolments that a mistyped payment made, and that were changed by hand before its correction."""
+"""Test the enrolments that a payment makes, or no longer makes, once a mistake is corrected."""
 
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
 import pytest
 
 from secretariat.application import Application
-from secretariat.features.dues.commands import CancelPayment, EditPayment
+from secretariat.features.dues.commands import CancelPayment, EditPayment, RecordPayment
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
-from tests.helpers.histories.facts import Enrol, Fact, Join, OpenSeason, Pay
+from tests.helpers.histories.facts import Enrol, Fact, Join, Leave, OpenSeason, Pay
 from tests.helpers.histories.treasurer import FIRST_DAY, RENEWAL_DAY, Bookkeeping, Treasurer
 
 OCTOBER = date(2027, 10, 5)
@@ -94,3 +95,37 @@ def test_a_class_of_one_sister_does_not_keep_the_other_enrolled_by_a_wrong_payme
 
     rows = treasurer.app.dues.season_list(2027).rows
     assert {row.name: row.asked for row in rows if row.is_enrolled} == {"Lou Marin": 70, "Cyril Ozan": 60}
+
+
+def test_a_payment_given_to_a_member_who_has_left_since_enrols_her(treasurer: Treasurer) -> None:
+    payment = Pay(OCTOBER, 1, "Cyril Ozan", Decimal(60), PaymentMethod.CASH, 2027, is_ticked=True)
+    enter(treasurer, payment, Leave(JANUARY, "Bea Noel"))
+
+    bea_id = treasurer.member_ids["Bea Noel"]
+    treasurer.app.dues.edit_payment(EditPayment(id=treasurer.transaction_ids[1], party_id=bea_id))
+
+    rows = treasurer.app.dues.season_list(2027).rows
+    assert {row.name: row.paid for row in rows if row.is_enrolled} == {"Bea Noel": 60}
+
+
+@pytest.mark.parametrize("is_ticked", [True, False])
+def test_a_payment_that_seemed_to_pay_nothing_renews_once_a_false_advance_is_cancelled(
+    treasurer: Treasurer, is_ticked: bool
+) -> None:
+    twice = [Pay(RENEWAL_DAY, number, "Bea Noel", Decimal(60), PaymentMethod.CASH, 2026) for number in (1, 2)]
+    enter(treasurer, *twice)
+    if is_ticked:
+        enter(treasurer, Pay(OCTOBER, 3, "Bea Noel", Decimal(60), PaymentMethod.CASH, 2027, is_ticked=True))
+    else:
+        treasurer.go_to(OCTOBER)
+        command = RecordPayment(party_id=treasurer.member_ids["Bea Noel"], paid_on=OCTOBER, amount=Decimal(60))
+        treasurer.app.dues.record_payment(
+            replace(command, allocation={}, is_allocation_proposed=True, keep_credit=True)
+        )
+    assert not treasurer.app.dues.season_list(2027).totals.asked
+
+    duplicate = treasurer.find_payment(2)
+    treasurer.app.dues.cancel_payment(CancelPayment(id=duplicate.id, version=duplicate.version, reason="Erreur"))
+
+    totals = treasurer.app.dues.season_list(2027).totals
+    assert (totals.asked, totals.received) == (60, 60)

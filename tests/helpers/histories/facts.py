@@ -244,7 +244,8 @@ class Pay(Fact):
         if self.is_ticked:
             ticked = self.tick_dues(treasurer)
             parts = ticked.split(self.amount).parts
-            command = replace(command, year=None, allocation=parts, renewals=ticked.compute_renewals(parts))
+            year = ticked.find_covered_year(parts)
+            command = replace(command, year=year, allocation=parts, renewals=ticked.compute_renewals(parts))
 
         with answering(answer or self.answer):
             treasurer.transaction_ids[self.number] = treasurer.app.dues.record_payment(command)

@@ -26,7 +26,6 @@ from tests.helpers.histories.facts import (
     GiveUpDebt,
     HoldDinner,
     Join,
-    Leave,
     OpenSeason,
     Pay,
     PayRent,
@@ -90,9 +89,9 @@ class WrongPayment(Mistake):
         # She would not type a renewal that the screen shows as done, so the file would never learn its date.
         if any(fact == Enrol(fact.day, name, SEASONS[1]) for name in self.renewed):
             return True
-        # The wrong member's form may show no renewal to tick, and a payment with nothing ticked names no season.
+        # Once the mistake has renewed and paid a member, her form has no renewal to tick, so no season is named.
         if isinstance(fact, Pay) and fact.is_ticked and fact.year == SEASONS[1]:
-            return fact.name == self.value and fact.name in self.unrenewed
+            return fact.name == self.value and fact.name in self.unrenewed and fact.name in self.renewed
         # A renewal that the mistake made takes the date of the next change of its classes.
         is_change = isinstance(fact, Enrol) and fact.year == SEASONS[1]
         names = set(self.unrenewed) - self.renewed if is_change else self.unrenewed
@@ -202,6 +201,10 @@ class ChequeAsIncome(PaymentAsIncome):
 class MemberTwice(Mistake):
     fact: Join
     duplicate_id: int = 0
+
+    def is_revealed_by(self, fact: Fact) -> bool:
+        # A merge keeps the one due that is not cancelled, which after such a credit note is the duplicate's.
+        return _may_end_due(fact, self.fact.name)
 
     def make(self, treasurer: Treasurer) -> None:
         self.fact.enter(treasurer)
@@ -479,14 +482,14 @@ def _list_wrong_payments(random: Random, fact: Pay, wrong_day: date, names: Sequ
 def _depends_on_renewal(fact: Fact, name: str) -> bool:
     """Return whether a fact changes, by hand or by an order, the enrolments of a member's household.
 
-    That makes a renewal with its own date, or rules it out, or changes what it will copy (decision 067). A newcomer
+    That makes a renewal with its own date, or changes what it will copy (decision 067). A newcomer
     matters only if she shares the renewal's due, which keeps its date and, once paid, its holder.
     """
     if isinstance(fact, Join) and (fact.rate, fact.year) != ("Foyer", SEASONS[1]):
         return False
     if isinstance(fact, MembersFile):
         return any(member.name == name for order in fact.orders for member in order.members)
-    return isinstance(fact, Enrol | Join | Leave) and get_last_name(fact.name) == get_last_name(name)
+    return isinstance(fact, Enrol | Join) and get_last_name(fact.name) == get_last_name(name)
 
 
 def _may_end_due(fact: Fact, name: str) -> bool:

@@ -160,6 +160,8 @@ def _load_members_to_enrol(
     is_member = Membership.state == State.ACTIVE
     if terms.origin is not DuesOrigin.CALL and terms.ends_on < terms.today:
         is_member |= Membership.left_on >= terms.ends_on  # she has left since
+    if terms.members_on is not None:
+        is_member |= Membership.left_on > terms.members_on
     conditions = [
         is_member,
         Party.is_archived.is_(False),

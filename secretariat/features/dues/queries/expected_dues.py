@@ -4,6 +4,7 @@ Each is priced as if no relative enrolled with her; ``compute_savings`` gives wh
 """
 
 from collections.abc import Collection, Iterable, Iterator
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -92,6 +93,8 @@ def _plan_alone(
 
 def _plan_paid_season(session: Session, season: PaymentSeason, party_ids: Collection[int] | None) -> list[PlannedDue]:
     terms = load_season_terms(session, season.today, season.year or season.running_year, season.paid_on)
+    if season.with_leavers:
+        terms = replace(terms, members_on=season.paid_on)
     is_past = terms.year < season.current_year
     # Unless the season is named, a payment made near its end may be an early renewal.
     is_meant = season.year is not None or season.paid_on <= terms.ends_on - EARLY_PAYMENT

@@ -33,6 +33,7 @@ class SeasonTerms(Struct, frozen=True, kw_only=True):
     last_day_to_pay: date | None = None  # a club's first day, or the due date of the call; None before a call
     renewed_on: date | None = None  # the date of an enrolment made before its season
     listed_on: date | None = None  # the one date of the enrolments that a list makes, so that relatives rank by price
+    members_on: date | None = None  # those who left after this day can still be enrolled
 
     @property
     def is_past_club_season(self) -> bool:

@@ -49,6 +49,7 @@ class PaymentSeason(Struct, frozen=True, kw_only=True):
     current_year: int
     year: int | None = None
     is_rolling: bool = False
+    with_leavers: bool = False  # the payment is being corrected, and may enrol those who have left since its day
 
     @property
     def is_running(self) -> bool:

@@ -235,7 +235,7 @@ def _build_terms(command: CallDues, today: date) -> SeasonTerms:
         command,
         origin=DuesOrigin.CALL,
         today=today,
-        defaulted=("listed_on", "is_closed", "last_day_to_pay", "renewed_on"),
+        defaulted=("listed_on", "members_on", "is_closed", "last_day_to_pay", "renewed_on"),
     )
 
 
@@ -253,7 +253,7 @@ def build_late_call_terms(campaign: Campaign, command: CallMissingDues, today: d
         due_on=command.due_on,
         origin=DuesOrigin.CALL,
         today=today,
-        defaulted=("listed_on", "is_closed", "last_day_to_pay", "renewed_on"),
+        defaulted=("listed_on", "members_on", "is_closed", "last_day_to_pay", "renewed_on"),
     )
 
 

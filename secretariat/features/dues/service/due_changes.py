@@ -148,7 +148,7 @@ def _get_or_create_campaign(unit: WriteUnit, terms: SeasonTerms, open_on: date) 
     if campaign is None:
         campaign = Campaign(
             **Campaign.column_values(
-                terms, skipped=("today", "is_closed", "last_day_to_pay", "renewed_on", "listed_on")
+                terms, skipped=("today", "is_closed", "last_day_to_pay", "renewed_on", "listed_on", "members_on")
             )
         )
         if terms.origin is DuesOrigin.AUTOMATIC:

@@ -171,7 +171,7 @@ class _Resplit:
         other_ids = [debt.id for debt in debts if not debt.is_due]
         self.has_reopened_other_debt = any(parts.get(id_, ZERO) < former.get(id_, ZERO) for id_ in other_ids)
 
-        enrolment = PayerEnrolment(self._unit, self._payment.paid_on)
+        enrolment = PayerEnrolment(self._unit, self._payment.paid_on, with_leavers=True)
         splits = [SplitDraft(part, debt_id) for debt_id, part in enrolment.create_dues(parts).items()]
         self._save([*unchanged_splits, *splits, SplitDraft(amount - sum(parts.values(), ZERO))])
         enrolment.link_payments([self._payment.id])
@@ -311,7 +311,7 @@ class _Resplit:
         session = self._unit.session
         if load_season_terms(session, self._season.today, year).is_closed:
             return []
-        expected = load_expected_dues(session, self._season, [self._party_id])
+        expected = load_expected_dues(session, replace(self._season, with_leavers=True), [self._party_id])
         return [replace(due.charge, paid=advance) for due in expected]
 
     def _load_own_other_debts(self) -> list[Charge]:

@@ -1,6 +1,7 @@
 """Enrol members because they pay, whether the payment is typed, reassigned or read on a bank statement."""
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -27,10 +28,12 @@ from secretariat.features.ledger.rules.kinds import ZERO
 class PayerEnrolment:
     """Enrol the payers of one day. Call :meth:`link_payments` once their payments are saved.
 
-    ``paid_on`` chooses the season. If that day is locked, the enrolments date from ``open_on``.
+    ``paid_on`` chooses the season. If that day is locked, the enrolments date from ``open_on``. A correction,
+    ``with_leavers``, also enrols those who have left since that day.
     """
 
-    def __init__(self, unit: WriteUnit, paid_on: date, open_on: date = date.min) -> None:
+    def __init__(self, unit: WriteUnit, paid_on: date, open_on: date = date.min, *, with_leavers: bool = False) -> None:
+        self._with_leavers = with_leavers
         self._unit = unit
         self._paid_on = paid_on
         self._enrolled_on = max(paid_on, open_on)
@@ -52,6 +55,8 @@ class PayerEnrolment:
         session = self._unit.session
         terms = load_season_terms(session, self._today, year, self._enrolled_on)
         check_can_enrol(session, terms)
+        if self._with_leavers:
+            terms = replace(terms, members_on=self._paid_on)
 
         plan = enrol(
             self._unit, terms, party_ids, with_household=with_household, is_from_payment=True, paid_amounts=paid_amounts
@@ -86,6 +91,7 @@ class PayerEnrolment:
         """
         session = self._unit.session
         season = load_payment_season(session, self._today, year, self._paid_on)
+        season = replace(season, with_leavers=self._with_leavers)
         expected = load_expected_charges(session, season, [party_id], with_next=with_next).get(party_id, ())
         dues = season.select_dues([*debts, *expected])
         if not dues and not season.is_running:

@@ -191,7 +191,7 @@ def move_payment(unit: WriteUnit, payment: Payment, party_id: int, year: int | N
     """
     check_not_refunded(unit.session, [payment.id])
     open_on = load_first_unlocked_date(unit.session)
-    enrolment = PayerEnrolment(unit, payment.paid_on)
+    enrolment = PayerEnrolment(unit, payment.paid_on, with_leavers=True)
     former = load_current_splits(unit, payment)
     own_year = year or min(load_paid_years(unit.session, payment), default=None)
 

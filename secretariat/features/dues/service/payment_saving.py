@@ -231,12 +231,13 @@ def _note_purpose(payment: Payment, command: RecordPayment, split: PaymentSplit,
     """Remember what a payment is for, so that it can be split again if the debts turn out to have been wrong."""
     dues = [charge for charge in charges if charge.is_due]
     running_ids = [due.id for due in dues if due.starts_on <= command.paid_on <= due.ends_on]
-    follows_date = command.is_allocation_proposed and next(iter(split.parts), None) in running_ids
+    is_all_credit = not split.parts and command.rest_category is None  # nothing seemed to be owed
+    follows_date = command.is_allocation_proposed and (is_all_credit or next(iter(split.parts), None) in running_ids)
     is_automatic = command.allocation is None or follows_date
 
     payment.sharing = None
     payment.is_split_automatic = is_automatic and command.party_id is not None and not command.cheques
-    if payment.is_split_automatic:
+    if payment.is_split_automatic or is_all_credit:
         payment.season_year = command.year
     else:
         payment.season_year = find_ticked_year(split, dues)

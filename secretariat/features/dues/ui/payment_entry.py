@@ -64,6 +64,11 @@ class TickedDebts(Struct, frozen=True, kw_only=True):
                 renewals[due.charge.year] += tuple(due.enrollees)
         return renewals
 
+    def find_covered_year(self, parts: Mapping[int, Decimal]) -> int | None:
+        """Return the starting year of the payer's ticked season, if an advance leaves the payment nothing to pay."""
+        years = [due.charge.year for due in self.dues if due.enrollees and not due.debtor]
+        return min(years) if years and not parts else None
+
     def _list_uncovered(self) -> tuple[Charge, ...]:
         return apply_allocations((due.charge for due in self.dues), {due.charge.id: due.held for due in self.dues})
 
@@ -236,6 +241,7 @@ class PaymentEntry(Struct, frozen=True, kw_only=True):
             is_allocation_proposed=not is_chosen,
             has_typed_shares=self.has_typed_shares,
             renewals=self.ticked.compute_renewals(parts) if self.ticked else None,
+            year=self.ticked.find_covered_year(parts) if self.ticked else None,
             cheques=self.cheques,
             description=self.description,
             event_id=self.event_id,
