@@ -225,7 +225,9 @@ class ClubLife:
 
         self._treasurer.note(fact)
         fact.enter(self._treasurer, accept)
-        fact = replace(fact, is_family_total=any(map(is_about_family_total, questions)))
+        if any(map(is_about_family_total, questions)):
+            debtors = {part.debtor for part in self._treasurer.find_payment(fact.number).parts} - {"", fact.name}
+            fact = replace(fact, is_family_total=True, paid_relatives=tuple(sorted(debtors)))
         self._facts.append(fact)
 
         if fact.method is PaymentMethod.CHEQUE:

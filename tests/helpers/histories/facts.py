@@ -193,7 +193,8 @@ class Pay(Fact):
     """Receive a member's money. Without ``year``, the program chooses the season.
 
     With ``is_ticked``, the season's dues are ticked in the payment form; otherwise the amount finds its debts.
-    The dues of ``relatives`` are ticked too. ``is_family_total`` says that the amount is what her whole family owes.
+    The dues of ``relatives`` are ticked too. ``is_family_total`` says that the amount is what her whole family owes,
+    and ``paid_relatives`` are then those whom it pays for.
     """
 
     number: int
@@ -205,6 +206,7 @@ class Pay(Fact):
     held_until: date | None = None
     relatives: tuple[str, ...] = ()
     is_family_total: bool = False
+    paid_relatives: tuple[str, ...] = ()
 
     def move_to(self, day: date) -> Self:
         # The new date would choose another season, and a cheque cannot be held until a day before it is received.
@@ -229,6 +231,11 @@ class Pay(Fact):
         return follows_family_discount(question)
 
     def enter(self, treasurer: Treasurer, answer: Callable[[ActionQuestion], bool] | None = None) -> None:
+        if self.paid_relatives and self.is_ticked and treasurer.has_pending_mistakes:
+            # The program may not recognise the total, so she ticks the relatives herself.
+            replace(self, relatives=self.paid_relatives, paid_relatives=()).enter(treasurer, answer)
+            return
+
         party_id = treasurer.member_ids[self.name]
         command = RecordPayment(
             party_id=party_id,

@@ -248,6 +248,11 @@ class WrongRate(Mistake):
     fact: Join
     rate: str
 
+    def is_revealed_by(self, fact: Fact) -> bool:
+        # Her order gives her the right rate from its own day, and the form then shows nothing to correct.
+        orders = fact.orders if isinstance(fact, MembersFile) and fact.year == self.fact.year else ()
+        return any(member.name == self.fact.name for order in orders for member in order.members)
+
     def make(self, treasurer: Treasurer) -> None:
         replace(self.fact, rate=self.rate).enter(treasurer)
 

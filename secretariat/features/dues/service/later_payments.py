@@ -62,7 +62,7 @@ def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, e
 
     lock_due_creation(unit)
     changed = _resplit_in_order(unit, payments, edited)
-    if changed:
+    if changed or edited is not None:
         # At its deposit, an earlier held cheque pays only what these payments have left of a due.
         changed |= _resplit_in_order(unit, load_cheques_to_resplit(unit.session, party_ids, since), edited)
 
@@ -187,6 +187,10 @@ class _Resplit:
         payment = self._payment
         by_id = {debt.id: debt for debt in (shared if payment.is_split_automatic else (*own, *shared))}
         named = [by_id[debt_id] for debt_id in self._named_ids if debt_id in by_id]
+
+        # As in the form, an amount that is exactly one debt pays it, unless the payer has one of her own.
+        if payment.sharing is not None and not any(debt.balance > debt.held for debt in named if debt in own):
+            named.sort(key=lambda debt: debt.balance - debt.held != amount)
 
         # If the user may have typed the shares, only the money that a debt no longer takes moves.
         parts: dict[int, Decimal] = {}
