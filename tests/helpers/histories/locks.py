@@ -59,15 +59,18 @@ def unlock_if_told(treasurer: Treasurer, action: Callable[[], None]) -> None:
     except UserError as error:
         # A locked payment cannot be replaced while it has a refund, which is usually locked too.
         has_locked_refund = isinstance(error, PartlyRefundedError) and treasurer.locked_figures
-        if "verrouillez" not in str(error).lower() and not has_locked_refund:
+        offers_later_date = "ou déverrouillez-les" in str(error)
+        if offers_later_date or ("verrouillez" not in str(error).lower() and not has_locked_refund):
             raise
 
         treasurer.note(f"unlocks: {error}")
         check_locked_years(treasurer)
         treasurer.app.closing.unlock(UnlockAccounts(first_on=FIRST_DAY, reason="Correction"))
-        action()
-        for year in list(treasurer.locked_figures):
-            Lock(treasurer.app.today, year.ends_on).enter(treasurer)
+        try:
+            action()
+        finally:
+            for year in list(treasurer.locked_figures):
+                Lock(treasurer.app.today, year.ends_on).enter(treasurer)
 
 
 def check_locked_years(treasurer: Treasurer) -> None:
