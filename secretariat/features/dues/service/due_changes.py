@@ -39,7 +39,7 @@ from secretariat.features.ledger.corrections import (
     load_first_changeable_date,
 )
 from secretariat.features.ledger.invoicing import credit_active_invoice
-from secretariat.features.ledger.models import InvoiceItem, Reallocation, ReceivableAdjustment, Split
+from secretariat.features.ledger.models import InvoiceItem, Reallocation, ReceivableAdjustment, Split, Transaction
 from secretariat.features.ledger.mutations import delete_transaction, reassign_to_party
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import (
@@ -451,9 +451,11 @@ def can_delete_due(session: Session, due: Due) -> bool:
 
 
 def release_excess(unit: WriteUnit, due: Due, amount: Decimal, on: date) -> None:
-    """Turn into credit what was received or is held for a due beyond an amount, held cheques first."""
+    """Turn into credit what was received or is held for a due beyond an amount, from held and late payments first."""
     allocations = load_allocations(unit.session, Split.receivable_id == due.id)
-    for allocation in sorted(allocations, key=lambda allocation: allocation.is_held):
+    # A corrected payment has newer splits than those that followed it, so only the dates give their order.
+    allocations.sort(key=lambda part: (part.is_held, unit.get(Transaction, part.payment_id).paid_on))
+    for allocation in allocations:
         if (part := min(allocation.amount, amount)) < allocation.amount:
             reallocate(unit, allocation, {due.id: part}, on, is_automatic=True)
         amount -= part

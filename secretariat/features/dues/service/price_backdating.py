@@ -34,6 +34,32 @@ def backdate_price_change(
     if state.tax or not earlier_lines:
         return
 
+    moved = _add_earlier_parts(unit, state, relatives, former, prices, correction)
+    if moved == correction.amount:
+        unit.delete(correction)
+    else:
+        correction.amount -= moved
+        correction.kind = get_adjustment_kind(correction.amount)
+
+
+def backdate_offsetting_changes(
+    unit: WriteUnit, state: DueState, relatives: Sequence[Enrollee], former: SeasonPrices, prices: SeasonPrices
+) -> None:
+    """Correct what a due asked before its last change, although new prices leave its total as it is."""
+    last_line = max(state.lines, key=lambda line: line.noted_on)
+    if not state.tax and (moved := _add_earlier_parts(unit, state, relatives, former, prices, last_line)):
+        shift_amount(unit, state.due, -moved, last_line.noted_on)
+
+
+def _add_earlier_parts(
+    unit: WriteUnit,
+    state: DueState,
+    relatives: Sequence[Enrollee],
+    former: SeasonPrices,
+    prices: SeasonPrices,
+    correction: ReceivableAdjustment,
+) -> Decimal:
+    """Add what new prices change on the days before a due's last line, and return the sum."""
     first_on = max(load_first_changeable_date(unit, state.due), load_first_unlocked_date(unit.session))
     days = {first_on, *(line.noted_on for line in state.lines if first_on < line.noted_on <= correction.noted_on)}
 
@@ -57,12 +83,7 @@ def backdate_price_change(
             )
             unit.add(line)
             moved += part
-
-    if moved == correction.amount:
-        unit.delete(correction)
-    else:
-        correction.amount -= moved
-        correction.kind = get_adjustment_kind(correction.amount)
+    return moved
 
 
 def shift_amount(unit: WriteUnit, due: Due, amount: Decimal, day: date) -> None:

@@ -19,7 +19,7 @@ from secretariat.features.dues.queries.season_prices import SeasonPrices, load_s
 from secretariat.features.dues.service.agreed_amounts import settle_agreed_amounts
 from secretariat.features.dues.service.change_approval import DuesChange, format_changes
 from secretariat.features.dues.service.later_payments import resplit_payments
-from secretariat.features.dues.service.price_backdating import backdate_price_change
+from secretariat.features.dues.service.price_backdating import backdate_offsetting_changes, backdate_price_change
 from secretariat.features.dues.service.record_following import list_open_years
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.models import Payment, Split
@@ -105,6 +105,14 @@ def _apply_new_prices(
             states[state.due.id] = state
     line_counts = {due_id: len(state.lines) for due_id, state in states.items()}
 
+    # Another family discount may end on the same total, after other amounts on the way.
+    same_total_ids = set[int]()
+    if prices.family_discount != former.family_discount:
+        same_total_ids = {party_id for party_id, member in repricing.members.items() if member.household_ids}
+        for change in repricing.list_changes():
+            if change.before != change.after:
+                same_total_ids -= change.party_ids
+
     settle_agreed_amounts(unit, repricing)
     with _keeping_payment_links(unit, prices.terms.year):
         repricing.apply(partial(_ask_about_prices, prices.terms.label))
@@ -112,6 +120,8 @@ def _apply_new_prices(
     for due_id, state in states.items():
         if may_backdate and len(state.lines) > line_counts[due_id]:
             backdate_price_change(unit, state, repricing.list_relatives(state), former, prices)
+        elif may_backdate and state.lines and state.due.party_id in same_total_ids and not state.is_set_by_hand:
+            backdate_offsetting_changes(unit, state, repricing.list_relatives(state), former, prices)
 
 
 @contextmanager
