@@ -803,4 +803,5 @@ def test_the_panel_of_a_payment_names_each_member_whom_it_pays_for(club: Club) -
 
     inspector.show_row(payment, "EUR")
 
-    assert "Alice Martin : 40,00 € Bruno Martin : 25,00 €" in flat(inspector.lines.text())
+    shares = "Alice Martin · Cotisation 2026-2027 : 40,00 € Bruno Martin · Cotisation 2026-2027 : 25,00 €"
+    assert shares in flat(inspector.lines.text())
