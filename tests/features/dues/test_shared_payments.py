@@ -185,6 +185,36 @@ def test_a_correction_names_the_sum_that_it_moves_in_an_earlier_year(club: Sibli
     assert "Cette modification déplace 24,00 € dans les comptes de 2026-2027." in notices
 
 
+@pytest.mark.parametrize(("pays_sister", "balances"), [(True, (0, 142, 0)), (False, (0, 166, 24))])
+def test_a_lowered_due_asks_whether_its_money_pays_a_sister_whom_the_payment_did_not_name(
+    club: Siblings, pays_sister: bool, balances: tuple[int, int, int]
+) -> None:
+    club.app.dues.record_payment(RecordPayment(party_id=club.leo, paid_on=PAID_ON, amount=Decimal(166)))
+    club.go_to(MARCH)
+
+    with answering(lambda question: pays_sister and "Manon Roux" in question.text):
+        club.set_rate(club.leo, "Enfant")
+
+    assert club.read_balances() == balances
+
+
+@pytest.mark.parametrize("way", ["form", "command"])
+def test_a_renewal_asks_whether_a_brothers_advance_pays_it(club: Siblings, way: str) -> None:
+    dues = club.app.dues
+    club.pay(club.leo, 166, 166)
+    club.go_to(NEXT_OCTOBER)
+    dues.enrol([club.leo], SEASON + 1)
+    dues.record_payment(RecordPayment(party_id=club.leo, paid_on=NEXT_OCTOBER, amount=Decimal(218), keep_credit=True))
+
+    with answering(lambda question: "52,00" in question.text and "Manon Roux" in question.text):
+        if way == "form":
+            dues.save_enrolment(SaveEnrolment(party_ids=(club.manon,), year=SEASON + 1, is_renewal=True))
+        else:
+            dues.enrol([club.manon], SEASON + 1)
+
+    assert [(debt.name, debt.balance) for debt in dues.debts(NEXT_OCTOBER)] == [("Manon Roux", 114)]
+
+
 def test_a_correction_in_the_running_year_names_no_year(club: Siblings) -> None:
     club.pay(club.leo, 166, 142)
     club.go_to(MARCH)

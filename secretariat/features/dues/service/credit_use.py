@@ -1,13 +1,13 @@
 """Spend a member's credit at the user's request, on more than the dues that it pays by itself."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from decimal import Decimal
 
 from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.queries.expected_dues import load_payment_season
-from secretariat.features.dues.rules.settlement import apply_allocations, split_payment
+from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
 from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.allocations import allocate_credit
 from secretariat.features.dues.service.family_dues import ask_family_dues
@@ -15,6 +15,7 @@ from secretariat.features.dues.service.payer_debts import load_payer_debts, lock
 from secretariat.features.ledger.models import Payment, Split
 from secretariat.features.ledger.queries.allocations import PaymentCredit, load_credits, load_held_amounts
 from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.queries.households import load_household_ids
 
 
 def spend_credits(unit: WriteUnit, party_id: int, credits: Sequence[PaymentCredit]) -> Decimal:
@@ -27,10 +28,30 @@ def spend_credits(unit: WriteUnit, party_id: int, credits: Sequence[PaymentCredi
     own_ids = [charge.id for charge in charges if not charge.is_only_marked]
     rest = split_payment(sum((credit.amount for credit in credits), ZERO), charges).rest
     charges += tuple(ask_family_dues(unit, party_id, rest, load_today(unit)))
+    return _allocate_credits(unit, credits, charges, own_ids)
 
+
+def offer_credits_to_relatives(unit: WriteUnit, party_ids: Collection[int]) -> None:
+    """Ask whether a credit in the households of some members, whose dues just changed, pays what a relative owes."""
+    session = unit.session
+    household_ids = load_household_ids(session)
+    concerned_ids = {household_ids.get(party_id) for party_id in party_ids}
+    family_ids = [party_id for party_id, household_id in household_ids.items() if household_id in concerned_ids]
+    holder_ids = sorted(load_credits(session, family_ids))
+    redo_allocations(unit, holder_ids)  # only what the holder's own dues leave is offered
+
+    for holder_id in holder_ids:
+        credits = [credit for credit in load_credits(session, [holder_id]).get(holder_id, ()) if not credit.is_reserved]
+        amount = sum((credit.amount for credit in credits), ZERO)
+        _allocate_credits(unit, credits, ask_family_dues(unit, holder_id, amount, load_today(unit)))
+
+
+def _allocate_credits(
+    unit: WriteUnit, credits: Sequence[PaymentCredit], charges: Sequence[Charge], first_ids: Sequence[int] = ()
+) -> Decimal:
     used = ZERO
     for credit in credits:
-        parts = split_payment(credit.amount, charges, first_ids=own_ids).parts
+        parts = split_payment(credit.amount, charges, first_ids=first_ids).parts
         charges = apply_allocations(charges, parts)
         used += sum(parts.values(), ZERO)
         allocate_credit(unit, credit.allocation, parts)

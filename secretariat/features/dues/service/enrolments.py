@@ -25,6 +25,7 @@ from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, Enrolm
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities
+from secretariat.features.dues.service.credit_use import offer_credits_to_relatives
 from secretariat.features.dues.service.enrolment_saving import save_enrolment
 from secretariat.features.dues.service.new_member_enrolment import enrol_new_member
 from secretariat.features.dues.service.price_following import following_prices
@@ -54,7 +55,9 @@ class EnrolmentActions(BaseService):
     ) -> EnrolmentPlan:
         """Enrol members as :func:`renew_members` does; ``with_household`` adds those who share their household rate."""
         with self._store.write() as unit:
-            return for_screen(renew_members(unit, party_ids, year, on, with_household=with_household))
+            plan = renew_members(unit, party_ids, year, on, with_household=with_household)
+            offer_credits_to_relatives(unit, plan.party_ids)
+            return for_screen(plan)
 
     def enrolled_dues(self, year: int | None = None) -> tuple[DueRow, ...]:
         """Load by name the dues of the enrolments of the season that starts in ``year``.
@@ -112,7 +115,10 @@ class EnrolmentActions(BaseService):
         Raises ``ValidationError``, or ``UserError`` if the season is closed or the rate has no price.
         """
         with self._store.write() as unit:
-            return save_enrolment(unit, command)
+            quote = save_enrolment(unit, command)
+            if quote.after != quote.before:
+                offer_credits_to_relatives(unit, command.party_ids)
+            return quote
 
     def activities(self, year: int | None = None) -> tuple[PricedActivity, ...]:
         """Load the activities offered in the season that starts in ``year``, with their prices."""
