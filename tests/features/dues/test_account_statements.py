@@ -24,6 +24,7 @@ from tests.helpers.family_club import FamilyClub
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services import event_tickets
 from tests.helpers.services.accounting_sample import pay
+from tests.helpers.services.dues_letters_sample import read_letter_texts
 
 pytestmark = pytest.mark.both_databases
 
@@ -174,6 +175,22 @@ def test_a_separated_parent_gets_only_his_child_and_none_of_the_others_cheque(
     assert "Tom Roy" in email.text
     assert not [word for word in ("Zoé", "Gay", "4410021", "190") if word in email.text]
     assert [load_statement(app, child).balance for child in (tom, zoe)] == [110, 0]
+
+
+def test_a_cheque_for_both_homes_is_whole_on_its_payers_papers_and_hidden_on_the_others(
+    app: Application, club: FamilyClub
+) -> None:
+    tom, zoe = add_separated_family(club)
+    shares = {app.dues.member_dues(child)[0].id: Decimal(150) for child in (tom, zoe)}
+    pay(app, zoe, 300, method=PaymentMethod.CHEQUE, cheque_number="4410021", allocation=shares)
+
+    letters = app.dues_letters.prepare_certificates(2026, [tom, zoe])
+    of_tom, of_zoe = (read_letter_texts(letters, child)[0] for child in (tom, zoe))
+
+    assert ("Paiement par chèque n° 4410021 (sur 300,00 €)", 0, 150, 0) in list_lines(load_statement(app, zoe))[2026]
+    assert "4410021" in of_zoe
+    assert "par une autre personne" in of_tom
+    assert not [word for word in ("4410021", "300,00") if word in of_tom]
 
 
 def test_a_due_shared_by_two_homes_names_only_each_parents_child(app: Application, club: FamilyClub) -> None:

@@ -130,7 +130,7 @@ class DuesCertificateLetters(LetterCorrespondence):
     def _format_payment_cell(self, part: CertifiedPayment) -> str:
         """Name the method, with the whole amount if some of it was refunded or paid for something else."""
         method_text = _format_method(part) or _("Unknown method")
-        if part.amount == part.payment.amount:
+        if part.amount == part.payment.amount or part.is_from_other_home:
             return method_text
         return _("{how} (out of {amount})", how=method_text, amount=self._format_money(part.payment.amount))
 
@@ -155,6 +155,8 @@ def _is_paid_at_once(certificate: DuesCertificate) -> bool:
 def _format_method(part: CertifiedPayment) -> str:
     payment = part.payment
     method_text = format_payment_method(payment.method, payment.cheque_number, payment.means_name)
+    if part.is_from_other_home:
+        method_text = _("by somebody else")
     if payment.kept_until is None:
         return method_text
     return _("{how}, to be banked from {day}", how=method_text, day=format_short_date(payment.kept_until))

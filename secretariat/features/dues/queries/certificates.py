@@ -22,6 +22,7 @@ from secretariat.features.dues.rows.shares import CertifiedPayment, DuesCertific
 from secretariat.features.ledger.models import Payment, Split
 from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.members.models import Party
+from secretariat.features.members.queries.family_directory import FamilyDirectory
 from secretariat.features.members.queries.season_members import load_season_members
 from secretariat.features.members.rules.members import PartyKind
 
@@ -38,7 +39,7 @@ def load_certificates(
     if party_ids:
         condition &= is_due_of(party_ids)
     dues = {due.id: due for due in load_due_rows(session, on, condition)}
-    payments = _load_payments(session, dues, condition)
+    payments = _load_payments(session, dues, condition, on)
     certified = [due for due in dues.values() if party_ids or due.id in payments]
 
     shares = load_named_shares(session, certified)
@@ -69,7 +70,7 @@ def _mark_if_stopped(share: NamedShare, party_id: int, taken_ids: Collection[int
 
 
 def _load_payments(
-    session: Session, dues: Mapping[int, DueRow], condition: ColumnElement[bool]
+    session: Session, dues: Mapping[int, DueRow], condition: ColumnElement[bool], on: date
 ) -> dict[int, list[CertifiedPayment]]:
     """Load by due id what stays paid or handed over, oldest first, for the dues that match the condition."""
     allocations = load_allocations(session, Split.receivable_id.in_(select(Due.id).where(condition).correlate(None)))
@@ -84,6 +85,7 @@ def _load_payments(
     of_organisations = payment_ids.join(Party, Party.id == Payment.party_id).where(Party.kind == PartyKind.ORGANISATION)
     organisation_payment_ids = set(session.scalars(of_organisations))
 
+    families = FamilyDirectory(session, on)
     by_due = defaultdict(list)
     for part in sorted(allocations, key=lambda part: (rows[part.payment_id].paid_on, part.payment_id)):
         assert part.receivable_id is not None
@@ -95,10 +97,12 @@ def _load_payments(
         # A guardian's name is only the default, so it is not certified either.
         typed_name = payment.payer_name if payment.guardian_id is None else ""
 
+        is_from_other_home = families.live_apart(payment.party_id, dues[part.receivable_id].party_ids)
         certified = CertifiedPayment(
             payment=payment,
             amount=part.amount,
-            payer=typed_name or (payment.name if is_third_party else ""),
+            payer="" if is_from_other_home else typed_name or (payment.name if is_third_party else ""),
+            is_from_other_home=is_from_other_home,
             paid_on=None if payment.id in undated_ids else payment.paid_on,
         )
         by_due[part.receivable_id].append(certified)

@@ -74,7 +74,6 @@ class StatementPayments:
         self._transactions: dict[int, Transaction] = {}
         self._means_names: dict[int, str] = {}
         self._amounts: defaultdict[_LineKey, Decimal] = defaultdict(lambda: ZERO)
-        self._shared_ids: set[int] = set()  # of the payments that also went to debts outside the statement
         held: defaultdict[int, dict[int, Decimal]] = defaultdict(dict)  # by receivable id, then by line id
         for transaction, means_name, receivable_id, amount in session.execute(query):
             self._transactions[transaction.id] = transaction
@@ -84,8 +83,6 @@ class StatementPayments:
                 self._amounts[_LineKey(self._years[receivable_id], line_id)] += amount
                 if self._is_held(transaction):
                     held[receivable_id][line_id] = held[receivable_id].get(line_id, ZERO) + amount
-            elif receivable_id is not None:
-                self._shared_ids.add(transaction.payment_id or transaction.id)
 
         self._replaced = load_replaced_payments(session)
         self._move_refunds_under_debts(session, payment_ids)
@@ -151,7 +148,7 @@ class StatementPayments:
             return AccountStatementLine(on=day, label=_join_words(pgettext("payment", "Refund"), how), refunded=-amount)
 
         label = self._describe_payment(payment)
-        if amount != payment.amount and payment.party_id in self._family_ids and payment.id not in self._shared_ids:
+        if amount != payment.amount and payment.party_id in self._family_ids:
             label = _("{how} (out of {amount})", how=label, amount=format_money(payment.amount, self._currency))
         if not self._is_held(transaction):
             return AccountStatementLine(on=day, label=label, paid=amount)

@@ -22,12 +22,16 @@ class NamedShare(DueShare, frozen=True, kw_only=True):
 
 
 class CertifiedPayment(Struct, frozen=True, kw_only=True):
-    """Hold the part of a payment that went to a due. The payer and the date are empty unless somebody entered them."""
+    """Hold the part of a payment that went to a due. The payer and the date are empty unless somebody entered them.
+
+    ``is_from_other_home`` marks the payment of a separated parent, of which only the part and the date are shown.
+    """
 
     payment: PaymentRow
     amount: Decimal
     payer: str
     paid_on: date | None
+    is_from_other_home: bool = False
 
 
 class DuesCertificate(Struct, frozen=True, kw_only=True):

@@ -241,6 +241,17 @@ class FamilyDirectory:
         }
         return {id_ for id_, payer in payers.items() if homes[payer] == homes[payers[party_id]]}
 
+    def live_apart(self, party_id: int | None, other_ids: Collection[int]) -> bool:
+        """Return whether a party is in the household of some others, but has her account with none of them."""
+        subject = self._living.get(party_id or 0)
+        household_id = self._household_ids.get(party_id or 0)
+        if subject is None or household_id is None:
+            return False
+
+        relative_ids = [id_ for id_ in other_ids if self._household_ids.get(id_) == household_id]
+        payers = [self._find_payer(self._living[id_]) for id_ in relative_ids if id_ in self._living]
+        return bool(payers) and not any(self._pay_together(self._find_payer(subject), payer) for payer in payers)
+
     def _find_payer(self, relative: _Relative) -> _Relative:
         guardian = self._find_guardian(relative)
         return guardian if guardian is not None and self._is_child(relative) else relative
