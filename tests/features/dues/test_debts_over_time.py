@@ -180,14 +180,14 @@ def test_a_member_who_rejoins_in_the_same_year_is_not_called_twice(app: Applicat
     assert app.dues.preview_missing_dues(missing).count == 0
 
 
-def test_a_member_who_resigned_is_not_reminded_but_still_owes(app: Application) -> None:
+def test_a_member_who_resigned_still_owes_and_is_reminded(app: Application) -> None:
     members = prepare_with_dues(app)
     assert len(find_parties_to_remind(app)) == 3
 
     app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=date(2027, 1, 2)))
     detail = app.dues.campaign_detail()
-    assert len(find_parties_to_remind(app)) == 2
-    assert detail.figures.late.count == 3, "it is owed all the same"
+    assert len(find_parties_to_remind(app)) == 3
+    assert detail.figures.late.count == 3
 
 
 class RandomEvent(NamedTuple):
