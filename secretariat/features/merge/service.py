@@ -12,6 +12,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.dues.models import Due
+from secretariat.features.dues.service.cancelled_due_merging import end_dues_cancelled_on_other_record
 from secretariat.features.dues.service.due_merging import merge_dues
 from secretariat.features.dues.service.enrolment_merging import combine_activities
 from secretariat.features.dues.service.record_following import follow_merge
@@ -186,6 +187,7 @@ class MergeService(BaseService):
 def _merge_duplicate_dues(unit: WriteUnit, command: MergeRecords) -> None:
     """Combine the activities of the two records, and keep one due for each season in which both have one."""
     ids = (command.kept_id, command.absorbed_id)
+    end_dues_cancelled_on_other_record(unit, *ids)
     choices = [duplicate.pick_due_to_keep(command.staying) for duplicate in find_duplicate_dues(unit.session, *ids)]
     combine_activities(unit, *ids, [staying.id for staying, _other in choices])
 

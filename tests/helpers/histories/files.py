@@ -4,15 +4,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
+from functools import partial
 from typing import NamedTuple
 
+from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.rules.proposals import BankMatchProposal
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers, LineStatus, MemberImportAction
 from tests.helpers.histories.facts import Fact
-from tests.helpers.histories.treasurer import Treasurer, UnexpectedScreenError, get_last_name
+from tests.helpers.histories.treasurer import Treasurer, UnexpectedScreenError, follows_family_discount, get_last_name
 from tests.helpers.services.bank_sample import accept_first_proposals, statement
 from tests.helpers.services.online_orders import (
     SampleOrder,
@@ -49,7 +51,8 @@ class MembersFile(Fact):
         # The club has no namesakes: a possible duplicate is the same member, with another payer's e-mail address.
         lines = imports.preview(source, answers=answers).lines
         choices = {line.key: MemberImportAction.MERGE for line in lines if line.status is LineStatus.DOUBTFUL}
-        imports.run(ImportMembers(source=source, mapping=source.mapping, choices=choices, answers=answers))
+        with answering(partial(_answer_import, treasurer)):
+            imports.run(ImportMembers(source=source, mapping=source.mapping, choices=choices, answers=answers))
 
         names = {member.name for order in self.orders for member in order.members}
         if newcomers := names.difference(treasurer.member_ids):
@@ -197,6 +200,12 @@ def match_corrected_slips(treasurer: Treasurer, lines: Sequence[StatementLine]) 
             records = [share for share, _day in treasurer.bank.detail().choices.records]
             shares = [share for share in records if share.transaction_id == slip_id or numbers[slip_id] in share.label]
             treasurer.bank.match([MatchLine(line_id=row.id, shares=tuple(shares))])
+
+
+def _answer_import(treasurer: Treasurer, question: ActionQuestion) -> bool:
+    if question.alternative == "Corriger une erreur":
+        return any(rate in question.text for rate in treasurer.mistyped_rates)
+    return follows_family_discount(question)
 
 
 def _choose_proposal(

@@ -1,8 +1,8 @@
 """Mistype facts, and correct them as the user guide says."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from decimal import Decimal
 from random import Random
@@ -23,7 +23,6 @@ from tests.helpers.histories.facts import (
     GUEST_SURCHARGE,
     Enrol,
     Fact,
-    GiveUpDebt,
     HoldDinner,
     Join,
     OpenSeason,
@@ -63,9 +62,6 @@ class Mistake(ABC):
     def is_revealed_by(self, _fact: Fact, /) -> bool:
         """Return whether the mistake must be corrected before a fact, after which the program keeps it on purpose."""
         return False
-
-    def witness(self, _fact: Fact, /) -> None:  # noqa: B027
-        """Take note of a fact that is entered before the correction."""
 
     @abstractmethod
     def make(self, treasurer: Treasurer) -> None:
@@ -202,10 +198,6 @@ class MemberTwice(Mistake):
     fact: Join
     duplicate_id: int = 0
 
-    def is_revealed_by(self, fact: Fact) -> bool:
-        # A merge keeps the one due that is not cancelled, which after such a credit note is the duplicate's.
-        return _may_end_due(fact, self.fact.name)
-
     def make(self, treasurer: Treasurer) -> None:
         self.fact.enter(treasurer)
 
@@ -218,7 +210,8 @@ class MemberTwice(Mistake):
         kept_id = treasurer.member_ids[self.fact.name]
         differences = merging.compare(kept_id, self.duplicate_id, kept_id=kept_id).differences
         sources = {difference.key: kept_id for difference in differences}
-        merging.merge(MergeRecords(kept_id=kept_id, absorbed_id=self.duplicate_id, sources=sources))
+        with answering(lambda question: question.alternative == "L’annuler aussi"):
+            merging.merge(MergeRecords(kept_id=kept_id, absorbed_id=self.duplicate_id, sources=sources))
 
 
 @dataclass
@@ -248,13 +241,9 @@ class WrongRate(Mistake):
     fact: Join
     rate: str
 
-    def is_revealed_by(self, fact: Fact) -> bool:
-        # Her order gives her the right rate from its own day, and the form then shows nothing to correct.
-        orders = fact.orders if isinstance(fact, MembersFile) and fact.year == self.fact.year else ()
-        return any(member.name == self.fact.name for order in orders for member in order.members)
-
     def make(self, treasurer: Treasurer) -> None:
         replace(self.fact, rate=self.rate).enter(treasurer)
+        treasurer.mistyped_rates.add(self.rate)
 
     def correct(self, treasurer: Treasurer) -> None:
         party_id = treasurer.member_ids[self.fact.name]
@@ -287,43 +276,16 @@ class ForgottenActivities(Mistake):
 
 @dataclass
 class WrongPriceList(Mistake):
-    """Give the season that starts in ``year`` other prices, or another family discount.
-
-    The correction asks once about all agreed amounts: each stays whole, or moves by the whole difference in price. So
-    it must come before a due mixes agreed and listed prices, or before two such dues need different answers.
-    """
+    """Give the season that starts in ``year`` other prices, or another family discount."""
 
     fact: OpenSeason | SetFamilyDiscount
     typed: OpenSeason | SetFamilyDiscount
     year: int
-    member_ids: Mapping[str, int] = field(default_factory=dict, repr=False)
-    agreed_families: set[str] = field(default_factory=set)  # since the mistake
-    has_given_up_debt: bool = False
 
     def is_revealed_by(self, fact: Fact) -> bool:
-        if not isinstance(fact, Join | Enrol | GiveUpDebt | MembersFile) or fact.year != self.year:
-            return _accepts_a_season(fact)
-
-        if isinstance(fact, GiveUpDebt):
-            return bool(self.agreed_families)
-        if isinstance(fact, MembersFile):
-            # A member may take activities that her order does not mention.
-            return self.has_given_up_debt or fact.orders[0].payer in self.member_ids
-        if isinstance(fact, Join) and fact.amount is not None:
-            return self.has_given_up_debt
-        return get_last_name(fact.name) in self.agreed_families
-
-    def witness(self, fact: Fact) -> None:
-        match fact:
-            case GiveUpDebt(year=year) if year == self.year:
-                self.has_given_up_debt = True
-            case MembersFile(year=year) if year == self.year:
-                self.agreed_families.add(get_last_name(fact.orders[0].payer))
-            case Join(year=year, amount=Decimal()) if year == self.year:
-                self.agreed_families.add(get_last_name(fact.name))
+        return _accepts_a_season(fact)
 
     def make(self, treasurer: Treasurer) -> None:
-        self.member_ids = treasurer.member_ids
         self.typed.enter(treasurer)
 
     def correct(self, treasurer: Treasurer) -> None:
@@ -331,10 +293,8 @@ class WrongPriceList(Mistake):
             self.fact.enter(treasurer)
 
     def _answer(self, question: ActionQuestion) -> bool:
-        """Let an amount that was set by hand follow if it is a sum off the price, and not if it was agreed."""
-        if question.alternative == "Les modifier":
-            return self.has_given_up_debt
-        return _accepts_correction(question)
+        """Keep what was agreed or ordered. What was changed afterwards is a sum off the price, and follows it."""
+        return "montants corrigés" in question.title or _accepts_correction(question)
 
 
 @dataclass

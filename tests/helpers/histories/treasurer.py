@@ -85,6 +85,7 @@ class Treasurer:
         self.rate_ids = {rate.name: rate.category_id or 0 for rate in app.dues.rates()}
         self.activity_ids = {activity.name: activity.activity_id or 0 for activity in app.dues.activities()}
         self.has_pending_mistakes = False
+        self.mistyped_rates: set[str] = set()  # no member truly has them
         self.member_ids: dict[str, int] = {}
         self.event_ids: dict[str, int] = {}
         self.transaction_ids: dict[int, int] = {}  # by the number of the fact

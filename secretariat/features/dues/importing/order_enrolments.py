@@ -17,6 +17,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.importing.member_list_dues import ListedDue, ListedSeason, compute_price
 from secretariat.features.dues.importing.member_list_enrolments import ListedEnrolments
+from secretariat.features.dues.importing.ordered_rates import correct_replaced_rate
 from secretariat.features.dues.importing.promotion_codes import withdraw_promotion_code
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
@@ -245,6 +246,16 @@ class OrderedEnrolments(ListedEnrolments):
         question = DepositQuestion(rate=purchase.listed_rate, text=text, is_full_price=is_full_price)
         self.questions.setdefault(key, question)
         return ordered if is_full_price else usual
+
+    def correct_replaced_rates(self, unit: WriteUnit) -> None:
+        """Offer to treat as mistakes the rates that the orders replace. Call it before the changes are saved."""
+        for listed in self._accepted:
+            ordered_on = self._get_change_date(listed)
+            for member in listed.members:
+                enrolled = self._season.enrolled.get(member.party_id)
+                is_stored_rate = member.category_id > 0
+                if ordered_on and enrolled and is_stored_rate and enrolled.category_id != member.category_id:
+                    correct_replaced_rate(unit, self._season.terms, enrolled, member.category_id, ordered_on)
 
     def date_back_dues(self, unit: WriteUnit) -> None:
         """Make a due that a class's order created start with an older order. Call it before the changes are saved."""

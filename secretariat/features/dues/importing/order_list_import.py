@@ -413,6 +413,7 @@ class OrderListImporter(DuesPaymentImporter):
     def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
         if self._ordered_enrolments:
             self._ordered_enrolments.withdraw_codes(unit)
+            self._ordered_enrolments.correct_replaced_rates(unit)
             self._ordered_enrolments.date_back_dues(unit)
         self._enrol(unit, new_ids, paid_on)
         self._retire_default_rate(unit)

@@ -2,6 +2,7 @@
 
 from datetime import date
 from decimal import Decimal
+from itertools import pairwise
 from typing import Any
 
 import msgspec
@@ -58,7 +59,7 @@ class DueState(Struct, kw_only=True):
     @property
     def price(self) -> Decimal:
         """Return the part of the total that follows from the enrolments, without tax and changes made by hand."""
-        return self.total + self.settled - self.tax - sum((line.amount for line in self._list_manual_lines()), ZERO)
+        return self.total + self.settled - self.tax - sum((line.amount for line in self.list_manual_lines()), ZERO)
 
     @property
     def is_protected(self) -> bool:
@@ -67,9 +68,30 @@ class DueState(Struct, kw_only=True):
 
     @property
     def is_set_by_hand(self) -> bool:
-        return any(line.kind is not AdjustmentKind.ENTRY_FEE for line in self._list_manual_lines())
+        return any(line.kind is not AdjustmentKind.ENTRY_FEE for line in self.list_manual_lines())
 
-    def _list_manual_lines(self) -> list[ReceivableAdjustment]:
+    def list_typed_lines(self) -> list[ReceivableAdjustment]:
+        """List the lines that gave the due a total typed by hand."""
+        lines = self._list_effective_lines()
+        return [
+            line for line in self.list_manual_lines() if line.kind is not AdjustmentKind.ENTRY_FEE and line in lines
+        ]
+
+    def list_followed_lines(self) -> list[ReceivableAdjustment]:
+        """List the lines by which the total followed the enrolments."""
+        return [line for line in self._list_effective_lines() if line.is_automatic]
+
+    def _list_effective_lines(self) -> list[ReceivableAdjustment]:
+        """List the lines, without each change of price that the next line offsets to keep the total."""
+        lines = sorted(self.lines, key=lambda line: line.id)
+        offset = set()
+        for line, following in pairwise(lines):
+            is_opposite = (following.noted_on, following.amount) == (line.noted_on, -line.amount)
+            if is_opposite and line.is_automatic and not following.is_automatic:
+                offset |= {line, following}
+        return [line for line in lines if line not in offset]
+
+    def list_manual_lines(self) -> list[ReceivableAdjustment]:
         lines = [line for line in self.lines if not line.is_automatic]
         return [line for line in lines if line.kind not in (AdjustmentKind.VAT, AdjustmentKind.SETTLED)]
 

@@ -4,7 +4,7 @@ from collections.abc import Collection
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.id_chunks import iter_id_filters
@@ -20,7 +20,7 @@ from secretariat.features.dues.rules.settlement import Charge, apply_allocations
 from secretariat.features.ledger.models import Credit, Payment, Receivable, Split, Transaction
 from secretariat.features.ledger.queries.allocations import load_allocations, load_held_amounts
 from secretariat.features.ledger.queries.conditions import is_booked, is_held, is_of_payments, select_splits
-from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentSharing, ReceivableKind
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentSharing, ReceivableKind, TransactionKind
 from secretariat.features.members.models import Party
 
 
@@ -34,6 +34,19 @@ def load_named_debt_ids(session: Session, payment: Transaction) -> list[int]:
     query = select_splits(Split.receivable_id).join(Receivable, Receivable.id == Split.receivable_id)
     query = query.where(is_joint, is_booked() | is_held(), Split.amount > 0, Receivable.kind != ReceivableKind.CREDIT)
     return list(dict.fromkeys(session.scalars(query.order_by(Transaction.id, Split.id))))
+
+
+def load_shares_entered_first(session: Session, payment: Transaction, due_ids: Collection[int]) -> dict[int, Decimal]:
+    """Load by due id what its holder paid after a payment's day, but before that payment was recorded."""
+    query = select_splits(Split.receivable_id, func.sum(Split.amount)).where(
+        Split.receivable_id.in_(due_ids),
+        Transaction.kind == TransactionKind.PAYMENT,
+        Transaction.party_id == select(Receivable.party_id).filter_by(id=Split.receivable_id).scalar_subquery(),
+        Transaction.id < payment.id,
+        Transaction.paid_on > payment.paid_on,
+        Transaction.cancelled_on.is_(None),
+    )
+    return dict(session.execute(query.group_by(Split.receivable_id)).all())
 
 
 def has_shared_payment(session: Session, due_ids: Collection[int], since: date) -> bool:

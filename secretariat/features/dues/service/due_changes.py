@@ -291,6 +291,13 @@ def change_price_to_total(
     set_amount_by_hand(unit, due, total, on, changed_line, reason=reason)
 
 
+def offset_price_change(unit: WriteUnit, due: Due, change: Decimal, on: date | None) -> None:
+    """Record a change of a due's price that its total does not follow."""
+    on = announce_change_date(unit, due, on)
+    _add_line(unit, due, change, on, is_automatic=True)
+    _add_line(unit, due, -change, on, is_automatic=False)
+
+
 def get_adjustment_kind(change: Decimal) -> AdjustmentKind:
     """Return the kind of the line that raises or lowers a due by a signed amount."""
     return AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION
@@ -431,8 +438,12 @@ def withdraw_due(unit: WriteUnit, due: Due, reason: str, on: date | None = None)
             for row in load_records_by(unit.session, key, due.id):
                 unit.delete(row)
         unit.delete(due)
-        return
+    else:
+        cancel_unowed_due(unit, due, reason, on)
 
+
+def cancel_unowed_due(unit: WriteUnit, due: Due, reason: str, on: date | None = None) -> None:
+    """Cancel a due from a date, by default from the start. Its invoice gets a credit note, and its money is freed."""
     on = announce_change_date(unit, due, on or date.min)
     credit_active_invoice(unit, due, reason)
     release_excess(unit, due, ZERO, on)

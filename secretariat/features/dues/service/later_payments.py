@@ -21,7 +21,7 @@ from secretariat.features.dues.queries.advances import (
 from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
 from secretariat.features.dues.queries.other_debts import build_charge, load_other_debts
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.queries.shared_payments import load_named_debt_ids
+from secretariat.features.dues.queries.shared_payments import load_named_debt_ids, load_shares_entered_first
 from secretariat.features.dues.rules.advances import compute_position_before
 from secretariat.features.dues.rules.payment_shares import fill_debts
 from secretariat.features.dues.rules.settlement import Charge, ExpectedDueId, apply_allocations, split_payment
@@ -64,7 +64,8 @@ def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, e
     changed = _resplit_in_order(unit, payments, edited)
     if changed or edited is not None:
         # At its deposit, an earlier held cheque pays only what these payments have left of a due.
-        changed |= _resplit_in_order(unit, load_cheques_to_resplit(unit.session, party_ids, since), edited)
+        payer_ids = {*party_ids, *map(_get_member_id, changed)}
+        changed |= _resplit_in_order(unit, load_cheques_to_resplit(unit.session, payer_ids, since), edited)
 
     _follow_first_payments(unit, {_get_member_id(payment) for payment in payments})
     redo_allocations(unit, {_get_member_id(payment) for payment in changed})
@@ -303,12 +304,16 @@ class _Resplit:
         lock_debts(self._unit, None, ids=ids)
         debts = self._load_other_debts(Receivable.id.in_(ids))
         query = select(Due).where(Due.id.in_(self._history.dues.keys() & ids), Due.cancelled_on.is_(None))
+        entered_first = load_shares_entered_first(self._unit.session, payment, ids)
         for due in self._unit.session.scalars(query):
             # A share stays if the due rose to it after the payment's date: no advance would pay it in its place.
             charge = self._build_charge(due)
             highest = self._history.dues[due.id].compute_highest_amount(payment.paid_on)
             with_share = min(charge.paid + self._paid.get(due.id, ZERO), highest)
-            debts.append(replace(charge, amount=max(charge.amount, with_share)))
+            amount = max(charge.amount, with_share)
+
+            # The user shared this payment around what the relative had paid since.
+            debts.append(replace(charge, amount=min(amount, highest - entered_first.get(due.id, ZERO))))
         return debts
 
     def _load_renewals(self, year: int, advance: Decimal) -> list[Charge]:

@@ -1,6 +1,6 @@
 """Date each part of a corrected price from the change of the enrolment that it concerns."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -16,7 +16,7 @@ from secretariat.features.dues.queries.due_states import DueState
 from secretariat.features.dues.queries.season_prices import SeasonPrices
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.service.due_changes import get_adjustment_kind
-from secretariat.features.ledger.corrections import load_first_changeable_date
+from secretariat.features.ledger.corrections import load_amount_date, load_first_changeable_date
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.ledger.rules.periods import DAY
@@ -49,6 +49,22 @@ def backdate_offsetting_changes(
     last_line = max(state.lines, key=lambda line: line.noted_on)
     if not state.tax and (moved := _add_earlier_parts(unit, state, relatives, former, prices, last_line)):
         shift_amount(unit, state.due, -moved, last_line.noted_on)
+
+
+def backdate_agreed_changes(unit: WriteUnit, state: DueState, changes: Mapping[date, Decimal]) -> None:
+    """Correct what a partly agreed due asked before its last change. ``changes`` gives by day how much more it asks."""
+    if state.tax or not state.lines:
+        return
+
+    first_on = max(load_first_changeable_date(unit, state.due), load_first_unlocked_date(unit.session))
+    last_on = load_amount_date(unit, state.due)
+    moved = ZERO
+    for day, change in {max(day, first_on): change for day, change in changes.items()}.items():
+        if day < last_on and change != moved:
+            shift_amount(unit, state.due, change - moved, day)
+            moved = change
+    if moved:
+        shift_amount(unit, state.due, -moved, last_on)
 
 
 def _add_earlier_parts(

@@ -16,10 +16,13 @@ from secretariat.features.dues.models import Campaign, Enrolment
 from secretariat.features.dues.queries.due_states import select_received
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
-from secretariat.features.dues.service.agreed_amounts import settle_agreed_amounts
+from secretariat.features.dues.service.agreed_amounts import complete_replay, settle_agreed_amounts
 from secretariat.features.dues.service.change_approval import DuesChange, format_changes
 from secretariat.features.dues.service.later_payments import resplit_payments
-from secretariat.features.dues.service.price_backdating import backdate_offsetting_changes, backdate_price_change
+from secretariat.features.dues.service.price_backdating import (
+    backdate_offsetting_changes,
+    backdate_price_change,
+)
 from secretariat.features.dues.service.record_following import list_open_years
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.models import Payment, Split
@@ -113,12 +116,16 @@ def _apply_new_prices(
             if change.before != change.after:
                 same_total_ids -= change.party_ids
 
-    settle_agreed_amounts(unit, repricing)
+    replays = settle_agreed_amounts(unit, repricing, former)
     with _keeping_payment_links(unit, prices.terms.year):
-        repricing.apply(partial(_ask_about_prices, prices.terms.label))
+        refused = repricing.apply(partial(_ask_about_prices, prices.terms.label))
+    refused_ids = {party_id for change in refused for party_id in change.party_ids}
 
     for due_id, state in states.items():
-        if may_backdate and len(state.lines) > line_counts[due_id]:
+        if due_id in replays:
+            if may_backdate and state.due.party_id not in refused_ids:
+                complete_replay(unit, state, replays[due_id])
+        elif may_backdate and len(state.lines) > line_counts[due_id]:
             backdate_price_change(unit, state, repricing.list_relatives(state), former, prices)
         elif may_backdate and state.lines and state.due.party_id in same_total_ids and not state.is_set_by_hand:
             backdate_offsetting_changes(unit, state, repricing.list_relatives(state), former, prices)

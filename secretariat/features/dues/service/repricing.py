@@ -44,6 +44,7 @@ from secretariat.features.dues.service.due_changes import (
     delete_enrolment,
     insert_dues,
     lock_due_creation,
+    offset_price_change,
     set_amount_by_hand,
     set_holder,
     use_credits,
@@ -136,11 +137,16 @@ class Repricing:
         self._asked_ids: set[int] = set()  # their dues change only after a question, even if they are not protected
         self._typed_totals: dict[int, Decimal] = {}
         self._typed_reason = ""
+        self._limited_changes: dict[int, Decimal] = {}  # by due id
 
     def find_state(self, party_id: int) -> DueState | None:
         """Return the due of an enrollee, or None if she has none."""
         due_id = self._enrolments[party_id].due_id
         return None if due_id is None else self._states.get(due_id)
+
+    def get_original(self, party_id: int) -> Enrollee:
+        """Return an enrollee as she was before any edit."""
+        return self._original[party_id]
 
     def list_relatives(self, state: DueState) -> list[Enrollee]:
         """List the enrollees who are in the family of a due's members, but not on that due."""
@@ -184,6 +190,10 @@ class Repricing:
         self._typed_totals[party_id] = total
         self._typed_reason = reason
         self.recompute(party_id)
+
+    def limit_change(self, state: DueState, change: Decimal) -> None:
+        """Let a due change by an amount before tax, whatever its new price. The rest of the difference is offset."""
+        self._limited_changes[state.due.id] = change
 
     def recompute(self, party_id: int, *, with_new_rate: bool = False) -> None:
         """Price an enrollee's due again; ``with_new_rate`` takes the rate's price from the scale, not from the due."""
@@ -489,7 +499,8 @@ class Repricing:
             return ZERO
         if group.kept is None:
             return group.price.owed
-        return compute_new_total(group.kept, group.price.owed - group.kept.price, self.prices.currency)
+        change = self._limited_changes.get(group.kept.due.id, group.price.owed - group.kept.price)
+        return compute_new_total(group.kept, change, self.prices.currency)
 
     def _describe(self, party_ids: set[int], groups: Sequence[_Group]) -> DuesChange:
         states = self.list_states(party_ids)
@@ -564,7 +575,10 @@ class Repricing:
             line = self._find_changed_line(group)
             change_price_to_total(self._unit, group.kept, change, total, self._changed_on, line, self._typed_reason)
         else:
-            change_price(self._unit, group.kept, change, self._changed_on)
+            followed = self._limited_changes.get(due.id, change)
+            if followed != change:
+                offset_price_change(self._unit, due, change - followed, self._changed_on)
+            change_price(self._unit, group.kept, followed, self._changed_on)
 
         due.category_id = price.holder.category_id
         due.full_amount = price.full_amount

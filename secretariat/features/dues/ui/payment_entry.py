@@ -47,10 +47,13 @@ class TickedDebts(Struct, frozen=True, kw_only=True):
         )
 
     def split(self, amount: Decimal) -> PaymentSplit:
-        """Split an amount among the debts, oldest first, if possible around held cheques."""
-        candidates = (self._list_uncovered(), [due.charge for due in self.dues])
-        splits = [split_payment(amount, debts, first_ids=self.first_ids) for debts in candidates]
-        return min(splits, key=lambda split: split.rest)
+        """Split an amount among the debts, oldest first. What held cheques cover takes only what is left."""
+        uncovered = split_payment(amount, self._list_uncovered(), first_ids=self.first_ids)
+        debts = apply_allocations((due.charge for due in self.dues), uncovered.parts)
+        covered = split_payment(uncovered.rest, debts, first_ids=self.first_ids)
+        debt_ids = dict.fromkeys((*uncovered.parts, *covered.parts))
+        parts = {id_: uncovered.parts.get(id_, ZERO) + covered.parts.get(id_, ZERO) for id_ in debt_ids}
+        return PaymentSplit(parts=parts, rest=covered.rest)
 
     def compute_renewals(self, parts: Mapping[int, Decimal]) -> dict[int, tuple[int, ...]]:
         """Return whom a payment enrols, by the season's starting year.

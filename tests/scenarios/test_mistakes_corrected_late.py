@@ -1,0 +1,197 @@
+"""Test, on histories written by hand, that a mistake which other facts have followed is repaired by one correction."""
+
+import shutil
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.questions import answering
+from secretariat.db.store import Store
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
+from tests.helpers.histories.facts import Deposit, Enrol, Fact, GiveUpDebt, Join, OpenSeason, Pay, SetFamilyDiscount
+from tests.helpers.histories.figures import list_differences, read_figures
+from tests.helpers.histories.files import MembersFile, Reconcile, StatementFile, StatementLine
+from tests.helpers.histories.invoices import Bill, CancelInvoice
+from tests.helpers.histories.mistakes import MemberTwice, Mistake, WrongPriceList, WrongRate
+from tests.helpers.histories.treasurer import (
+    FAMILY_DISCOUNTS,
+    FIRST_DAY,
+    READING_DAY,
+    RENEWAL_DAY,
+    Bookkeeping,
+    Debt,
+    Treasurer,
+    follows_family_discount,
+)
+from tests.helpers.histories.ways import enter_on
+from tests.helpers.services.online_orders import OrderedMember, SampleOrder
+from tests.helpers.setup_cache import skip_file_checks
+
+LOU = "Lou Marin"
+MIA = "Mia Marin"
+BEA = "Bea Noel"
+SEPTEMBER = date(2027, 9, 10)
+NOVEMBER = date(2027, 11, 10)
+FEBRUARY = date(2028, 2, 10)
+MARCH = date(2028, 3, 10)
+OPENING = OpenSeason(RENEWAL_DAY, 0)
+CASH = PaymentMethod.CASH
+
+Files = tuple[Treasurer, Treasurer]
+
+
+@pytest.fixture
+def files(app: Application, empty_file: Path, tmp_path: Path) -> Iterator[Files]:
+    """Yield two files of one club, whose accounts close in December."""
+    with skip_file_checks():
+        store = Store.open(shutil.copy(empty_file, tmp_path / "other.secretariat"), actor="Camille Morel")
+    store.stop_background_checkpoints()
+    other = Application(store)
+    bookkeeping = Bookkeeping(AccountingBasis.ACCRUAL, closes_in_december=True)
+
+    yield Treasurer(app, bookkeeping), Treasurer(other, bookkeeping)
+
+    with skip_file_checks():
+        other.close_without_backup()
+
+
+def correct_at_the_end(files: Files, facts: Sequence[Fact | Mistake]) -> Treasurer:
+    """Enter the facts in one file and their mistakes in the other, check that both agree, and return the second."""
+    careful, careless = files
+    with answering(follows_family_discount):
+        for step in facts:
+            fact = step.fact if isinstance(step, Mistake) else step
+            enter_on(careful, fact.day, fact)
+            careless.go_to(fact.day)
+            (step.make if isinstance(step, Mistake) else step.enter)(careless)
+
+        careless.go_to(READING_DAY)
+        for step in facts:
+            if isinstance(step, Mistake):
+                step.correct(careless)
+
+    assert list_differences(read_figures(careful), read_figures(careless)) == []
+    return careless
+
+
+def get_asked(treasurer: Treasurer, name: str, year: int = 2027) -> Decimal | None:
+    due = treasurer.find_due(name, year)
+    return None if due is None else due.called
+
+
+def mistype_prices(error: int) -> WrongPriceList:
+    return WrongPriceList(OPENING, replace(OPENING, rise=error), 2027)
+
+
+def order(day: date, name: str, year: int = 2027, promo: int = 0, **options: int) -> MembersFile:
+    return MembersFile(day, year, (SampleOrder(1, day, name, [OrderedMember(name, "Adulte", 60, options, promo)]),))
+
+
+@pytest.mark.parametrize("error", [-5, 5])
+def test_a_corrected_price_reaches_the_class_added_to_an_agreed_amount(files: Files, error: int) -> None:
+    facts = [
+        mistype_prices(error),
+        Join(SEPTEMBER, LOU, 2027, "Adulte", ("Yoga",), amount=Decimal(170)),
+        Enrol(NOVEMBER, LOU, 2027, starts=("Jazz",)),
+        Enrol(FEBRUARY, LOU, 2027, starts=("Licence",)),
+        Enrol(MARCH, LOU, 2027, stops=("Jazz",)),
+    ]
+
+    assert get_asked(correct_at_the_end(files, facts), LOU) == 170 + 300 + 50
+
+
+def test_a_corrected_price_keeps_an_agreed_amount_and_moves_one_that_was_lowered_later(files: Files) -> None:
+    facts = [
+        mistype_prices(5),
+        Join(SEPTEMBER, LOU, 2027, "Adulte", ("Yoga",), amount=Decimal(170)),
+        Join(SEPTEMBER, BEA, 2027, "Adulte", ("Yoga",)),
+        GiveUpDebt(FEBRUARY, BEA, 2027, Decimal(100)),
+        GiveUpDebt(FEBRUARY, LOU, 2027, Decimal(20)),
+    ]
+
+    treasurer = correct_at_the_end(files, facts)
+
+    assert (get_asked(treasurer, LOU), get_asked(treasurer, BEA)) == (170 - 20, 60 + 180 - 100)
+
+
+@pytest.mark.parametrize(("error", "promo"), [(-5, 0), (5, 10)])
+def test_a_corrected_price_reaches_the_classes_that_an_order_does_not_name(
+    files: Files, error: int, promo: int
+) -> None:
+    facts = [
+        mistype_prices(error),
+        Join(SEPTEMBER, LOU, 2027, "Adulte", ("Yoga", "Jazz")),
+        order(FEBRUARY, LOU, promo=promo, Jazz=300),
+        Enrol(MARCH, LOU, 2027, starts=("Licence",)),
+    ]
+
+    assert get_asked(correct_at_the_end(files, facts), LOU) == 60 + 300 - promo + 180 + 50
+
+
+def test_a_corrected_family_discount_reaches_what_follows_an_agreed_amount(files: Files) -> None:
+    rule = SetFamilyDiscount(RENEWAL_DAY, 2027, FAMILY_DISCOUNTS[1])
+    facts = [
+        OPENING,
+        WrongPriceList(rule, replace(rule, rule=None), 2027),
+        Join(SEPTEMBER, LOU, 2027, "Adulte", ("Yoga",), amount=Decimal(170)),
+        Join(SEPTEMBER, MIA, 2027, "Adulte", ("Jazz",), housemate=LOU),
+        Enrol(FEBRUARY, LOU, 2027, starts=("Licence",)),
+    ]
+
+    assert get_asked(correct_at_the_end(files, facts), LOU) == 170 - 36 + 50
+
+
+def test_a_merge_can_cancel_the_due_of_a_duplicate_whose_real_debt_a_credit_note_ended(files: Files) -> None:
+    debt = Debt(LOU, 2027)
+    facts = [
+        OPENING,
+        MemberTwice(Join(SEPTEMBER, LOU, 2027, "Adulte", ("Yoga",))),
+        Bill(NOVEMBER, debt, Taxation.OUTSIDE),
+        CancelInvoice(FEBRUARY, debt, is_still_owed=False),
+    ]
+
+    assert get_asked(correct_at_the_end(files, facts), LOU) is None
+
+
+def test_a_wrong_rate_that_an_order_replaces_is_corrected_in_the_year_of_the_enrolment(files: Files) -> None:
+    facts = [OPENING, WrongRate(Join(SEPTEMBER, LOU, 2027, "Adulte"), "Soutien"), order(FEBRUARY, LOU, Jazz=300)]
+
+    treasurer = correct_at_the_end(files, facts)
+
+    assert [debt.balance for debt in treasurer.app.dues.debts(date(2027, 12, 31))] == [60]
+
+
+def test_a_family_payment_beside_a_held_cheque_is_shared_again_with_that_cheque(files: Files) -> None:
+    noe = "Noe Marin"
+    day = date(2026, 9, 12)
+    held = Pay(FIRST_DAY, 1, MIA, Decimal(120), PaymentMethod.CHEQUE, 2026, True, date(2026, 10, 16), (LOU,))
+    facts = [
+        Join(FIRST_DAY, LOU, 2026, "Adulte"),
+        Join(FIRST_DAY, MIA, 2026, "Adulte", housemate=LOU),
+        held,
+        WrongRate(Join(day, noe, 2026, "Adulte", housemate=LOU), "Junior"),
+        Pay(day, 2, LOU, Decimal(60), CASH, 2026, is_ticked=True, relatives=(MIA, noe)),
+        Deposit(date(2026, 11, 20), 3, (1,)),
+    ]
+
+    assert not correct_at_the_end(files, facts).app.dues.debts(READING_DAY)
+
+
+def test_a_transfer_matched_late_leaves_on_a_due_what_its_member_had_paid_meanwhile(files: Files) -> None:
+    lines = (StatementLine(date(2026, 11, 8), "VIR LOU MARIN COTISATION 2026-2027 REF X4Z", Decimal(45)),)
+    facts = [
+        WrongRate(Join(FIRST_DAY, LOU, 2026, "Adulte"), "Soutien"),
+        Join(FIRST_DAY, MIA, 2026, "Adulte", housemate=LOU),
+        Pay(FIRST_DAY, 1, LOU, Decimal(115), CASH, 2026, is_ticked=True, relatives=(MIA,)),
+        Pay(date(2027, 1, 10), 2, MIA, Decimal(2), CASH, 2026),
+        StatementFile(date(2027, 2, 1), lines),
+        Reconcile(date(2027, 2, 1), lines),
+    ]
+
+    assert correct_at_the_end(files, facts).find_payment(2).credit == 0
