@@ -18,7 +18,7 @@ from tests.helpers.histories.facts import Deposit, Enrol, Fact, GiveUpDebt, Join
 from tests.helpers.histories.figures import list_differences, read_figures
 from tests.helpers.histories.files import MembersFile, Reconcile, StatementFile, StatementLine
 from tests.helpers.histories.invoices import Bill, CancelInvoice
-from tests.helpers.histories.mistakes import MemberTwice, Mistake, WrongPriceList, WrongRate
+from tests.helpers.histories.mistakes import MemberTwice, Mistake, WrongPayment, WrongPriceList, WrongRate
 from tests.helpers.histories.treasurer import (
     FAMILY_DISCOUNTS,
     FIRST_DAY,
@@ -36,6 +36,7 @@ from tests.helpers.setup_cache import skip_file_checks
 LOU = "Lou Marin"
 MIA = "Mia Marin"
 BEA = "Bea Noel"
+JULY = date(2027, 7, 10)
 SEPTEMBER = date(2027, 9, 10)
 NOVEMBER = date(2027, 11, 10)
 FEBRUARY = date(2028, 2, 10)
@@ -195,3 +196,34 @@ def test_a_transfer_matched_late_leaves_on_a_due_what_its_member_had_paid_meanwh
     ]
 
     assert correct_at_the_end(files, facts).find_payment(2).credit == 0
+
+
+AFTER_WRONG_NAME = {
+    "her own renewal": [Enrol(FEBRUARY, LOU, 2027)],
+    "her own renewal with a class": [Enrol(FEBRUARY, LOU, 2027, starts=("Jazz",))],
+    "her order": [order(FEBRUARY, LOU, Jazz=300)],
+    "the other's order": [order(FEBRUARY, BEA, Jazz=300)],
+    "her class of last season": [Enrol(JULY, LOU, 2026, starts=("Jazz",), stops=("Yoga",))],
+    "the other's class of last season": [
+        Enrol(JULY, BEA, 2026, starts=("Jazz",)),
+        Pay(FEBRUARY, 2, BEA, Decimal(100), CASH, 2027),
+    ],
+    "her newcomer": [Join(FEBRUARY, MIA, 2027, "Foyer", ("Jazz",), housemate=LOU, percent_off=10)],
+    "the other's newcomer": [Join(FEBRUARY, "Zoé Noel", 2027, "Foyer", ("Jazz",), housemate=BEA, percent_off=10)],
+}
+
+
+@pytest.mark.parametrize("case", AFTER_WRONG_NAME)
+def test_a_payment_under_the_wrong_name_renews_the_right_member_as_of_its_day(files: Files, case: str) -> None:
+    rate = "Foyer" if "newcomer" in case else "Adulte"
+    facts = [
+        Join(FIRST_DAY, LOU, 2026, rate, ("Yoga",)),
+        Join(FIRST_DAY, BEA, 2026, rate, ("Éveil",)),
+        OPENING,
+        WrongPayment(Pay(RENEWAL_DAY, 1, LOU, Decimal(200), CASH, 2027), "name", BEA),
+        *AFTER_WRONG_NAME[case],
+    ]
+
+    treasurer = correct_at_the_end(files, facts)
+
+    assert treasurer.find_payment(1).credit == 0

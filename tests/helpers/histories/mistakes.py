@@ -63,6 +63,9 @@ class Mistake(ABC):
         """Return whether the mistake must be corrected before a fact, after which the program keeps it on purpose."""
         return False
 
+    def witness(self, _fact: Fact, /) -> None:  # noqa: B027
+        """Take note of a fact that is entered before the correction."""
+
     @abstractmethod
     def make(self, treasurer: Treasurer) -> None:
         """Enter the fact wrongly."""
@@ -80,6 +83,8 @@ class WrongPayment(Mistake):
     value: Any
     unrenewed: tuple[str, ...] = ()  # those whose renewal the mistake may make, or fail to make
     renewed: frozenset[str] = frozenset()  # those whom the wrong payment has renewed
+    changed: frozenset[str] = frozenset()  # the unrenewed whose classes of last season have changed since
+    unlike_orders: frozenset[str] = frozenset()  # the unrenewed who have another rate than that of orders
 
     def is_revealed_by(self, fact: Fact) -> bool:
         # She would not type a renewal that the screen shows as done, so the file would never learn its date.
@@ -88,10 +93,16 @@ class WrongPayment(Mistake):
         # Once the mistake has renewed and paid a member, her form has no renewal to tick, so no season is named.
         if isinstance(fact, Pay) and fact.is_ticked and fact.year == SEASONS[1]:
             return fact.name == self.value and fact.name in self.unrenewed and fact.name in self.renewed
-        # A renewal that the mistake made takes the date of the next change of its classes.
-        is_change = isinstance(fact, Enrol) and fact.year == SEASONS[1]
-        names = set(self.unrenewed) - self.renewed if is_change else self.unrenewed
-        return any(_depends_on_renewal(fact, name) for name in names)
+        if isinstance(fact, MembersFile):
+            # The import reads an order as a second membership if the first seems paid, and nothing reads it again.
+            members = [member for order in fact.orders for member in order.members if member.name in self.unrenewed]
+            return any(member.promo or member.name in self.unlike_orders | self.changed for member in members)
+        # She saves the classes that the form shows, which differ once last season's have changed.
+        return isinstance(fact, Enrol) and fact.year == SEASONS[1] and fact.name in self.changed
+
+    def witness(self, fact: Fact) -> None:
+        if isinstance(fact, Enrol) and fact.year == SEASONS[0] and fact.name in self.unrenewed:
+            self.changed |= {fact.name}
 
     def make(self, treasurer: Treasurer) -> None:
         if self.fact.day >= RENEWAL_DAY and self.field in ("name", "year"):
@@ -99,6 +110,7 @@ class WrongPayment(Mistake):
             self.unrenewed = tuple(
                 name for name in names if not load_enrolment(treasurer.app, treasurer.member_ids[name], SEASONS[1])
             )
+            self.unlike_orders = frozenset(name for name in self.unrenewed if not _has_rate(treasurer, name, "Adulte"))
 
         enrolled = _list_renewed_names(treasurer)
         replace(self.fact, **{self.field: self.value}).enter(treasurer)
@@ -444,17 +456,9 @@ def _list_wrong_payments(random: Random, fact: Pay, wrong_day: date, names: Sequ
     return [WrongPayment(fact, name, value) for name, value in values.items() if value != getattr(fact, name)]
 
 
-def _depends_on_renewal(fact: Fact, name: str) -> bool:
-    """Return whether a fact changes, by hand or by an order, the enrolments of a member's household.
-
-    That makes a renewal with its own date, or changes what it will copy (decision 067). A newcomer
-    matters only if she shares the renewal's due, which keeps its date and, once paid, its holder.
-    """
-    if isinstance(fact, Join) and (fact.rate, fact.year) != ("Foyer", SEASONS[1]):
-        return False
-    if isinstance(fact, MembersFile):
-        return any(member.name == name for order in fact.orders for member in order.members)
-    return isinstance(fact, Enrol | Join) and get_last_name(fact.name) == get_last_name(name)
+def _has_rate(treasurer: Treasurer, name: str, rate: str) -> bool:
+    enrolment = load_enrolment(treasurer.app, treasurer.member_ids[name], SEASONS[0])
+    return enrolment is not None and enrolment.category_id == treasurer.rate_ids[rate]
 
 
 def _may_end_due(fact: Fact, name: str) -> bool:

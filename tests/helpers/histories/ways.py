@@ -64,6 +64,8 @@ def enter_with_mistakes(
         pending = [(min(day, today) if made.is_revealed_by(fact) else day, made) for day, made in pending]
         _correct_until(treasurer, pending, today)
         treasurer.go_to(today)
+        for _day, made in pending:
+            made.witness(fact)
 
         mistake = draw(random, treasurer, fact)
         if mistake is not None and _make(treasurer, mistake):

@@ -31,10 +31,10 @@ def offer_added_activities(unit: WriteUnit, offer: SeasonOffer, on: date) -> Non
             added.setdefault(activity_id, set()).add(party_id)
 
     for activity_id, party_ids in sorted(added.items()):
-        _offer_activity(unit, unit.get(Activity, activity_id), party_ids, year + 1, on)
+        offer_activity(unit, unit.get(Activity, activity_id), party_ids, year + 1, on)
 
 
-def _offer_activity(unit: WriteUnit, activity: Activity, party_ids: Collection[int], year: int, on: date) -> None:
+def offer_activity(unit: WriteUnit, activity: Activity, party_ids: Collection[int], year: int, on: date) -> None:
     """Offer an activity for the season that starts in ``year``. If it is taken, go on to the next, then the record."""
     repricing = Repricing(unit, year, party_ids, on=on)
     price = repricing.prices.price_activities([activity.id])
@@ -50,7 +50,7 @@ def _offer_activity(unit: WriteUnit, activity: Activity, party_ids: Collection[i
     repricing.apply(accept_changes, needs_treasurer=True)
 
     taker_ids = {member.party_id for member in members}
-    _offer_activity(unit, activity, taker_ids, year + 1, on)
+    offer_activity(unit, activity, taker_ids, year + 1, on)
 
     recorded_ids = load_member_activity_ids(unit.session)
     for party_id in taker_ids.difference(unit.session.scalars(select(Enrolment.party_id).where(Enrolment.year > year))):

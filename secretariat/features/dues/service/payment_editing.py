@@ -32,6 +32,11 @@ from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.season_periods import load_period, load_season
 from secretariat.features.dues.rows.payment_edits import PaymentEditDraft, PaymentEditPreview
 from secretariat.features.dues.service.advances import redo_allocations
+from secretariat.features.dues.service.corrected_renewals import (
+    bring_renewals_forward,
+    follow_last_season,
+    load_renewal_dates,
+)
 from secretariat.features.dues.service.due_changes import lock_due_creation, redate_enrolments
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
 from secretariat.features.dues.service.family_dues import offer_amount_to_family
@@ -154,6 +159,8 @@ class _PaymentEditor:
         lock_debts(unit, self._party_id, ids=debt_ids)
         self._validate()
         self._warn_of_receipt()
+        is_reassigned = self._party_id != former_party_id or self._command.year is not None
+        renewal_dates = load_renewal_dates(unit, [former_party_id, self._party_id]) if is_reassigned else {}
 
         self._suspend_reversal()
         if self._is_locked and self._moves_money:
@@ -177,6 +184,9 @@ class _PaymentEditor:
         replace_marks(unit, gives_back=False)
         if self._get_split_basis() != former_basis:
             resplit_payments(unit, party_ids, min(former_on, self._paid_on), self._payment)
+        if is_reassigned:
+            bring_renewals_forward(unit, self._payment)
+            follow_last_season(unit, renewal_dates, load_renewal_dates(unit, [former_party_id, self._party_id]))
         self._offer_increase(increase)
 
         replace_marks(unit, gives_back=True)

@@ -72,12 +72,20 @@ def _detach(unit: WriteUnit, due: Due, payment: Payment, next_payment: Transacti
             enrolment.payment_id = next_payment.id
         return
 
-    _move_enrolments(unit, due, {enrolment: confirmed[enrolment] for enrolment in made if enrolment in confirmed})
+    dates = {enrolment: confirmed[enrolment] for enrolment in made if enrolment in confirmed}
+    joined_on = min(
+        (sharer.enrolled_on for sharer in sharers if sharer not in made and sharer.enrolled_on), default=None
+    )
+    if joined_on is not None and not confirmed:
+        # The due starts with the relative who has joined it since, and these enrolments then end.
+        dates = {enrolment: max(joined_on, enrolment.enrolled_on or joined_on) for enrolment in made}
+
+    _move_enrolments(unit, due, dates)
     for enrolment in made:
         if enrolment in confirmed:
             enrolment.payment_id = None
-        elif confirmed:
-            enrolment.is_from_payment = True  # only a relative on the same due was changed
+        elif confirmed or joined_on is not None:
+            enrolment.is_from_payment = True  # only a relative on the same due was changed or added
 
 
 def _load_confirmation_date(unit: WriteUnit, enrolment: Enrolment) -> date | None:
