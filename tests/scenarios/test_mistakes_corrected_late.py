@@ -157,7 +157,12 @@ def test_a_merge_can_cancel_the_due_of_a_duplicate_whose_real_debt_a_credit_note
         CancelInvoice(FEBRUARY, debt, is_still_owed=False),
     ]
 
-    assert get_asked(correct_at_the_end(files, facts), LOU) is None
+    treasurer = correct_at_the_end(files, facts)
+    assert get_asked(treasurer, LOU) is None
+
+    (merge,) = treasurer.app.merge.merges()
+    treasurer.app.merge.unmerge(merge.id)
+    assert [(debt.name, debt.balance) for debt in treasurer.app.dues.debts(READING_DAY)] == [("Lou Doublon", 240)]
 
 
 def test_a_wrong_rate_that_an_order_replaces_is_corrected_in_the_year_of_the_enrolment(files: Files) -> None:

@@ -45,10 +45,12 @@ def settle_agreed_amounts(unit: WriteUnit, repricing: Repricing, former: SeasonP
     keeps_agreed = bool(agreed) and not _ask_about_agreed(agreed, repricing.terms.label)
     keeps_altered = bool(altered) and not _ask_about_altered(altered, repricing.terms.label)
 
+    kept_changes = {*(agreed if keeps_agreed else ()), *(altered if keeps_altered else ())}
+
     replays: dict[int, AgreedReplay] = {}
     kept = []
     for change in dict.fromkeys((*agreed, *altered)):
-        is_kept = (keeps_agreed and change in agreed) or (keeps_altered and change in altered)
+        is_kept = change in kept_changes
         if not is_kept:
             repricing.approve(change.party_ids)
 

@@ -175,6 +175,9 @@ class AgreedReplay:
 
     def _find_unordered(self, rank: int, amount: Decimal) -> Collection[ShareKey]:
         """Return the activities whose price is what a stage asks beyond its orders, which do not store theirs."""
+        if amount <= 0:
+            return ()
+
         keys = [ShareKey(member.party_id, id_) for member in self._stages[rank].members for id_ in member.activities]
         earlier = self._stages[rank - 1].members if rank else ()
         earlier_keys = {ShareKey(member.party_id, id_) for member in earlier for id_ in member.activities}
