@@ -107,6 +107,18 @@ def test_a_corrected_price_reaches_the_class_added_to_an_agreed_amount(files: Fi
     assert get_asked(correct_at_the_end(files, facts), LOU) == 170 + 300 + 50
 
 
+def test_a_corrected_price_keeps_an_amount_agreed_before_the_season_and_entered_late(files: Files) -> None:
+    _careful, treasurer = files
+    mistake = mistype_prices(5)
+    treasurer.go_to(date(2027, 8, 30))
+    mistake.make(treasurer)
+    Join(JULY, LOU, 2027, "Adulte", amount=Decimal(170)).enter(treasurer)
+
+    mistake.correct(treasurer)
+
+    assert get_asked(treasurer, LOU) == 170
+
+
 def test_a_corrected_price_keeps_an_agreed_amount_and_moves_one_that_was_lowered_later(files: Files) -> None:
     facts = [
         mistype_prices(5),

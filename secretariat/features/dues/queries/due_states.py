@@ -77,6 +77,15 @@ class DueState(Struct, kw_only=True):
             line for line in self.list_manual_lines() if line.kind is not AdjustmentKind.ENTRY_FEE and line in lines
         ]
 
+    @property
+    def first_on(self) -> date:
+        return self.due.renewed_on or self.due.called_on
+
+    def find_typed_day(self, line: ReceivableAdjustment) -> date:
+        """Return the day of a typed total. That of an early enrolment bears a later date, up to the season's start."""
+        is_first = line.id == min(other.id for other in self.lines) and not line.is_waiver
+        return self.first_on if is_first and line.noted_on <= self.due.called_on else line.noted_on
+
     def list_followed_lines(self) -> list[ReceivableAdjustment]:
         """List the lines by which the total followed the enrolments."""
         return [line for line in self._list_effective_lines() if line.is_automatic]

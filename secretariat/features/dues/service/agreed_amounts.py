@@ -97,8 +97,8 @@ def _is_listed(state: DueState) -> bool:
 
 def _list_typed_days(state: DueState, *, at_first: bool) -> list[date]:
     """List the days on which a due's total was typed: with the enrolment, or else afterwards."""
-    first_on = state.due.renewed_on or state.due.called_on
-    return [line.noted_on for line in state.list_typed_lines() if (line.noted_on <= first_on) == at_first]
+    days = map(state.find_typed_day, state.list_typed_lines())
+    return [day for day in days if (day <= state.first_on) == at_first]
 
 
 def _load_stages(unit: WriteUnit, repricing: Repricing, state: DueState) -> list[DueStage]:

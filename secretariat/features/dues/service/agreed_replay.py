@@ -79,7 +79,7 @@ class AgreedReplay:
         )
 
     def _replay(self, typed_rank: int | None) -> None:
-        by_hand_on = min((line.noted_on for line in self._state.list_typed_lines()), default=date.max)
+        by_hand_on = min(map(self._state.find_typed_day, self._state.list_typed_lines()), default=date.max)
         gap = ZERO
         for rank, stage in enumerate(self._stages):
             if rank == self._fitted_rank:
@@ -110,7 +110,7 @@ class AgreedReplay:
 
     def _find_typed_rank(self, day: date) -> int:
         """Return the rank of the stage whose total was typed on a day, before the changes that followed on that day."""
-        typed_id = max(line.id for line in self._state.list_typed_lines() if line.noted_on == day)
+        typed_id = max(line.id for line in self._state.list_typed_lines() if self._state.find_typed_day(line) == day)
         later = [line for line in self._state.list_followed_lines() if line.noted_on == day and line.id > typed_id]
         eve_rank = max((rank for rank, stage in enumerate(self._stages) if stage.day < day), default=0)
         rank = max(self._find_last_rank(day) - len(later), eve_rank)
