@@ -147,6 +147,12 @@ def test_a_corrected_price_reaches_the_classes_that_an_order_does_not_name(
     assert get_asked(correct_at_the_end(files, facts), LOU) == 60 + 300 - promo + 180 + 50
 
 
+def test_a_corrected_price_counts_the_lasting_discount_of_a_member_whom_an_order_renewed(files: Files) -> None:
+    facts = [Join(FIRST_DAY, LOU, 2026, "Adulte", ("Yoga",), percent_off=10), mistype_prices(5), order(JULY, LOU)]
+
+    assert get_asked(correct_at_the_end(files, facts), LOU) == 60 + 162
+
+
 def test_a_corrected_family_discount_reaches_what_follows_an_agreed_amount(files: Files) -> None:
     rule = SetFamilyDiscount(RENEWAL_DAY, 2027, FAMILY_DISCOUNTS[1])
     facts = [

@@ -21,6 +21,7 @@ from secretariat.features.dues.service.change_approval import DuesChange, format
 from secretariat.features.dues.service.price_backdating import backdate_agreed_changes
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.dues.service.stored_shares import add_share_by_hand
+from secretariat.features.members.queries.dues_options import load_discounts
 
 
 def settle_agreed_amounts(unit: WriteUnit, repricing: Repricing, former: SeasonPrices) -> dict[int, AgreedReplay]:
@@ -47,6 +48,9 @@ def settle_agreed_amounts(unit: WriteUnit, repricing: Repricing, former: SeasonP
 
     kept_changes = {*(agreed if keeps_agreed else ()), *(altered if keeps_altered else ())}
 
+    lasting_discounts = {
+        id_: discount for id_, discount in load_discounts(unit.session).items() if discount.year is None
+    }
     replays: dict[int, AgreedReplay] = {}
     kept = []
     for change in dict.fromkeys((*agreed, *altered)):
@@ -66,6 +70,7 @@ def settle_agreed_amounts(unit: WriteUnit, repricing: Repricing, former: SeasonP
                     typed_on=max(days, default=None),
                     orders=list_orders(state) if keeps_agreed else (),
                     keeps_list=keeps_agreed and _is_listed(state),
+                    lasting_discounts=lasting_discounts,
                 )
             except UserError:
                 replay = None  # a rate that it had has no price in one of the two lists

@@ -1,6 +1,6 @@
 """Work out what new prices change of a due that is partly agreed, by going through its changes again (decision 067)."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -15,6 +15,7 @@ from secretariat.features.dues.rules.listed_amounts import fit_to_amount
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.shares import ShareKey
 from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.rules.discounts import Discount
 
 _MAX_UNORDERED = 4  # activities that a due may have beside its orders; it bounds the search
 
@@ -25,6 +26,7 @@ class AgreedReplay:
     Args:
         typed_on: The day of a total that was typed, and stays.
         orders: The orders whose amounts stay. Without any, ``keeps_list`` keeps what a list asked at first.
+        lasting_discounts: By party id, the discounts with which members are enrolled every season.
 
     Attributes:
         changes: By day, how much more the due asks on that day.
@@ -43,12 +45,14 @@ class AgreedReplay:
         typed_on: date | None,
         orders: Sequence[OrderItem],
         keeps_list: bool,
+        lasting_discounts: Mapping[int, Discount],
     ) -> None:
         self._state = state
         self._stages = list(stages)
         self._former = former
         self._prices = prices
         self._orders = orders
+        self._lasting_discounts = lasting_discounts
         self.changes: dict[date, Decimal] = {}
         self.fitted: dict[int, Enrollee] = {}
         self.offset = ZERO
@@ -171,7 +175,10 @@ class AgreedReplay:
     def _list_unfitted(self, rank: int) -> list[Enrollee]:
         """List the members of a stage with the discounts that they had until then."""
         earlier = {member.party_id: member.discount for member in self._stages[rank - 1].members} if rank else {}
-        return [replace(_unfit(member), discount=earlier.get(member.party_id)) for member in self._stages[rank].members]
+        return [
+            replace(_unfit(member), discount=earlier.get(member.party_id, self._lasting_discounts.get(member.party_id)))
+            for member in self._stages[rank].members
+        ]
 
     def _find_unordered(self, rank: int, amount: Decimal) -> Collection[ShareKey]:
         """Return the activities whose price is what a stage asks beyond its orders, which do not store theirs."""
