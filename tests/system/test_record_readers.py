@@ -44,6 +44,8 @@ ALLOWED = {
         "dues/queries/seasons.py",
         "dues/queries/stale_letters.py",
         "dues/service/activities.py",
+        "dues/service/agreed_amounts.py",
+        "dues/service/corrected_renewals.py",
         "dues/service/enrolment_merging.py",
         "dues/service/enrolment_saving.py",
         "dues/service/later_seasons.py",
