@@ -97,11 +97,12 @@ def _load_payments(
         # A guardian's name is only the default, so it is not certified either.
         typed_name = payment.payer_name if payment.guardian_id is None else ""
 
+        payer = typed_name or (payment.name if is_third_party else "")
         is_from_other_home = families.live_apart(payment.party_id, dues[part.receivable_id].party_ids)
         certified = CertifiedPayment(
             payment=payment,
             amount=part.amount,
-            payer="" if is_from_other_home else typed_name or (payment.name if is_third_party else ""),
+            payer="" if is_from_other_home else payer,
             is_from_other_home=is_from_other_home,
             paid_on=None if payment.id in undated_ids else payment.paid_on,
         )
