@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
 
 COMMIT_STEPS: Hook[CommitStep] = Hook("commit_steps")
-"""What follows every action. Register with :func:`effect`, :func:`check`, :func:`question` or :func:`notice`."""
+"""The steps after every action. Register with :func:`effect`, :func:`check`, :func:`question` or :func:`notice`."""
 
 UNDO_HANDLERS: Hook[Callable[[], Mapping[str, UndoHandler]]] = Hook()
 """Return, by the name given to ``set_undo_handler``, the functions that undo an action by a counter-entry."""

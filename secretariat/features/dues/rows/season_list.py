@@ -82,7 +82,7 @@ class SeasonMemberRow(Struct, frozen=True, kw_only=True):
 
 
 class SeasonCounts(Struct, frozen=True, kw_only=True):
-    """How many members of a season's list are enrolled, have paid in full, and still owe."""
+    """The counts of a season's members who are enrolled, have paid in full, and still owe."""
 
     enrolled: int
     paid: int

@@ -473,10 +473,12 @@ class _PaymentEditor:
         paid_on = max(self._paid_on, self._open_on)
         moved_ids = []
         for due in session.scalars(query.where(Due.called_on >= self._open_on)).all():
-            made = session.scalars(select(Enrolment).filter_by(due_id=due.id, payment_id=self._payment.id)).all()
-            days = {due.called_on, due.renewed_on, *(enrolment.enrolled_on for enrolment in made)}
+            own_enrolments = session.scalars(
+                select(Enrolment).filter_by(due_id=due.id, payment_id=self._payment.id)
+            ).all()
+            days = {due.called_on, due.renewed_on, *(enrolment.enrolled_on for enrolment in own_enrolments)}
             if former_on >= self._open_on and former_on in days:
-                follow_payment_date(self._unit, due, made, paid_on)
+                follow_payment_date(self._unit, due, own_enrolments, paid_on)
                 moved_ids.append(due.id)
 
         # A locked due keeps the date of its call.

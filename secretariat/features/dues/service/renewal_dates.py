@@ -64,24 +64,26 @@ def detach_changed_enrolments(unit: WriteUnit, payment: Payment) -> None:
 def _detach(unit: WriteUnit, due: Due, payment: Payment, next_payment: Transaction | None) -> None:
     sharers = load_records_by(unit.session, Enrolment.due_id, due.id)
     confirmed = {sharer: day for sharer in sharers if (day := _load_confirmation_date(unit, sharer))}
-    made = [sharer for sharer in sharers if sharer.payment_id == payment.id]
+    own_enrolments = [sharer for sharer in sharers if sharer.payment_id == payment.id]
 
     if next_payment is not None:
-        follow_payment_date(unit, due, made, max(next_payment.paid_on, load_first_unlocked_date(unit.session)))
-        for enrolment in made:
+        follow_payment_date(
+            unit, due, own_enrolments, max(next_payment.paid_on, load_first_unlocked_date(unit.session))
+        )
+        for enrolment in own_enrolments:
             enrolment.payment_id = next_payment.id
         return
 
-    dates = {enrolment: confirmed[enrolment] for enrolment in made if enrolment in confirmed}
+    dates = {enrolment: confirmed[enrolment] for enrolment in own_enrolments if enrolment in confirmed}
     joined_on = min(
-        (sharer.enrolled_on for sharer in sharers if sharer not in made and sharer.enrolled_on), default=None
+        (sharer.enrolled_on for sharer in sharers if sharer not in own_enrolments and sharer.enrolled_on), default=None
     )
     if joined_on is not None and not confirmed:
         # The due starts with the relative who has joined it since, and these enrolments then end.
-        dates = {enrolment: max(joined_on, enrolment.enrolled_on or joined_on) for enrolment in made}
+        dates = {enrolment: max(joined_on, enrolment.enrolled_on or joined_on) for enrolment in own_enrolments}
 
     _move_enrolments(unit, due, dates)
-    for enrolment in made:
+    for enrolment in own_enrolments:
         if enrolment in confirmed:
             enrolment.payment_id = None
         elif confirmed or joined_on is not None:

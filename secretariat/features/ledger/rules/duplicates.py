@@ -37,7 +37,7 @@ class DuplicateReason(enum.IntEnum):
 
 
 class KeyKind(enum.Enum):
-    """What a movement may have in common with its duplicate."""
+    """The details that a movement may have in common with its duplicate."""
 
     CHEQUE = enum.auto()
     DEBITED_ACCOUNT = enum.auto()
