@@ -97,7 +97,7 @@ FILTERS = {
 class ParticipantImportFrame(ModalDialog):
     """Show the participant table, with the pasted text on the left or the file's data on the right."""
 
-    help_page = "inscriptions"
+    help_page = "importer-inscrits"
 
     def __init__(self, parent: QWidget, *, is_of_file: bool) -> None:
         super().__init__(parent, _("Register people"), size=_FILE_SIZE if is_of_file else _TEXT_SIZE)
