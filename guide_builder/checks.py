@@ -35,6 +35,8 @@ _DIRECTIONS = {
     "Réglages": ("nom de votre association, en haut à gauche",),
 }
 _MARKER = re.compile(r"<!-- /?(\w+) -->")
+_NOTES = re.compile(r"^## (?P<heading>Bon à savoir|Good to know)\n(?P<body>.*?)(?=^## |\Z)", re.MULTILINE | re.DOTALL)
+_MAX_NOTES = 5
 _PLACEHOLDER = re.compile(r"\{[^}]*\}")
 _NOT_PROSE = re.compile(r"`[^`]*`|<!--.*?-->|\]\([^)]*\)|<?https?://\S+|!\[|^[|: -]+$", re.MULTILINE)
 _BAD_TYPOGRAPHY = re.compile(r"""['"]|\.\.\.|[^\u00a0\u202f](?:[;!?»]|:(?=\s))|«[^\u00a0\u202f]""")
@@ -82,6 +84,15 @@ def check_directions() -> Iterator[str]:
             use = re.search(rf"(\*\*(?:{path})\s›[^*]+\*\*).*", page.text)
             if use and not any(words in page.text[: use.end()] for words in directions):
                 yield f"{page.name}: {use[1]} needs « {directions[0]} »"
+
+
+def check_notes() -> Iterator[str]:
+    """Check that « Bon à savoir » has at most five lines, counting each item or paragraph of every passage."""
+    for page in load_all_pages().values():
+        for notes in _NOTES.finditer(page.text):
+            count = sum(1 for line in _MARKER.sub("", notes["body"]).splitlines() if line.strip())
+            if count > _MAX_NOTES:
+                yield f"{page.name}: « {notes['heading']} » has {count} lines, at most {_MAX_NOTES} are allowed"
 
 
 def check_passages() -> Iterator[str]:
@@ -177,7 +188,7 @@ def run_check(language: str, check: Check) -> list[str]:
     return [f"{language}: {problem}" for problem in check()]
 
 
-_COMMON_CHECKS = (check_index, check_bold_texts, check_passages, check_links, check_pictures)
+_COMMON_CHECKS = (check_index, check_bold_texts, check_notes, check_passages, check_links, check_pictures)
 CHECKS: tuple[tuple[str, Check], ...] = (
     *(("fr", check) for check in (*_COMMON_CHECKS, check_directions, check_entry_points, check_typography)),
     *(("en", check) for check in (*_COMMON_CHECKS, check_english_entry_points)),

@@ -54,6 +54,21 @@ def test_the_checks_notice_a_renamed_button_and_a_link_to_no_page(monkeypatch: p
     assert list(checks.check_links()) == ["accueil: the link to absente.md leads nowhere"]
 
 
+@pytest.mark.parametrize("heading", ["Bon à savoir", "Good to know"])
+@pytest.mark.parametrize("sixth", ["- f", "\nA paragraph.", "<!-- club -->- f<!-- /club -->"])
+def test_the_checks_allow_five_notes_and_notice_a_sixth(
+    heading: str, sixth: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    five = f"1. A step\n\n## {heading}\n\n- a\n- b\n- c\n<!-- bank -->\n- d\n<!-- /bank -->\n- e\n"
+    page = load_all_pages()["accueil"]
+    pages = {
+        "five": replace(page, name="five", text=f"{five}\n## Another section\n\n- f\n"),
+        "six": replace(page, name="six", text=f"{five}{sixth}\n"),
+    }
+    monkeypatch.setattr(checks, "load_all_pages", lambda: pages)
+    assert list(checks.check_notes()) == [f"six: « {heading} » has 6 lines, at most 5 are allowed"]
+
+
 @pytest.mark.parametrize(
     "text",
     ["- a\n<!-- bank -->\n- b\n<!-- /bank -->\n- c\n", "- a\n<!-- bank -->- b<!-- /bank -->\n- c\n"],
