@@ -17,13 +17,16 @@ from secretariat.features.ledger.rules.kinds import AccountingBasis
 from tests.helpers.histories.club_life import ClubLife, FamilyClubLife, InvoicingClubLife, JointlyPayingClubLife
 from tests.helpers.histories.figures import Figures, list_differences, read_figures, read_final_figures
 from tests.helpers.histories.locks import check_locked_years, lock_too_early, lock_when_complete
+from tests.helpers.histories.misfiled_renewals import RENEWALS_BEFORE_ORDERS, list_facts_before_order
 from tests.helpers.histories.mistakes import draw_wrong_rate
 from tests.helpers.histories.orders import draw_files
 from tests.helpers.histories.treasurer import Bookkeeping, Treasurer, follows_family_discount
 from tests.helpers.histories.ways import (
     enter_late,
+    enter_on,
     enter_payments_as_income,
     enter_with_mistakes,
+    enter_with_one_mistake,
     import_files,
     invoice_at_the_end,
     shuffle_files,
@@ -213,5 +216,19 @@ def test_any_order_of_files_gives_the_same_accounts(
 
     import_files(careful_treasurer, typed, files)
     import_files(careless_treasurer, typed, shuffle_files(random, files))
+
+    check_same_figures(careful_treasurer, careless_treasurer)
+
+
+@pytest.mark.parametrize("name", ["Bea Noel", "Franck Faure"], ids=["her payment", "another's payment"])
+@pytest.mark.parametrize(("case", "seed"), [(case, rank) for rank, case in enumerate(RENEWALS_BEFORE_ORDERS)])
+def test_a_payment_misfiled_before_an_order_gives_the_same_accounts_once_corrected(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, case: str, name: str
+) -> None:
+    facts, mistake = list_facts_before_order(case, payer=name)
+
+    for fact in facts:
+        enter_on(careful_treasurer, fact.day, fact)
+    enter_with_one_mistake(careless_treasurer, facts, mistake)
 
     check_same_figures(careful_treasurer, careless_treasurer)

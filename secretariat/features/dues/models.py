@@ -299,6 +299,11 @@ class OrderItem(Record):
     def is_gift(self) -> bool:
         return self.year is None and self.receivable_id is None
 
+    @property
+    def has_class(self) -> bool:
+        """Return whether the item is a class, or a membership with options."""
+        return self.is_activity or (self.price is not None and self.amount > self.price)
+
 
 class OrderRefund(Record):
     """Store that the list of payments calls an instalment refunded, since an older list of members may come later."""

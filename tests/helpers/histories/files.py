@@ -205,7 +205,8 @@ def match_corrected_slips(treasurer: Treasurer, lines: Sequence[StatementLine]) 
 def _answer_import(treasurer: Treasurer, question: ActionQuestion) -> bool:
     if question.alternative == "Corriger une erreur":
         return any(rate in question.text for rate in treasurer.mistyped_rates)
-    return follows_family_discount(question)
+    # The club has one campaign of memberships, so an order gives its member's rate and price.
+    return question.alternative == "Suivre la commande" or follows_family_discount(question)
 
 
 def _choose_proposal(

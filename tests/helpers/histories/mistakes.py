@@ -84,7 +84,7 @@ class WrongPayment(Mistake):
     unrenewed: tuple[str, ...] = ()  # those whose renewal the mistake may make, or fail to make
     renewed: frozenset[str] = frozenset()  # those whom the wrong payment has renewed
     changed: frozenset[str] = frozenset()  # the unrenewed whose classes of last season have changed since
-    unlike_orders: frozenset[str] = frozenset()  # the unrenewed who have another rate than that of orders
+    ordered: frozenset[tuple[str, str]] = frozenset()  # the (name, class) pairs ordered for the new season since
 
     def is_revealed_by(self, fact: Fact) -> bool:
         # She would not type a renewal that the screen shows as done, so the file would never learn its date.
@@ -93,16 +93,15 @@ class WrongPayment(Mistake):
         # Once the mistake has renewed and paid a member, her form has no renewal to tick, so no season is named.
         if isinstance(fact, Pay) and fact.is_ticked and fact.year == SEASONS[1]:
             return fact.name == self.value and fact.name in self.unrenewed and fact.name in self.renewed
-        if isinstance(fact, MembersFile):
-            # The import reads an order as a second membership if the first seems paid, and nothing reads it again.
-            members = [member for order in fact.orders for member in order.members if member.name in self.unrenewed]
-            return any(member.promo or member.name in self.unlike_orders | self.changed for member in members)
         # She saves the classes that the form shows, which differ once last season's have changed.
         return isinstance(fact, Enrol) and fact.year == SEASONS[1] and fact.name in self.changed
 
     def witness(self, fact: Fact) -> None:
         if isinstance(fact, Enrol) and fact.year == SEASONS[0] and fact.name in self.unrenewed:
             self.changed |= {fact.name}
+        if isinstance(fact, MembersFile) and fact.year == SEASONS[1]:
+            members = [member for order in fact.orders for member in order.members]
+            self.ordered |= {(member.name, option) for member in members for option in member.options}
 
     def make(self, treasurer: Treasurer) -> None:
         if self.fact.day >= RENEWAL_DAY and self.field in ("name", "year"):
@@ -110,7 +109,6 @@ class WrongPayment(Mistake):
             self.unrenewed = tuple(
                 name for name in names if not load_enrolment(treasurer.app, treasurer.member_ids[name], SEASONS[1])
             )
-            self.unlike_orders = frozenset(name for name in self.unrenewed if not _has_rate(treasurer, name, "Adulte"))
 
         enrolled = _list_renewed_names(treasurer)
         replace(self.fact, **{self.field: self.value}).enter(treasurer)
@@ -136,7 +134,15 @@ class WrongPayment(Mistake):
             command = replace(command, year=find_season(fact.day))
 
         # A locked payment is replaced by another.
-        treasurer.transaction_ids[fact.number] = treasurer.app.dues.edit_payment(command)
+        with answering(self._answer):
+            treasurer.transaction_ids[fact.number] = treasurer.app.dues.edit_payment(command)
+
+    def _answer(self, question: ActionQuestion) -> bool:
+        """Give a member the classes of last season that her renewal copies, and those that she has ordered."""
+        if question.title != "Activités de l’inscription":
+            return False
+        is_ordered = any(name in question.text and option in question.text for name, option in self.ordered)
+        return question.alternative == "Ajouter l’activité" or not is_ordered
 
 
 @dataclass
@@ -454,11 +460,6 @@ def _list_wrong_payments(random: Random, fact: Pay, wrong_day: date, names: Sequ
     if fact.year is not None and fact.day >= RENEWAL_DAY:
         values["year"] = next(year for year in SEASONS if year != fact.year)
     return [WrongPayment(fact, name, value) for name, value in values.items() if value != getattr(fact, name)]
-
-
-def _has_rate(treasurer: Treasurer, name: str, rate: str) -> bool:
-    enrolment = load_enrolment(treasurer.app, treasurer.member_ids[name], SEASONS[0])
-    return enrolment is not None and enrolment.category_id == treasurer.rate_ids[rate]
 
 
 def _may_end_due(fact: Fact, name: str) -> bool:

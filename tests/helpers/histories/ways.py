@@ -88,6 +88,20 @@ def enter_with_mistakes(
         match_corrected_slips(treasurer, lines)
 
 
+def enter_with_one_mistake(treasurer: Treasurer, facts: Sequence[Fact], mistake: Mistake) -> None:
+    """Enter the facts on time, one of them wrongly, and correct it on the last day."""
+    for fact in facts:
+        treasurer.go_to(fact.day)
+        treasurer.note(fact)
+        if fact is mistake.fact:
+            mistake.make(treasurer)
+        else:
+            mistake.witness(fact)
+            fact.enter(treasurer)
+
+    _correct_until(treasurer, [(READING_DAY, mistake)], READING_DAY)
+
+
 def enter_payments_as_income(treasurer: Treasurer, facts: Sequence[Fact]) -> int:
     """File as an income each payment that lends itself to it, correct it as late as possible, and count them."""
     pending: list[tuple[date, Mistake]] = []

@@ -1,6 +1,6 @@
 """Read what each line of a list of orders buys: a rate, activities, or nothing new (decision 080)."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from functools import cached_property
 
@@ -12,10 +12,11 @@ from secretariat.features.dues.importing.member_list_context import ListImportCo
 from secretariat.features.dues.importing.order_enrolments import SeasonPurchases
 from secretariat.features.dues.importing.order_list_lines import OrderListLines, is_couple_partner, is_same_money
 from secretariat.features.dues.importing.order_purchases import PurchaseMatcher
+from secretariat.features.dues.importing.ordered_rates import ask_to_follow_orders
 from secretariat.features.dues.models import Enrolment, EnrolmentActivity, OrderItem
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rules.purchases import Purchase, PurchaseKind, is_deposit_or_balance
+from secretariat.features.dues.rules.purchases import Purchase, PurchaseKind, contradicts, is_deposit_or_balance
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember, OrderedChoice
 from secretariat.features.member_import.rate_keys import build_rate_key
@@ -43,6 +44,7 @@ class OrderPurchaseReader:
         self.by_position: dict[int, Purchase] = {}
         self.known_items: dict[Purchase, OrderItem] = {}
         self.duplicate_positions: set[int] = set()
+        self._paid_at_desk: dict[int, Purchase] = {}  # by party id
 
     def is_erased(self, name: str, cells: Sequence[str]) -> bool:
         order = self._lines.stored.get(self._lines.columns.get_cell(cells, "order"))
@@ -68,6 +70,7 @@ class OrderPurchaseReader:
         may_create = self._context.source.may_set_amounts
         matcher = PurchaseMatcher(rates, activities, self._context.rate_amounts, new.values(), may_create=may_create)
         enrolled = self._load_enrolled_activities()
+        self._settle_paid_memberships(lines, rates, enrolled)
         for ref, new_purchases in purchases.new.items():
             matcher.match(new_purchases, purchases.known[ref], enrolled.get(ref, []))
 
@@ -87,18 +90,16 @@ class OrderPurchaseReader:
 
     def load_reordering_ids(self) -> set[int]:
         """Load the members who ordered classes last season, and are enrolled at most by the payment of a new order."""
-        has_class = OrderItem.is_activity | (OrderItem.amount > OrderItem.price)
         is_enrolled = (Enrolment.party_id == OrderItem.party_id) & (Enrolment.year == self._context.year)
-        query = select(OrderItem.party_id, Enrolment).outerjoin(Enrolment, is_enrolled)
-        query = query.where(OrderItem.year == self._context.year - 1, has_class)
+        query = select(OrderItem, Enrolment).outerjoin(Enrolment, is_enrolled)
 
         party_ids = set()
-        for party_id, enrolment in self._context.session.execute(query):
+        for item, enrolment in self._context.session.execute(query.where(OrderItem.year == self._context.year - 1)):
             may_be_reordering = enrolment is None or (
                 enrolment.is_from_payment and enrolment.payment_id in self.purchases.payment_ids
             )
-            if party_id is not None and may_be_reordering:
-                party_ids.add(party_id)
+            if item.party_id is not None and item.has_class and may_be_reordering:
+                party_ids.add(item.party_id)
         return party_ids
 
     @cached_property
@@ -217,6 +218,25 @@ class OrderPurchaseReader:
         if price and typed >= price and not purchases.known[line.ref]:
             known = Purchase(listed_rate="", name=rate, ordered_on=date.min, price=price, total=price)
             purchases.known[line.ref].append(known)
+            self._paid_at_desk[line.ref] = known
+
+    def _settle_paid_memberships(
+        self, lines: Sequence[ListedMember], rates: RateMatcher, enrolled: Mapping[int, Collection[str]]
+    ) -> None:
+        """Ask whether orders replace the memberships paid at the desk that they contradict, or add to them."""
+        names = {}
+        for line in lines:
+            paid = self._paid_at_desk.get(line.ref)
+            purchase = self.by_position.get(line.position)
+            if paid is None or purchase is None or purchase not in self.purchases.new[line.ref]:
+                continue
+            is_known_rate = rates.find_name(purchase.listed_rate) in rates.names
+            if is_known_rate and contradicts(purchase, paid, enrolled.get(line.ref, ())):
+                names[line.ref] = line.name
+
+        if names and ask_to_follow_orders(list(names.values()), self._context.period.label):
+            for ref in names:
+                self.purchases.known[ref].remove(self._paid_at_desk[ref])
 
     def _build_choice(self, line: ListedMember, purchase: Purchase, rates: RateMatcher) -> OrderedChoice:
         member_purchases = [*self.purchases.known[line.ref], *self.purchases.new[line.ref]]

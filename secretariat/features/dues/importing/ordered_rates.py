@@ -1,10 +1,11 @@
-"""Ask whether the rate that an order replaces was a mistake, when the answer decides a financial year."""
+"""Ask whether an order replaces a member's rate, and whether the former one was a mistake."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
 from secretariat.core.i18n import _, screen_language
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
@@ -16,6 +17,24 @@ from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.corrections import is_in_same_financial_year
 from secretariat.features.members.models import Category
 from secretariat.features.members.season_rows import SeasonChoice
+
+
+@screen_language()
+def ask_to_follow_orders(names: Sequence[str], season: str) -> bool:
+    """Ask whether the orders of some members who have paid a season replace their enrolments."""
+    question = ActionQuestion(
+        title=_("Do these orders replace an enrolment?"),
+        text=_(
+            "A payment for {season} is already recorded for {names}, but the order gives another rate, price or choice "
+            "of activities. Does it replace the enrolment, or is it a further purchase?",
+            season=season,
+            names=format_list(names),
+        ),
+        proposed=_("Keep the enrolment"),
+        alternative=_("Follow the order"),
+        has_default=False,
+    )
+    return chooses_alternative(question)
 
 
 def correct_replaced_rate(

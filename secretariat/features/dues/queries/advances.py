@@ -13,7 +13,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 from secretariat.core.structs import Struct
 from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.features.association.queries import load_first_unlocked_date
-from secretariat.features.dues.models import Campaign, Due, Enrolment
+from secretariat.features.dues.models import Campaign, Due, Enrolment, OrderItem
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.rules.advances import AdvanceSource, DueTimeline, HeldCover, MoneyMove, sum_daily_moves
 from secretariat.features.ledger.models import (
@@ -144,6 +144,7 @@ def load_advance_history(session: Session, party_ids: Collection[int], open_on: 
     due_ids = set[int]().union(*due_ids_by_party.values())
 
     history = AdvanceHistory(dues=_load_timelines(session, due_ids, today))
+    ordered_years = _load_ordered_years(session, {payment.reference for payment in payments if payment.reference})
     for payment in payments:
         payer_due_ids = () if payment.party_id is None else due_ids_by_party.get(payment.party_id, ())
         history.payments[payment.id] = AdvanceSource(
@@ -153,6 +154,7 @@ def load_advance_history(session: Session, party_ids: Collection[int], open_on: 
             reserved_on=payment.reserved_on,
             reserved_year=payment.reserved_year,
             season_year=payment.season_year,
+            ordered_year=ordered_years.get(payment.reference),
             has_typed_shares=payment.sharing is PaymentSharing.TYPED,
             due_ids=set(payer_due_ids),
         )
@@ -160,6 +162,14 @@ def load_advance_history(session: Session, party_ids: Collection[int], open_on: 
     _add_limits(history)
     _join_shares(history)
     return history
+
+
+def _load_ordered_years(session: Session, references: Collection[str]) -> dict[str, int | None]:
+    """Load by reference the season of those that are online orders."""
+    if not references:
+        return {}
+    query = select(OrderItem.reference, OrderItem.year).where(OrderItem.reference.in_(references), OrderItem.year > 0)
+    return dict(session.execute(query).all())
 
 
 def _load_linked(session: Session, party_ids: Collection[int]) -> tuple[dict[int, set[int]], list[Transaction]]:

@@ -100,6 +100,7 @@ class AdvanceSource(Struct, kw_only=True):
     reserved_year: int | None
     due_ids: set[int]
     season_year: int | None = None  # the season that a user named
+    ordered_year: int | None = None  # the season of its online order, which its advance pays first
     has_typed_shares: bool = False
     held_surplus: Decimal = ZERO  # the part of a held cheque that covers nothing
     # For the dues of others, the most that it was given to pay. Only money that another due frees goes beyond.
@@ -278,7 +279,7 @@ class _Replay:
                 freed -= part
 
     def _pay_open_dues(self, payment: AdvanceSource) -> None:
-        for due in self._list_dues(payment):
+        for due in sorted(self._list_dues(payment), key=lambda due: due.year != payment.ordered_year):
             part = min(self._advances[payment.id], self._compute_uncovered(due))
             if due.id in payment.limits:
                 part = min(part, payment.limits[due.id] - self._paid[due.id][payment.id])

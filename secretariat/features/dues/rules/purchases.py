@@ -2,7 +2,7 @@
 
 import enum
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 
@@ -85,3 +85,12 @@ def is_repeat(purchase: Purchase, earlier: Sequence[Purchase], usual_price: Deci
         if other.price == purchase.price or was_deposit or is_free_price(purchase.listed_rate):
             return True
     return False
+
+
+def contradicts(purchase: Purchase, paid: Purchase, activities: Collection[str]) -> bool:
+    """Return whether a line gives another rate or price than a paid membership, or declines one of its activities."""
+    if is_deposit_or_balance(purchase.listed_rate):
+        return False
+    rate_total = purchase.total - sum(purchase.options.values())
+    is_same_rate = group_key(purchase.name) == group_key(paid.name) and rate_total == paid.price
+    return not is_same_rate or not purchase.declined.isdisjoint(activities)

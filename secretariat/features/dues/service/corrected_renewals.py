@@ -1,16 +1,19 @@
 """Give renewals the date and the classes that a payment would have given if it had been right (decision 067)."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import select
 
+from secretariat.core.i18n import _, screen_language
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
-from secretariat.features.dues.models import Enrolment, EnrolmentActivity
+from secretariat.features.dues.models import Enrolment, EnrolmentActivity, OrderItem
 from secretariat.features.dues.queries.due_states import DueState
+from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.change_approval import accept_changes
 from secretariat.features.dues.service.choice_backdating import backdating_choices
@@ -28,7 +31,7 @@ from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.ledger.rules.periods import DAY
-from secretariat.features.members.models import Activity, FormerChoice, HouseholdMember
+from secretariat.features.members.models import Activity, FormerChoice, HouseholdMember, Party
 from secretariat.features.members.mutations.dues_options import set_activities
 from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
 from secretariat.features.members.season_rows import SeasonChoice
@@ -48,7 +51,8 @@ def load_renewal_dates(unit: WriteUnit, party_ids: Collection[int | None]) -> Re
 def follow_last_season(unit: WriteUnit, before: RenewalDates, after: RenewalDates) -> None:
     """Let the renewals that a correction made, moved or ended copy last season's classes as of their new date.
 
-    An enrolment that a user has saved keeps the classes that her form showed.
+    An enrolment that a user has saved keeps the classes that her form showed. Orders do not store their options, so
+    each change to an enrolment that was ordered is asked.
     """
     for party_id, year in sorted(before.keys() | after.keys()):
         former_on = before.get((party_id, year), date.max)
@@ -56,14 +60,22 @@ def follow_last_season(unit: WriteUnit, before: RenewalDates, after: RenewalDate
         if on == former_on or (party_id, year - 1) not in after or (party_id, year + 1) in after:
             continue
 
-        copied_ids = _load_activity_ids(unit, party_id, year - 1, former_on)
-        right_ids = _load_activity_ids(unit, party_id, year - 1, on)
-        enrolment = unit.session.scalar(select(Enrolment).filter_by(party_id=party_id, year=year))
-        if copied_ids == right_ids or (enrolment is not None and not enrolment.is_from_payment):
-            continue
-
+        orders = load_records_by(unit.session, OrderItem.party_id, party_id)
+        copied_ids = _load_copied_ids(unit, party_id, year, former_on, orders)
+        right_ids = _load_copied_ids(unit, party_id, year, on, orders)
         added_ids = right_ids - copied_ids
         removed_ids = copied_ids - right_ids
+
+        enrolment = unit.session.scalar(select(Enrolment).filter_by(party_id=party_id, year=year))
+        if enrolment is not None and not enrolment.is_from_payment:
+            if all(item.year != year for item in orders):
+                continue
+            taken_ids = _load_activity_ids(unit, party_id, year, date.max)
+            added_ids = _ask_about_activities(unit, enrolment, added_ids - taken_ids, is_taken=False)
+            removed_ids = _ask_about_activities(unit, enrolment, removed_ids & taken_ids, is_taken=True)
+        if not (added_ids or removed_ids):
+            continue
+
         recorded_ids = load_member_activity_ids(unit.session).get(party_id, set())
         set_activities(unit, party_id, (recorded_ids | added_ids) - removed_ids)
         if enrolment is not None:
@@ -74,6 +86,41 @@ def follow_last_season(unit: WriteUnit, before: RenewalDates, after: RenewalDate
         for activity_id in sorted(removed_ids) if enrolment is not None and on < former_on else ():
             offer_activity(unit, unit.get(Activity, activity_id), [party_id], year, on)
         mark_followed(unit)
+
+
+def _load_copied_ids(
+    unit: WriteUnit, party_id: int, year: int, day: date, orders: Sequence[OrderItem]
+) -> frozenset[int]:
+    """Load the activities of last season that a renewal made on a day starts from."""
+    is_by_order = any(item.year == year and item.ordered_on == day for item in orders)
+    if is_by_order and any(item.year == year - 1 and item.has_class for item in orders):
+        return frozenset()  # classes that were ordered are owed only if they are ordered again
+    return _load_activity_ids(unit, party_id, year - 1, day)
+
+
+@screen_language()
+def _ask_about_activities(
+    unit: WriteUnit, enrolment: Enrolment, activity_ids: Collection[int], *, is_taken: bool
+) -> frozenset[int]:
+    """Ask whether to remove each activity from an enrolment, or to add it, and return those that the user chose."""
+    chosen = set()
+    for activity_id in sorted(activity_ids):
+        question = ActionQuestion(
+            title=_("Activities of the enrolment"),
+            text=_(
+                "Does {name} take “{activity}” in {season}? The wrong payment may have changed the activities that "
+                "were carried over from the season before.",
+                name=unit.get(Party, enrolment.party_id).name,
+                activity=unit.get(Activity, activity_id).name,
+                season=load_season(unit.session, enrolment.year).label,
+            ),
+            proposed=_("Keep the activity") if is_taken else _("Do not add it"),
+            alternative=_("Remove the activity") if is_taken else _("Add the activity"),
+            has_default=False,
+        )
+        if chooses_alternative(question):
+            chosen.add(activity_id)
+    return frozenset(chosen)
 
 
 def _load_activity_ids(unit: WriteUnit, party_id: int, year: int, day: date) -> frozenset[int]:
