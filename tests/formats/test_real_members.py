@@ -17,9 +17,9 @@ from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.column_detection import detect_column_mapping
 from secretariat.features.member_import.column_mapping import list_skipped_columns
-from secretariat.features.member_import.deciding_columns import DecidingColumns
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.row_parser import MemberRowParser
+from secretariat.features.member_import.understanding.deciding_columns import DecidingColumns
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.row_parser import MemberRowParser
 from secretariat.features.members.fields.importable_fields import FIELDS
 from secretariat.formats.table_reader import read_table
 from tests.helpers.real_files import REAL_FILES, needs_real_files

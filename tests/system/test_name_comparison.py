@@ -25,8 +25,8 @@ import secretariat.features.events.rules.participant_import.table_parser
 import secretariat.features.evoting.rules.voter_lookup
 import secretariat.features.member_import.dues_options
 import secretariat.features.member_import.imported_lines
-import secretariat.features.member_import.line_names
 import secretariat.features.member_import.ui.import_columns_step
+import secretariat.features.member_import.understanding.line_names
 import secretariat.features.members.mutations.bulk_insert
 import secretariat.features.members.mutations.domains
 import secretariat.features.members.service.bulk_changes
@@ -85,7 +85,7 @@ ALLOWED = {
     secretariat.features.members.service.saved_lists: 1,
     secretariat.features.newsletter.service: 1,
     secretariat.features.member_import.ui.import_columns_step: 1,
-    secretariat.features.member_import.line_names: 1,  # words that stand in the place of a name
+    secretariat.features.member_import.understanding.line_names: 1,  # words that stand in the place of a name
     secretariat.features.evoting.rules.voter_lookup: 1,  # an exact name, or the user is asked
     secretariat.features.privacy.queries.data_subjects: 1,  # which word comes first, among namesakes
 }

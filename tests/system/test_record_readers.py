@@ -60,7 +60,7 @@ ALLOWED = {
     ),
     "storing, editing, importing and merging the record": (
         "member_import/dues_options.py",
-        "member_import/family_links.py",
+        "member_import/understanding/family_links.py",
         "member_import/importer.py",
         "members/fields/existing_member_values.py",
         "members/models.py",

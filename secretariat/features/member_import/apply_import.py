@@ -12,10 +12,10 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import group_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import Territory
-from secretariat.features.member_import.contact_builder import has_email_of_contact, list_contacts
 from secretariat.features.member_import.import_groups import ImportGroupIds
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.member_update import MemberImportUpdate
+from secretariat.features.member_import.understanding.contact_builder import has_email_of_contact, list_contacts
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.member_update import MemberImportUpdate
 from secretariat.features.members.commands import EditMember, NewAddress, NewContact
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.mutations.bulk_insert import DEFAULTS, insert_member_columns

@@ -13,13 +13,13 @@ from secretariat.features.member_import.activity_cells import split_activities
 from secretariat.features.member_import.amount_cells import is_blank, is_tick, split_priced_name, sum_cell
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
-from secretariat.features.member_import.couples import WHOLE_NAME_KEYS
 from secretariat.features.member_import.exported_columns import find_exported_columns
 from secretariat.features.member_import.money_columns import MoneyColumnDetector
 from secretariat.features.member_import.money_titles import is_instalment_title, is_money_title
 from secretariat.features.member_import.price_inference import PricedLine, count_explained, infer_prices
 from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.total_rows import find_column_prices, is_summary_row, read_column_totals
+from secretariat.features.member_import.understanding.couples import WHOLE_NAME_KEYS
 from secretariat.features.members.fields.importable_fields import FIELDS, KEPT_AS_EXTRA
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.cells import (

@@ -8,7 +8,7 @@ from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import normalize
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.table_reader import ParsedTable
 

@@ -11,8 +11,8 @@ from typing import Any
 from zlib import crc32
 
 from secretariat.core.text_normalization import normalize
-from secretariat.features.member_import.contact_builder import list_contacts
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.contact_builder import list_contacts
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, CONTACT_FACTS
 

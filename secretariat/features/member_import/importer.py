@@ -29,24 +29,8 @@ from secretariat.features.member_import.apply_import import apply_member_change,
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import describe_mapping, list_skipped_columns
 from secretariat.features.member_import.column_questions import list_activity_candidates, list_column_questions
-from secretariat.features.member_import.column_summary import has_contact_detail_columns
 from secretariat.features.member_import.commands import ImportMembers
-from secretariat.features.member_import.deciding_columns import DecidingColumns
 from secretariat.features.member_import.dues_options import ListedOptions
-from secretariat.features.member_import.duplicate_detection import match_drafts
-from secretariat.features.member_import.earlier_choices import (
-    SKIPPED_LINE,
-    hash_draft,
-    load_previous_matches,
-    load_undecided_lines,
-)
-from secretariat.features.member_import.exact_matching import (
-    MemberIdentity,
-    load_member_identities,
-    redirect_merged_numbers,
-)
-from secretariat.features.member_import.family_columns import FamilyColumnReader
-from secretariat.features.member_import.family_links import FamilyLinks, drop_relative_details
 from secretariat.features.member_import.hookspecs import (
     LISTED_PAYMENTS,
     LinePaymentsPreview,
@@ -57,38 +41,14 @@ from secretariat.features.member_import.hookspecs import (
     NewPrices,
     UnchangedChoices,
 )
-from secretariat.features.member_import.image_answers import IMAGE_KEY, StoredImageConsents
 from secretariat.features.member_import.import_groups import ImportGroupIds, find_new_categories
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.imported_lines import ImportedLines
-from secretariat.features.member_import.imported_numbers import drop_foreign_numbers, drop_line_numbers
 from secretariat.features.member_import.imported_value_hashes import hash_draft_values
-from secretariat.features.member_import.known_member_warnings import (
-    flag_deleted_members,
-    format_absent_members_note,
-    format_former_member_warning,
-    warn_about_existing_contacts,
-)
 from secretariat.features.member_import.line_prices import LinePriceReader
 from secretariat.features.member_import.manual_edits import load_manual_edits
-from secretariat.features.member_import.match_evidence import iter_match_evidence
-from secretariat.features.member_import.matches import MemberImportMatches, SuspectedDuplicate, format_postcode_and_city
-from secretariat.features.member_import.member_comparison import (
-    compare_with_member,
-    describe_new_member,
-    warn_about_ignored_history,
-)
 from secretariat.features.member_import.member_refs import build_unsaved_ref
-from secretariat.features.member_import.member_update import MemberImportUpdate
-from secretariat.features.member_import.new_custom_fields import guess_custom_fields
-from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY, StoredNewsletterConsents
-from secretariat.features.member_import.opt_out_list import match_opt_out_lines
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.other_amounts import iter_other_amounts
-from secretariat.features.member_import.parent_groups import resolve_parent_groups
-from secretariat.features.member_import.payer_details import PayerColumns
-from secretariat.features.member_import.repeated_lines import merge_repeated_draft
-from secretariat.features.member_import.row_parser import MemberRowParser
 from secretariat.features.member_import.rows import (
     Difference,
     ImportDuplicateCandidate,
@@ -104,7 +64,51 @@ from secretariat.features.member_import.rows import (
     get_default_payment_date,
 )
 from secretariat.features.member_import.total_rows import compute_stated_due, read_column_totals
-from secretariat.features.member_import.value_comparison import strip_leading_zeros
+from secretariat.features.member_import.understanding.column_summary import has_contact_detail_columns
+from secretariat.features.member_import.understanding.deciding_columns import DecidingColumns
+from secretariat.features.member_import.understanding.duplicate_detection import match_drafts
+from secretariat.features.member_import.understanding.earlier_choices import (
+    SKIPPED_LINE,
+    hash_draft,
+    load_previous_matches,
+    load_undecided_lines,
+)
+from secretariat.features.member_import.understanding.exact_matching import (
+    MemberIdentity,
+    load_member_identities,
+    redirect_merged_numbers,
+)
+from secretariat.features.member_import.understanding.family_columns import FamilyColumnReader
+from secretariat.features.member_import.understanding.family_links import FamilyLinks, drop_relative_details
+from secretariat.features.member_import.understanding.image_answers import IMAGE_KEY, StoredImageConsents
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.imported_numbers import drop_foreign_numbers, drop_line_numbers
+from secretariat.features.member_import.understanding.known_member_warnings import (
+    flag_deleted_members,
+    format_absent_members_note,
+    format_former_member_warning,
+    warn_about_existing_contacts,
+)
+from secretariat.features.member_import.understanding.match_evidence import iter_match_evidence
+from secretariat.features.member_import.understanding.matches import (
+    MemberImportMatches,
+    SuspectedDuplicate,
+    format_postcode_and_city,
+)
+from secretariat.features.member_import.understanding.member_comparison import (
+    compare_with_member,
+    describe_new_member,
+    warn_about_ignored_history,
+)
+from secretariat.features.member_import.understanding.member_update import MemberImportUpdate
+from secretariat.features.member_import.understanding.new_custom_fields import guess_custom_fields
+from secretariat.features.member_import.understanding.newsletter_answers import NEWSLETTER_KEY, StoredNewsletterConsents
+from secretariat.features.member_import.understanding.opt_out_list import match_opt_out_lines
+from secretariat.features.member_import.understanding.parent_groups import resolve_parent_groups
+from secretariat.features.member_import.understanding.payer_details import PayerColumns
+from secretariat.features.member_import.understanding.repeated_lines import merge_repeated_draft
+from secretariat.features.member_import.understanding.row_parser import MemberRowParser
+from secretariat.features.member_import.understanding.value_comparison import strip_leading_zeros
 from secretariat.features.member_import.wrong_file_detection import build_no_name_error, format_side_list_warning
 from secretariat.features.members.fields.consent_cells import format_consent_cells
 from secretariat.features.members.fields.existing_member_values import ExistingMember, load_existing_members

@@ -20,11 +20,9 @@ from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.exported_prices import propose_exported_prices
 from secretariat.features.member_import.exported_seasons import ExportedCells, load_exported_cells
-from secretariat.features.member_import.family_links import FamilyLinks
 from secretariat.features.member_import.hookspecs import ListedMember, ListedOrders, ListedPayments, OrderedChoice
 from secretariat.features.member_import.import_groups import build_category_finder
 from secretariat.features.member_import.imported_lines import ImportedLines
-from secretariat.features.member_import.matches import MemberImportMatches
 from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.price_proposals import PriceProposals, find_section_prices
@@ -36,6 +34,8 @@ from secretariat.features.member_import.rate_matching import (
 )
 from secretariat.features.member_import.rows import RateQuestion
 from secretariat.features.member_import.total_rows import find_column_prices
+from secretariat.features.member_import.understanding.family_links import FamilyLinks
+from secretariat.features.member_import.understanding.matches import MemberImportMatches
 from secretariat.features.members.fields.export_headers import get_price_headers
 from secretariat.features.members.queries.dues_options import load_rate_names
 from secretariat.formats.table_types import get_column_title

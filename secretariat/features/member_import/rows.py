@@ -16,7 +16,7 @@ import msgspec
 from secretariat.core.i18n import N_, _, document_language, for_document
 from secretariat.core.structs import Struct
 from secretariat.features.member_import.column_questions import ActivityCandidate, ColumnRoleQuestion
-from secretariat.features.member_import.imported_line_draft import build_line_key
+from secretariat.features.member_import.understanding.imported_line_draft import build_line_key
 from secretariat.formats.table_writer import write_table
 from secretariat.importing.left_out import LeftOutAmount, format_left_out
 from secretariat.importing.values import ValueAnswers, ValueQuestion

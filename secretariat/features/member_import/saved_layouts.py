@@ -9,13 +9,13 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.commands import ImportMembers
-from secretariat.features.member_import.earlier_choices import MERGED_LINES_KEY, UNDECIDED_LINES_KEY
 from secretariat.features.member_import.importer import MemberImporter
 from secretariat.features.member_import.mapping_overrides import (
     apply_saved_choices,
     compute_layout_signature,
 )
 from secretariat.features.member_import.rate_matching import ACTIVITY_NAMES_KEY, RATE_NAMES_KEY
+from secretariat.features.member_import.understanding.earlier_choices import MERGED_LINES_KEY, UNDECIDED_LINES_KEY
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.models import ImportMapping
 from secretariat.features.members.queries.imported_hashes import IMPORTED_HASHES_KEY

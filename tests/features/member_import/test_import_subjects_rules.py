@@ -11,8 +11,8 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_detection import detect_column_mapping
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.row_parser import MemberRowParser
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.row_parser import MemberRowParser
 from secretariat.formats.table_reader import read_table
 
 pytestmark = pytest.mark.quick

@@ -6,10 +6,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from secretariat.core.i18n import _
-from secretariat.features.member_import.member_update import (
+from secretariat.features.member_import.understanding.member_update import (
     is_equivalent_value,
 )
-from secretariat.features.member_import.value_comparison import is_same_value
+from secretariat.features.member_import.understanding.value_comparison import is_same_value
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.rules.field_definitions import (

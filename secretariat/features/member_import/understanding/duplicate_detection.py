@@ -12,17 +12,21 @@ from secretariat.core.i18n import _
 from secretariat.core.name_recognition import LEGAL_FORMS, is_first_name
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key, normalize, town_key
-from secretariat.features.member_import.exact_matching import (
+from secretariat.features.member_import.manual_edits import ManualEditsByParty
+from secretariat.features.member_import.understanding.exact_matching import (
     LIKELY_DUPLICATE_SCORE,
     MemberIdentity,
     build_member_candidate,
     match_existing_members,
 )
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.manual_edits import ManualEditsByParty
-from secretariat.features.member_import.matches import MemberImportMatches, SuspectedDuplicate, build_line_candidate
-from secretariat.features.member_import.repeated_lines import flag_repeated_lines
-from secretariat.features.member_import.value_comparison import has_conflicting_values, is_shortened_name
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.matches import (
+    MemberImportMatches,
+    SuspectedDuplicate,
+    build_line_candidate,
+)
+from secretariat.features.member_import.understanding.repeated_lines import flag_repeated_lines
+from secretariat.features.member_import.understanding.value_comparison import has_conflicting_values, is_shortened_name
 from secretariat.features.members.rules.members import PartyKind
 
 _NEIGHBOURS = 5

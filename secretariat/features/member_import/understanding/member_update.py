@@ -14,7 +14,7 @@ from secretariat.db.change_journal import to_journal_value
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
 from secretariat.features.member_import.manual_edits import ManualEdits, ManualEditsByParty
 from secretariat.features.member_import.rows import Difference
-from secretariat.features.member_import.value_comparison import is_same_value, is_shortened_name
+from secretariat.features.member_import.understanding.value_comparison import is_same_value, is_shortened_name
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.fields.existing_member_values import ExistingMember
 from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA

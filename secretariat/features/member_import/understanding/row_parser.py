@@ -16,16 +16,16 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces, name_key, normalize
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
-from secretariat.features.member_import.column_summary import summarize_columns
-from secretariat.features.member_import.couples import split_couple_line
 from secretariat.features.member_import.date_cells import parse_date_cell, parse_partial_date
-from secretariat.features.member_import.imported_line_draft import (
+from secretariat.features.member_import.understanding.column_summary import summarize_columns
+from secretariat.features.member_import.understanding.couples import split_couple_line
+from secretariat.features.member_import.understanding.imported_line_draft import (
     LARGE_VALUE_KEYS,
     MemberImportDraft,
     assign_name_keys,
 )
-from secretariat.features.member_import.member_builder import assemble_member_draft
-from secretariat.features.member_import.non_member_lines import ImportLineClassifier
+from secretariat.features.member_import.understanding.member_builder import assemble_member_draft
+from secretariat.features.member_import.understanding.non_member_lines import ImportLineClassifier
 from secretariat.features.members.fields.cell_parsers import (
     CLEAN_COLUMN_CHECKS,
     CellParser,

@@ -11,10 +11,14 @@ from sqlalchemy.orm import Session, aliased
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_first_few_names, format_short_date
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
-from secretariat.features.member_import.earlier_choices import SKIPPED_LINE, hash_draft, load_previous_matches
-from secretariat.features.member_import.exact_matching import MemberIdentity
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.matches import (
+from secretariat.features.member_import.understanding.earlier_choices import (
+    SKIPPED_LINE,
+    hash_draft,
+    load_previous_matches,
+)
+from secretariat.features.member_import.understanding.exact_matching import MemberIdentity
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.matches import (
     CERTAIN_SCORE,
     MemberImportMatches,
     SuspectedDuplicate,

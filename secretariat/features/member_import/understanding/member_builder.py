@@ -9,16 +9,16 @@ from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_siret
 from secretariat.core.phone_validation import parse_mainland_phone
 from secretariat.core.postcode_lookup import Territory, normalize_town_name
-from secretariat.features.member_import.address_parsing import (
+from secretariat.features.member_import.understanding.address_parsing import (
     FRENCH_COUNTRY_CODES,
     is_normalized_postcode,
     normalize_draft_address,
 )
-from secretariat.features.member_import.column_summary import ImportColumnSummary
-from secretariat.features.member_import.contact_builder import assemble_contacts
-from secretariat.features.member_import.imported_line_draft import NO_NAMES, MemberImportDraft
-from secretariat.features.member_import.line_names import assign_name
-from secretariat.features.member_import.phone_cells import normalize_phone
+from secretariat.features.member_import.understanding.column_summary import ImportColumnSummary
+from secretariat.features.member_import.understanding.contact_builder import assemble_contacts
+from secretariat.features.member_import.understanding.imported_line_draft import NO_NAMES, MemberImportDraft
+from secretariat.features.member_import.understanding.line_names import assign_name
+from secretariat.features.member_import.understanding.phone_cells import normalize_phone
 from secretariat.features.members.commands import NewAddress
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS
 from secretariat.features.members.rules.members import (

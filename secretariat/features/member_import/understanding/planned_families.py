@@ -12,9 +12,9 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.member_refs import is_saved_ref, resolve_ref
 from secretariat.features.member_import.rows import Difference
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.features.members.mutations.households import group_into_household, remove_from_household
 from secretariat.features.members.queries.households import load_household_ids
 from secretariat.features.members.rules.families import PersonGroups, Resident

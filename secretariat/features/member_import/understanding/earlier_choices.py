@@ -7,7 +7,7 @@ import hashlib
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.features.members.models import ImportMapping
 
 MERGED_LINES_KEY = "merged"

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, for_document
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.queries.company_groups import load_group_names
 from secretariat.features.members.rules.company_groups import may_name_company, means_no_group

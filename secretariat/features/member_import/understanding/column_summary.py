@@ -8,7 +8,7 @@ from dataclasses import replace
 from secretariat.core.name_recognition import is_person_name
 from secretariat.core.structs import Struct
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
-from secretariat.features.member_import.couples import WHOLE_NAME_KEYS
+from secretariat.features.member_import.understanding.couples import WHOLE_NAME_KEYS
 from secretariat.features.members.rules.field_definitions import CONTACT_FACTS
 from secretariat.features.members.rules.members import (
     State,

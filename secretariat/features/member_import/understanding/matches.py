@@ -8,8 +8,8 @@ from typing import Any
 import msgspec
 
 from secretariat.core.structs import Struct
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.rows import ImportDuplicateCandidate
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 
 CERTAIN_SCORE = 100
 """Score of a possible duplicate about which there is no doubt."""

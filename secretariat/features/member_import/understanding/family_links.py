@@ -21,15 +21,19 @@ from secretariat.core.name_comparison import is_named_in
 from secretariat.core.text_normalization import group_key, name_key, normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.member_import.club_columns import ColumnRole
-from secretariat.features.member_import.guardian_cells import is_same_guardian, is_surely_guardian, parse_guardian
-from secretariat.features.member_import.guardian_namesakes import GuardianFamily, find_family
-from secretariat.features.member_import.guardian_updates import GuardianUpdates
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft, format_person_name
 from secretariat.features.member_import.member_refs import build_unsaved_ref, is_saved_ref, is_unsaved_ref, resolve_ref
 from secretariat.features.member_import.order_columns import OrderColumns
-from secretariat.features.member_import.parent_emails import KnownParentEmails, get_mailbox_words
-from secretariat.features.member_import.planned_families import PlannedFamilies
 from secretariat.features.member_import.rows import Difference, ImportAnswers, ImportProposal
+from secretariat.features.member_import.understanding.guardian_cells import (
+    is_same_guardian,
+    is_surely_guardian,
+    parse_guardian,
+)
+from secretariat.features.member_import.understanding.guardian_namesakes import GuardianFamily, find_family
+from secretariat.features.member_import.understanding.guardian_updates import GuardianUpdates
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft, format_person_name
+from secretariat.features.member_import.understanding.parent_emails import KnownParentEmails, get_mailbox_words
+from secretariat.features.member_import.understanding.planned_families import PlannedFamilies
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person

@@ -8,10 +8,10 @@ from typing import Any
 
 from secretariat.core.i18n import _, for_document
 from secretariat.core.postcode_lookup import Territory
-from secretariat.features.member_import.column_summary import ImportColumnSummary
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.line_names import fill_name_parts
-from secretariat.features.member_import.phone_cells import MOBILE_PREFIXES, normalize_phone
+from secretariat.features.member_import.understanding.column_summary import ImportColumnSummary
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.line_names import fill_name_parts
+from secretariat.features.member_import.understanding.phone_cells import MOBILE_PREFIXES, normalize_phone
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.fields.enum_parsing import is_accounts_function
 from secretariat.features.members.rules.email_owners import is_personal_email

@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from secretariat.core.name_comparison import is_same_name
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.formats.header_detection import split_header_words
 from secretariat.importing.fields import Subject
 from secretariat.importing.header_words import FILLER_WORDS, SUBJECT_BY_WORD

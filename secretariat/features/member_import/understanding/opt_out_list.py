@@ -10,10 +10,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.features.member_import.exact_matching import MemberIdentity
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.matches import MemberImportMatches
-from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY, NewsletterAnswer
+from secretariat.features.member_import.understanding.exact_matching import MemberIdentity
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.matches import MemberImportMatches
+from secretariat.features.member_import.understanding.newsletter_answers import NEWSLETTER_KEY, NewsletterAnswer
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.queries.former_identities import FormerIdentities
 from secretariat.formats.table_reader import ParsedTable

@@ -12,11 +12,11 @@ from secretariat.features.member_import.amount_cells import is_blank
 from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, ColumnRole
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.exported_columns import is_record_export
-from secretariat.features.member_import.family_links import FamilyLinks
 from secretariat.features.member_import.imported_lines import ImportedLines
 from secretariat.features.member_import.member_refs import is_saved_ref
 from secretariat.features.member_import.order_columns import OrderColumns
-from secretariat.features.member_import.parent_columns import ParentColumns
+from secretariat.features.member_import.understanding.family_links import FamilyLinks
+from secretariat.features.member_import.understanding.parent_columns import ParentColumns
 from secretariat.features.members.fields.export_headers import get_mail_merge_headers
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.formats.table_types import get_column_title

@@ -9,9 +9,9 @@ from dataclasses import replace
 from secretariat.core.i18n import _
 from secretariat.core.structs import Struct
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.member_update import MemberImportUpdate
-from secretariat.features.member_import.phone_cells import MOBILE_PREFIXES
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.member_update import MemberImportUpdate
+from secretariat.features.member_import.understanding.phone_cells import MOBILE_PREFIXES
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.fields.existing_member_values import ExistingMember
 from secretariat.features.members.fields.importable_fields import BY_KEY

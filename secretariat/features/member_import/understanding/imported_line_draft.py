@@ -12,7 +12,7 @@ from secretariat.core.text_normalization import (
     name_key_from_normalized,
     normalize,
 )
-from secretariat.features.member_import.couples import CoupleLine
+from secretariat.features.member_import.understanding.couples import CoupleLine
 from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.features.members.rules.field_definitions import PERSON_FACTS
 from secretariat.features.members.rules.members import STATE_LABELS, PartyKind, State, adapt_state_to_kind

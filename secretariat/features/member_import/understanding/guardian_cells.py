@@ -16,7 +16,7 @@ from secretariat.core.phone_validation import check_phone
 from secretariat.core.text_normalization import name_key, normalize, split_words
 from secretariat.features.association.queries import load_territory
 from secretariat.features.member_import.club_columns import ColumnRole
-from secretariat.features.member_import.couples import split_couple_line
+from secretariat.features.member_import.understanding.couples import split_couple_line
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.families import Resident

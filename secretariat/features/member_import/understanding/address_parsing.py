@@ -17,7 +17,7 @@ from secretariat.core.postcode_lookup import (
     normalize_town_name,
 )
 from secretariat.core.text_normalization import normalize
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.features.members.fields.enum_parsing import parse_country
 
 FRENCH_COUNTRY_CODES = frozenset(("", "FR", "NC", "MC", "PF", "WF", "PM"))

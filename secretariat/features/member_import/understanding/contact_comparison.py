@@ -12,13 +12,13 @@ from secretariat.core.i18n import _
 from secretariat.core.name_comparison import is_named_in, is_same_name
 from secretariat.core.text_normalization import name_key, normalize, split_words
 from secretariat.features.member_import.imported_value_hashes import CONTACT_VALUE_KEYS
-from secretariat.features.member_import.member_update import (
+from secretariat.features.member_import.rows import Difference
+from secretariat.features.member_import.understanding.member_update import (
     MemberImportUpdate,
     list_field_versions,
 )
-from secretariat.features.member_import.phone_cells import MOBILE_PREFIXES
-from secretariat.features.member_import.rows import Difference
-from secretariat.features.member_import.value_comparison import is_same_value
+from secretariat.features.member_import.understanding.phone_cells import MOBILE_PREFIXES
+from secretariat.features.member_import.understanding.value_comparison import is_same_value
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.fields.value_text import format_field_value

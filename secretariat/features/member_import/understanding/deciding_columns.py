@@ -15,9 +15,9 @@ from pathlib import PurePath
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.features.member_import.image_answers import IMAGE_KEY, ImageAnswer
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY, NewsletterAnswer
+from secretariat.features.member_import.understanding.image_answers import IMAGE_KEY, ImageAnswer
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.newsletter_answers import NEWSLETTER_KEY, NewsletterAnswer
 from secretariat.features.members.fields.deciding_values import (
     ACCEPTS,
     CONSENT_WORDS,

@@ -9,9 +9,9 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_siret
 from secretariat.core.name_recognition import is_civility, is_organisation_name, is_person_name
 from secretariat.core.text_normalization import name_key, normalize
-from secretariat.features.member_import.column_summary import PERSON_ONLY_KEYS, ImportColumnSummary
-from secretariat.features.member_import.couples import WHOLE_NAME_KEYS
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.column_summary import PERSON_ONLY_KEYS, ImportColumnSummary
+from secretariat.features.member_import.understanding.couples import WHOLE_NAME_KEYS
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.fields.state_parsing import infer_state_from_remark
 from secretariat.features.members.rules.members import (

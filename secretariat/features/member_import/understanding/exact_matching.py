@@ -13,13 +13,13 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key
-from secretariat.features.member_import.earlier_choices import SKIPPED_LINE, hash_draft
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.manual_edits import ManualEditsByParty
-from secretariat.features.member_import.matches import MemberImportMatches, SuspectedDuplicate
-from secretariat.features.member_import.phone_cells import MOBILE_PREFIXES
 from secretariat.features.member_import.rows import ImportDuplicateCandidate
-from secretariat.features.member_import.value_comparison import (
+from secretariat.features.member_import.understanding.earlier_choices import SKIPPED_LINE, hash_draft
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.matches import MemberImportMatches, SuspectedDuplicate
+from secretariat.features.member_import.understanding.phone_cells import MOBILE_PREFIXES
+from secretariat.features.member_import.understanding.value_comparison import (
     ALL_DISTINGUISHING_KEYS,
     DISTINGUISHING_KEYS,
     has_conflicting_values,

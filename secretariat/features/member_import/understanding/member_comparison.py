@@ -10,20 +10,23 @@ from typing import Any
 from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import find_communes, matches_any_town
 from secretariat.core.text_normalization import name_key, normalize
-from secretariat.features.member_import.address_parsing import FRENCH_COUNTRY_CODES
-from secretariat.features.member_import.contact_builder import has_email_of_contact, list_contacts
-from secretariat.features.member_import.contact_comparison import compare_contacts, move_details_to_contact
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.manual_edits import ManualEdits, ManualEditsByParty
-from secretariat.features.member_import.member_update import (
+from secretariat.features.member_import.rows import Difference
+from secretariat.features.member_import.understanding.address_parsing import FRENCH_COUNTRY_CODES
+from secretariat.features.member_import.understanding.contact_builder import has_email_of_contact, list_contacts
+from secretariat.features.member_import.understanding.contact_comparison import (
+    compare_contacts,
+    move_details_to_contact,
+)
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.member_update import (
     APPEND_ONLY_KEYS,
     GROUP_KEYS,
     MemberImportUpdate,
     is_equivalent_value,
     list_field_versions,
 )
-from secretariat.features.member_import.payer_details import drop_payer_details
-from secretariat.features.member_import.rows import Difference
+from secretariat.features.member_import.understanding.payer_details import drop_payer_details
 from secretariat.features.members.fields.consent_cells import format_consent
 from secretariat.features.members.fields.existing_member_values import MEMBERSHIP_FIELDS, ExistingMember
 from secretariat.features.members.fields.importable_fields import ADDRESS, BY_KEY

@@ -9,10 +9,10 @@ from typing import Any
 from secretariat.core.errors import UserError
 from secretariat.core.phone_validation import check_phone
 from secretariat.core.postcode_lookup import Territory
-from secretariat.features.member_import.address_parsing import (
+from secretariat.features.member_import.understanding.address_parsing import (
     FRENCH_COUNTRY_CODES,
 )
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 
 _SEVERAL_PHONES = re.compile(r":::|[;|\n]| / | ou |(?<=\d\d)\s?[,/-] ?(?=0\d(?:\W?\d\d){4}$)")
 

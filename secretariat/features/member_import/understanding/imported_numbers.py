@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from secretariat.core.i18n import _
-from secretariat.features.member_import.exact_matching import MemberIdentity
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
-from secretariat.features.member_import.matches import MemberImportMatches
-from secretariat.features.member_import.value_comparison import strip_leading_zeros
+from secretariat.features.member_import.understanding.exact_matching import MemberIdentity
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.matches import MemberImportMatches
+from secretariat.features.member_import.understanding.value_comparison import strip_leading_zeros
 
 _MIN_SHIFTED_NUMBERS = 3  # two members may simply have swapped numbers
 

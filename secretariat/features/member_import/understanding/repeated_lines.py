@@ -12,16 +12,16 @@ from secretariat.core.i18n import _
 from secretariat.core.name_comparison import is_same_name
 from secretariat.core.name_recognition import LEGAL_FORMS
 from secretariat.core.text_normalization import name_key_from_normalized, normalize, split_words
-from secretariat.features.member_import.image_answers import IMAGE_KEY
-from secretariat.features.member_import.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
-from secretariat.features.member_import.matches import (
+from secretariat.features.member_import.understanding.image_answers import IMAGE_KEY
+from secretariat.features.member_import.understanding.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
+from secretariat.features.member_import.understanding.matches import (
     CERTAIN_SCORE,
     MemberImportMatches,
     SuspectedDuplicate,
     build_line_candidate,
 )
-from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY
-from secretariat.features.member_import.value_comparison import (
+from secretariat.features.member_import.understanding.newsletter_answers import NEWSLETTER_KEY
+from secretariat.features.member_import.understanding.value_comparison import (
     ALL_DISTINGUISHING_KEYS,
     has_conflicting_values,
     is_same_value,

@@ -10,8 +10,8 @@ from secretariat.core.name_recognition import is_first_name
 from secretariat.core.text_normalization import normalize
 from secretariat.core.total_row_detection import is_total_label, starts_with_total
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
-from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.total_rows import is_summary_row
+from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA, MATCHED_FIELDS, get_base_field
 from secretariat.features.members.fields.state_parsing import infer_state_from_remark
 from secretariat.features.members.rules.field_definitions import (

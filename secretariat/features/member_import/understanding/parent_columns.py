@@ -11,10 +11,10 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, ColumnRole
 from secretariat.features.member_import.column_detection import detect_other_parent_roles
-from secretariat.features.member_import.family_links import FamilyLinks
-from secretariat.features.member_import.guardian_cells import split_parent_emails
 from secretariat.features.member_import.imported_lines import ImportedLines
-from secretariat.features.member_import.parent_emails import KnownParentEmails, find_guardian_email
+from secretariat.features.member_import.understanding.family_links import FamilyLinks
+from secretariat.features.member_import.understanding.guardian_cells import split_parent_emails
+from secretariat.features.member_import.understanding.parent_emails import KnownParentEmails, find_guardian_email
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.formats.header_detection import split_header_words
