@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from secretariat.core.registry import Hook
 from secretariat.core.structs import Struct
+from secretariat.features.member_import.list_kinds import ListKind
 
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
@@ -112,6 +113,7 @@ class ListedDuesSource(Struct, frozen=True, kw_only=True):
     may_set_amounts: bool
     was_imported: bool
     order_columns: OrderColumns | None = None
+    kind: ListKind = ListKind.ENROLMENTS
 
 
 class LinePaymentsPreview(Struct, frozen=True, kw_only=True):

@@ -13,7 +13,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.core.money import EUR
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.payment_columns import DuesColumns
+from secretariat.features.dues.importing.understanding.payment_columns import DuesColumns
 from secretariat.features.member_import.column_detection import detect_column_mapping
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from secretariat.features.members.commands import AddConsent, EditMember

@@ -11,9 +11,9 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.importing.member_list_payment_import import DuesPaymentImporter
 from secretariat.features.dues.importing.prior_settlements import settle_dues
+from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.amount_cells import sum_cell

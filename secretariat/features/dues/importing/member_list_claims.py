@@ -10,7 +10,7 @@ from typing import NamedTuple
 import msgspec
 
 from secretariat.core.structs import Struct
-from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
 

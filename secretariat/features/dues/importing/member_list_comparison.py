@@ -8,12 +8,12 @@ from decimal import Decimal
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
-from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.importing.member_list_claims import ListedAccount, ListedClaim
 from secretariat.features.dues.importing.member_list_context import ListImportContext
 from secretariat.features.dues.importing.member_list_findings import ListFindings
 from secretariat.features.dues.importing.member_list_ledger import ListedLedger
 from secretariat.features.dues.importing.recorded_payments import compute_new_amounts, is_other_payment
+from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.queries.open_charges import CalledDueTotals
 from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO

@@ -13,11 +13,11 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_member_kind
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues import queries
-from secretariat.features.dues.importing.amounts_due import find_amount_due_column
-from secretariat.features.dues.importing.itemised_amounts import ItemisedAmounts
 from secretariat.features.dues.importing.member_list_ledger import ListedLedger
-from secretariat.features.dues.importing.payment_columns import DuesColumns
-from secretariat.features.dues.importing.planned_dates import PlannedDates
+from secretariat.features.dues.importing.understanding.amounts_due import find_amount_due_column
+from secretariat.features.dues.importing.understanding.itemised_amounts import ItemisedAmounts
+from secretariat.features.dues.importing.understanding.payment_columns import DuesColumns
+from secretariat.features.dues.importing.understanding.planned_dates import PlannedDates
 from secretariat.features.dues.queries.rates import find_year_scale, load_rates
 from secretariat.features.dues.queries.scales import load_scale_reductions
 from secretariat.features.dues.queries.season_periods import (

@@ -17,7 +17,6 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years
-from secretariat.features.dues.importing.dues_entries import NO_SEASON, PAYMENT_CHOICES, ParsedDuesEntry
 from secretariat.features.dues.importing.member_list_amounts import ListedAmounts
 from secretariat.features.dues.importing.member_list_choices import MissingChoices
 from secretariat.features.dues.importing.member_list_claims import (
@@ -54,7 +53,8 @@ from secretariat.features.dues.importing.member_list_summary import (
     summarize_payments,
 )
 from secretariat.features.dues.importing.member_list_totals import load_listed_totals, settle_new_dues
-from secretariat.features.dues.importing.payment_cells import OWED_PATTERN
+from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, PAYMENT_CHOICES, ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.payment_cells import OWED_PATTERN
 from secretariat.features.dues.queries.call_headcounts import load_default_headcount_date
 from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.renewal_choices import load_later_record_choices

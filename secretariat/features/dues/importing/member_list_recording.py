@@ -11,7 +11,6 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.importing.member_list_claims import (
     ListedAccount,
     ListedClaim,
@@ -23,6 +22,7 @@ from secretariat.features.dues.importing.member_list_comparison import (
 )
 from secretariat.features.dues.importing.member_list_context import ListImportContext
 from secretariat.features.dues.importing.member_list_ledger import ListedLedger
+from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, Due
 from secretariat.features.dues.queries.open_charges import CalledDueTotals
 from secretariat.features.dues.service.bulk_payments import insert_payments

@@ -15,7 +15,6 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.dues_entries import NO_SEASON, ParsedDuesEntry
 from secretariat.features.dues.importing.member_list_claims import ListedClaim
 from secretariat.features.dues.importing.member_list_comparison import describe_payment, warn_of_credit
 from secretariat.features.dues.importing.member_list_dues import ListedSeason
@@ -27,8 +26,9 @@ from secretariat.features.dues.importing.order_enrolments import OrderedEnrolmen
 from secretariat.features.dues.importing.order_list_lines import OrderListLines, is_couple_partner, is_same_money
 from secretariat.features.dues.importing.order_list_purchases import OrderPurchaseReader
 from secretariat.features.dues.importing.order_seasons import list_late_seasons, move_to_season, pass_on_rates
-from secretariat.features.dues.importing.payment_columns import DuesColumns
 from secretariat.features.dues.importing.promotion_codes import withdraw_promotion_codes
+from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.payment_columns import DuesColumns
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import OnlineOrder, UnlinkedPayment
 from secretariat.features.dues.queries.season_periods import load_season

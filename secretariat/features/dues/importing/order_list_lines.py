@@ -8,9 +8,9 @@ from itertools import chain
 from sqlalchemy import select
 
 from secretariat.core.i18n import _
-from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.importing.member_list_context import ListImportContext
 from secretariat.features.dues.importing.order_money import is_imported_payment
+from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import (
     OnlineOrder,

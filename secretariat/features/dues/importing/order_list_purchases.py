@@ -7,12 +7,12 @@ from functools import cached_property
 from sqlalchemy import func, select
 
 from secretariat.core.text_normalization import name_key
-from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.importing.member_list_context import ListImportContext
 from secretariat.features.dues.importing.order_enrolments import SeasonPurchases
 from secretariat.features.dues.importing.order_list_lines import OrderListLines, is_couple_partner, is_same_money
 from secretariat.features.dues.importing.order_purchases import PurchaseMatcher
 from secretariat.features.dues.importing.ordered_rates import ask_to_follow_orders
+from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.models import Enrolment, EnrolmentActivity, OrderItem
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.season_prices import load_season_terms

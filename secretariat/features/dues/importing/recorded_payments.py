@@ -5,7 +5,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from secretariat.features.dues.importing.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 
 

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from decimal import Decimal
 
 from secretariat.core.text_normalization import NO_WORDS, normalize
-from secretariat.features.dues.importing.dues_column_detection import DuesColumn
+from secretariat.features.dues.importing.understanding.dues_column_detection import DuesColumn
 from secretariat.features.ledger.rules.kinds import ZERO
 
 _NOT_YET = NO_WORDS | {"non paye", "non regle", "en attente"}

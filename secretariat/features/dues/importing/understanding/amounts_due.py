@@ -4,9 +4,9 @@ import re
 from collections.abc import Sequence
 from decimal import Decimal
 
-from secretariat.features.dues.importing.column_years import YEAR_PATTERN, expand_short_years
-from secretariat.features.dues.importing.dues_column_detection import DuesColumn
-from secretariat.features.dues.importing.payment_columns import DuesColumns
+from secretariat.features.dues.importing.understanding.column_years import YEAR_PATTERN, expand_short_years
+from secretariat.features.dues.importing.understanding.dues_column_detection import DuesColumn
+from secretariat.features.dues.importing.understanding.payment_columns import DuesColumns
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable

@@ -9,13 +9,13 @@ from functools import partial
 
 from secretariat.core.structs import Struct
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.column_years import (
+from secretariat.features.dues.importing.understanding.column_years import (
     YEAR_PATTERN,
     expand_short_years,
     holds_birth_years,
     parse_year_cell,
 )
-from secretariat.features.dues.importing.payment_cells import (
+from secretariat.features.dues.importing.understanding.payment_cells import (
     METHODS_BY_NAME,
     RECEIVED_WORDS,
     PaymentCellParser,

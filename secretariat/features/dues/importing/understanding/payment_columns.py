@@ -16,22 +16,26 @@ from secretariat.core.i18n import _
 from secretariat.core.money import Currency
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.column_years import (
+from secretariat.features.dues.importing.understanding.column_years import (
     YEAR_PATTERN,
     find_title_year,
     find_year_text,
     get_year_span,
     infer_column_years,
 )
-from secretariat.features.dues.importing.dues_column_detection import DuesColumn, PaymentColumnDetector, mentions_dues
-from secretariat.features.dues.importing.dues_entries import (
+from secretariat.features.dues.importing.understanding.dues_column_detection import (
+    DuesColumn,
+    PaymentColumnDetector,
+    mentions_dues,
+)
+from secretariat.features.dues.importing.understanding.dues_entries import (
     EXEMPT_CHOICE,
     NO_SEASON,
     PAID_CHOICE,
     PAYMENT_CHOICES,
     ParsedDuesEntry,
 )
-from secretariat.features.dues.importing.payment_cells import (
+from secretariat.features.dues.importing.understanding.payment_cells import (
     OWED_PATTERN,
     PAID_BY_ANOTHER_PATTERN,
     ChequeNumberCell,
@@ -40,7 +44,7 @@ from secretariat.features.dues.importing.payment_cells import (
     is_exemption,
     parse_method_cell,
 )
-from secretariat.features.dues.importing.payment_evidence import (
+from secretariat.features.dues.importing.understanding.payment_evidence import (
     ColumnValues,
     accept_partial_payment,
     claims_payment,

@@ -10,16 +10,16 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency
 from secretariat.core.text_normalization import normalize, split_words
-from secretariat.features.dues.importing.column_years import DATE_PATTERN, expand_short_years
-from secretariat.features.dues.importing.dues_entries import (
+from secretariat.features.dues.importing.understanding.column_years import DATE_PATTERN, expand_short_years
+from secretariat.features.dues.importing.understanding.dues_entries import (
     NO_SEASON,
     ParsedDuesEntry,
     describe_means,
     read_answered_status,
 )
-from secretariat.features.dues.importing.payment_cells import is_exemption, is_payment_remark
-from secretariat.features.dues.importing.payment_columns import DuesColumns
-from secretariat.features.dues.importing.planned_dates import PlannedDates, remove_date_words
+from secretariat.features.dues.importing.understanding.payment_cells import is_exemption, is_payment_remark
+from secretariat.features.dues.importing.understanding.payment_columns import DuesColumns
+from secretariat.features.dues.importing.understanding.planned_dates import PlannedDates, remove_date_words
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.member_import.amount_cells import (
     WrittenAmount,

@@ -10,7 +10,7 @@ from decimal import Decimal
 from secretariat.core.i18n import N_
 from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.importing.payment_cells import (
+from secretariat.features.dues.importing.understanding.payment_cells import (
     parse_method_cell,
 )
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -61,6 +61,10 @@ class ParsedDuesEntry(Struct, frozen=True, kw_only=True):
     """When the money was, or is, to be cashed; the first day of the month if the list gives only that."""
     is_held: bool = False
     """Whether it is a cheque to deposit from ``planned_on``."""
+    payer: str = ""
+    """Who paid, as a list of payments writes it; empty if it does not say."""
+    reference: str = ""
+    """The reference that a list of payments gives this one, such as that of a transfer."""
 
     @property
     def received_on(self) -> date | None:
