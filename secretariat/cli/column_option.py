@@ -1,4 +1,4 @@
-"""Provide the ``--map`` option, with which the user of an import command points at the columns."""
+"""Provide ``--map`` and ``--figure``, with which the user of an import command says what the columns are."""
 
 from __future__ import annotations
 
@@ -32,3 +32,9 @@ def parse_map_option(pairs: Iterable[str]) -> dict[str, str]:
 def add_map_hint(error: UserError) -> UserError:
     """Return an error about unclear columns, followed by the way to name them."""
     return UserError(N_("{refusal} Add --map HEADER=field; --help lists the fields."), refusal=error)
+
+
+def add_figure_option(parser: ArgumentParser) -> None:
+    """Add ``--figure``, whose values ``parse_figure_answers`` reads from ``arguments.figures``."""
+    help_text = _("say what a column of sums or counts is, by its title or number; --dry-run lists the choices")
+    parser.add_argument("--figure", action="append", default=[], metavar="HEADER=…", dest="figures", help=help_text)

@@ -34,6 +34,10 @@ class CommandFailedError(Exception):
     """Exit with code 1 after the command has printed its own error message."""
 
 
+class DoneInPartError(Exception):
+    """Exit with code 3 after the command has saved part of its work and printed what it left out."""
+
+
 class NoDatabaseGivenError(UserError):
     """Raised when a command needs an association and no database was named."""
 

@@ -1,4 +1,4 @@
-"""Parse the arguments and run the command. Exit codes: 0 success, 1 error, 2 wrong usage."""
+"""Parse the arguments and run the command. Exit codes: 0 success, 1 error, 2 wrong usage, 3 done in part."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from secretariat import __version__
-from secretariat.cli.command_context import CommandContext, CommandFailedError, NoDatabaseGivenError
+from secretariat.cli.command_context import CommandContext, CommandFailedError, DoneInPartError, NoDatabaseGivenError
 from secretariat.cli.console import echo_error
 from secretariat.cli.terminal_questions import ask_consent_on_terminal, unlock_on_terminal
 from secretariat.core.encryption import KeyRequiredError
@@ -161,6 +161,8 @@ def run(
         return CommandResult(code=1)
     except CommandFailedError:
         return CommandResult(code=1)
+    except DoneInPartError:
+        return CommandResult(code=3)
     except (OperationCancelledError, KeyboardInterrupt):
         echo_error(_("Command interrupted. Nothing was changed."))
         return CommandResult(code=1)
