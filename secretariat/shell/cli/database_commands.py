@@ -32,10 +32,21 @@ def add_commands(commands: Subparsers) -> None:
 
 def _add_creation_commands(commands: Subparsers) -> None:
     demo = add_command(commands, "demo", create_demo, _("create a demonstration association and open it"))
-    demo.add_argument("file", nargs="?", default="demonstration.secretariat", metavar="FILE")
+    demo.add_argument(
+        "file",
+        nargs="?",
+        default="demonstration.secretariat",
+        metavar="FILE",
+        help=_("the file to create; by default demonstration.secretariat"),
+    )
     demo.add_argument("--members", type=parse_positive_int, metavar="N", help=_("number of members to create"))
     profile = demo.add_mutually_exclusive_group()
-    profile.add_argument("--profile", choices=("metropole", "caledonie"), default="metropole")
+    profile.add_argument(
+        "--profile",
+        choices=("metropole", "caledonie"),
+        default="metropole",
+        help=_("a business network in mainland France (the default) or in New Caledonia"),
+    )
     profile.add_argument(
         "--club",
         dest="profile",
