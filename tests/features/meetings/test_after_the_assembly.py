@@ -279,7 +279,7 @@ def test_unposted_minutes_are_not_counted_as_sent_and_a_correction_makes_them_ou
 
 
 def test_filing_pack_warns_of_an_officer_who_left_the_board(app: Application, clock: FixedClock) -> None:
-    """Regression: an administrator who lost the election was declared « Sans changement » without a warning."""
+    """An officer who has left the board is not declared « Sans changement » without a warning."""
     meeting = held(app, clock)
     board = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))

@@ -80,7 +80,6 @@ def test_subject_is_guessed_from_the_title(title: str, subject: AgendaSubject) -
 
 
 def test_a_new_item_comes_before_the_formalities_and_any_other_business(app: Application) -> None:
-    """Regression: a new item was placed after « Questions diverses »."""
     meeting = add_assembly(app, with_typical_agenda=True)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Achat d’un local"))
     last = [item.title for item in app.meetings.detail(meeting).agenda[-3:]]

@@ -60,7 +60,7 @@ def test_adding_newcomers_is_refused_when_there_are_none(app: Application) -> No
 
 
 def test_remote_member_is_counted_when_there_is_no_quorum_rule(app: Application, clock: FixedClock) -> None:
-    """Regression: an assembly held by video showed « 0 » above the list of those present."""
+    """An assembly held by video shows how many are present, even without a quorum."""
     sample = prepare(app)
     for name, value in (("quorum", None), ("quorum_counts_remote", False)):
         rule = SetStatute(meeting_kind=MeetingKind.ORDINARY, name=name, value=value, effective_on=date(2021, 1, 1))

@@ -124,7 +124,7 @@ def test_proxies_of_the_same_day_to_different_holders_are_both_void() -> None:
 
 
 def test_proxy_entered_twice_counts_once() -> None:
-    """Regression: a proxy received by e-mail and again by post made both void, and the member lost the vote."""
+    """A proxy received by e-mail and again by post still gives the member a vote."""
     twice = [build_proxy(1, A, giver=10), build_proxy(2, A, giver=10)]
     assert proxy_statuses(twice, make_context()) == {1: ProxyStatus.REPLACED, 2: ProxyStatus.COUNTS}
 

@@ -193,7 +193,7 @@ def open_text(composer: MailComposerPage, user: SimulatedUser) -> None:
 def test_edited_text_applies_only_to_this_mailing(
     composer: MailComposerPage, app: Application, user: SimulatedUser
 ) -> None:
-    """Regression: a text written for one assembly appeared in all later convocations."""
+    """A text written for one assembly does not appear in later convocations."""
     open_text(composer, user)
     user.type("Chers amis, ")
     user.press("Ctrl+Return")

@@ -50,7 +50,7 @@ def _record_special_cases(app: Application) -> tuple[set[int], set[int]]:
 def test_every_place_names_the_same_late_members_and_reminds_the_same(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    """Regression: « Relancer » on the dashboard led to a list with nothing to do."""
+    """« Relancer » on the dashboard leads to a list of people who can be reminded."""
     app = get_app(demo_window)
     not_to_remind, not_late = _record_special_cases(app)
     dues = [due for due in app.dues.debts() if due.overdue]

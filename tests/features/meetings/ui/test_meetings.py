@@ -133,7 +133,6 @@ def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> N
 
 
 def test_new_meeting_is_created_and_shown(page: MeetingsPage, app: Application, settle: Settle) -> None:
-    """Regression: after « Créer », the previous meeting stayed on screen."""
     page.new_record()
     settle()
     form = page.editor.form
@@ -158,7 +157,6 @@ def test_list_keeps_its_layout_when_a_search_finds_nothing(page: MeetingsPage, s
 
 
 def test_a_meeting_that_was_held_is_past_the_same_day(app: Application, sample: MeetingSample) -> None:
-    """Regression: it stayed under « À venir »."""
     app.store.clock = FixedClock(datetime(2027, 6, 17, 19, tzinfo=NOON.tzinfo))
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CLOSED)
     assert next(row for row in app.meetings.meetings() if row.id == sample.meeting_id).is_past
@@ -167,7 +165,7 @@ def test_a_meeting_that_was_held_is_past_the_same_day(app: Application, sample: 
 def test_a_held_assembly_shows_the_quorum_of_its_opening(
     page: MeetingsPage, app: Application, clock: FixedClock, sample: MeetingSample, settle: Settle
 ) -> None:
-    """Regression: members who arrived after others had left were added to the quorum."""
+    """Members who arrive after others have left are not added to the quorum."""
     meeting = sample.meeting_id
     evening = datetime(2027, 6, 17, 18, tzinfo=NOON.tzinfo)
     clock.instant = evening
@@ -244,7 +242,7 @@ def test_a_dropped_file_is_attached(page: MeetingsPage, app: Application, settle
 def test_empty_file_is_not_attached(
     page: MeetingsPage, app: Application, settle: Settle, notice_texts: list[str], tmp_path: Path
 ) -> None:
-    """Regression: a scan still being written was attached, and the members received an empty page."""
+    """A scan that is still being written would reach the members as an empty page."""
     file = tmp_path / "Rapport moral.pdf"
     file.write_bytes(b"")
     page.view.documents.dropped.emit(file)

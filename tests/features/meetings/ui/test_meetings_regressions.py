@@ -47,7 +47,7 @@ def test_the_roll_on_screen_follows_a_category_and_its_undoing(
 def test_convocation_of_a_later_member_is_judged_late_by_its_own_sending_date(
     app: Application, sample: MeetingSample, clock: FixedClock, tmp_path: Path
 ) -> None:
-    """Regression: two days before the assembly, the letter was « dans les délais » because the others had been."""
+    """A newcomer's letter is late two days before the assembly, even if the others were sent in time."""
     convoke(app, sample.meeting_id, tmp_path / "letters.pdf")
     mark_convocations_sent(app, sample.meeting_id)
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
@@ -94,7 +94,7 @@ def test_any_other_business_is_proposed_without_a_vote(page: MeetingsPage) -> No
 
 
 def test_a_column_of_wrapped_text_scrolls_to_its_last_line_and_no_further(app_theme: Theme, qtbot: QtBot) -> None:
-    """Regression: wide columns of wrapped text, as on the committees page, scrolled into empty space."""
+    """A wide column of wrapped text, as on the committees page, does not scroll into empty space."""
     content = Panel("window", margins=(0,))
     lines = [label("Camille Marchand — Libellule Santé, depuis le 12 juin 2025", wrap=True) for _line in range(40)]
     content.add(*lines, None)
@@ -111,7 +111,7 @@ def test_a_column_of_wrapped_text_scrolls_to_its_last_line_and_no_further(app_th
 def test_error_message_takes_the_width_of_the_item_editor(
     page: MeetingsPage, app: Application, sample: MeetingSample, settle: Settle
 ) -> None:
-    """Regression: the message was squeezed into 95 pixels."""
+    """The message has enough width to be read."""
     page.editing.edit_item(page.view.detail.agenda[0])
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
     page.item_editor.submit()
