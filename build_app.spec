@@ -1,5 +1,5 @@
 # Build one folder with the program, its resources, migrations and supported languages. This spec is used on
-# Windows, Wine and Linux. See packaging/README.md.
+# Windows, Wine and Linux. See docs/releasing.md.
 import re
 import sys
 from importlib.util import find_spec

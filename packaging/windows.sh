@@ -8,7 +8,7 @@ set -euo pipefail
 if ! INSTALL=1 install_tools; then
   echo "These tools are missing: $(missing_tools | tr '\n' ' ')" >&2
   echo "As root: apt-get install --no-install-recommends $apt_packages" >&2
-  echo "micromamba is not in Debian: see packaging/README.md." >&2
+  echo "micromamba is not in Debian: see docs/releasing.md." >&2
   exit 1
 fi
 trap stop_wine EXIT

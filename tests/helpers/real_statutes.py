@@ -1,4 +1,4 @@
-"""Provide eleven real statutes as rules; docs/statutes.md describes their clauses.
+"""Provide eleven real statutes as rules; tests/data/real_statutes.md describes their clauses.
 
 Each line is « kind of meeting | article | rule=value ; rule=value ».
 """

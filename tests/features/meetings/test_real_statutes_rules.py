@@ -204,9 +204,12 @@ def test_the_board_and_the_bureau_have_their_own_quorum_proxies_and_casting_vote
     assert rules_of(text, MeetingKind.COMMISSION).leaves_informal(MeetingKind.COMMISSION)
 
 
-def test_statutes_documentation_states_the_total_of_its_own_table() -> None:
-    note = (Path(__file__).parents[3] / "docs" / "statutes.md").read_text(encoding="utf-8")
-    marks = re.findall(r"^\| .* \| (rule|program|no) \| .*\|$", note, re.MULTILINE)
+def test_statutes_documentation_states_the_total_of_the_listed_clauses() -> None:
+    root = Path(__file__).parents[3]
+    note = (root / "docs" / "statutes.md").read_text(encoding="utf-8")
+    clauses = (root / "tests" / "data" / "real_statutes.md").read_text(encoding="utf-8")
+    marks = re.findall(r"^\| .* \| (rule|program|no) \| .*\|$", clauses, re.MULTILINE)
     expressed = len(marks) - marks.count("no")
     assert f"**{expressed} of {len(marks)}" in note
+    assert note.count("\n| S-") == marks.count("no")
     assert expressed >= 0.9 * len(marks)

@@ -1,1 +1,1 @@
-"""Click and type at random in the real window, and report what breaks. CONTRIBUTING.md explains how to run it."""
+"""Click and type at random in the real window, and report what breaks. See docs/testing.md#the-random-tester."""

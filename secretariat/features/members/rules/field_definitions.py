@@ -1,7 +1,7 @@
 """Declare each data field of a member once, with its default value.
 
 Commands, queries, imports and exports take their fields from here; the columns are defined in ``models``.
-``docs/adding-a-member-field.md`` gives the steps to add one.
+``docs/extending.md#add-a-field-to-members`` gives the steps to add one.
 """
 
 from __future__ import annotations
