@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-_FOLDERS = (".ci", "benchmarks", "docs", "guide_builder", "packaging", "resources", "secretariat", "tests")
+_FOLDERS = (".ci", ".github", "benchmarks", "docs", "guide_builder", "packaging", "resources", "secretariat", "tests")
 _FROZEN_MIGRATIONS = "secretariat/db/migrations/versions/"
 
 
