@@ -1,4 +1,7 @@
-"""Decide who enters lost actions again, record that it is done, and warn of clashing numbers (decision 075)."""
+"""Decide who enters lost actions again, record that it is done, and warn of clashing numbers.
+
+See docs/design/sharing.md#missing-actions.
+"""
 
 from __future__ import annotations
 

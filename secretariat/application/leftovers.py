@@ -1,4 +1,7 @@
-"""Remove or encrypt what an association leaves on this computer outside its file. See decision 073."""
+"""Remove or encrypt what an association leaves on this computer outside its file.
+
+See docs/design/sharing.md#encryption.
+"""
 
 from __future__ import annotations
 

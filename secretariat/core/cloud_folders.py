@@ -1,4 +1,7 @@
-"""Find this user's synchronised folders, where a backup survives the loss of the computer. See decision 011."""
+"""Find this user's synchronised folders, where a backup survives the loss of the computer.
+
+See docs/design/storage.md#backups.
+"""
 
 from __future__ import annotations
 

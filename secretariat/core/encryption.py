@@ -1,7 +1,7 @@
 """Define the random key of a protected association, and hold the keys that this process was given.
 
 Whatever is encrypted starts with the 16-byte identifier of its key, so that a backup, a shared copy or a draft finds
-its key without being told. See decision 073.
+its key without being told. See docs/design/sharing.md#encryption.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Translate messages at call time with gettext catalogues.
 
 Screens use the language of this computer. What the association prints, sends, exports or stores is always in French,
-like its templates: that text is built inside ``document_language`` (decision 008).
+like its templates: that text is built inside ``document_language`` (docs/design/window.md#languages).
 """
 
 from __future__ import annotations

@@ -1,8 +1,10 @@
-"""Keep the keys of protected associations on this computer, in one small file per key identifier (decision 073).
+"""Keep the keys of protected associations on this computer, in one small file per key identifier.
 
 An entry may hold the key wrapped by the user's password (``salt`` and ``wrapped``), say that the system keyring has it
 too (``is_remembered``), and hold it encrypted with the key that replaced it (``under_newer_key``). It also names the
 ``association`` that uses the key, and says whether the older copies were converted to it (``was_opened``).
+
+See docs/design/sharing.md#encryption.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Define the four roles and what each may change (decision 074)."""
+"""Define the four roles and what each may change (docs/design/sharing.md#roles)."""
 
 from enum import StrEnum
 

@@ -1,4 +1,4 @@
-"""Split, build and describe the URL of a PostgreSQL database, and choose its TLS mode (decision 006)."""
+"""Split, build and describe the URL of a PostgreSQL database, and choose its TLS mode (docs/postgresql.md#tls)."""
 
 from __future__ import annotations
 

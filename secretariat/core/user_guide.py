@@ -1,4 +1,7 @@
-"""Read and search the user guide, in ``resources/guide`` or, with English screens, ``guide/en`` (decision 079)."""
+"""Read and search the user guide, in ``resources/guide`` or, with English screens, ``guide/en``.
+
+See docs/design/window.md#guide.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Journal what follows from the date alone, and take it back if the clock was ahead (decision 026)."""
+"""Journal what follows from the date alone, and take it back if the clock was ahead.
+
+See docs/design/storage.md#doubtful-dates.
+"""
 
 from __future__ import annotations
 

@@ -3,7 +3,7 @@
 The checksum is stored in the ``user_version`` field of the header. A positive value is the checksum of the whole file.
 The first write negates it, so that until the next idle period it identifies the file that the write-ahead log (WAL)
 belongs to. Zero means that no checksum was ever written. Because the file may be open, only SQLite or another process
-reads the pages. See decision 022.
+reads the pages. See docs/design/storage.md#integrity.
 
 In an encrypted file SQLCipher checks each page, and the "checksum" is a random mark that only ties the file to its WAL.
 """

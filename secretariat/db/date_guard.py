@@ -1,4 +1,7 @@
-"""Ask before anything is dated by a computer whose date is far from the last action (decision 026)."""
+"""Ask before anything is dated by a computer whose date is far from the last action.
+
+See docs/design/storage.md#doubtful-dates.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Encrypt a file, change its key or remove it, and bring its older copies under the same key. See decision 073."""
+"""Encrypt a file, change its key or remove it, and bring its older copies under the same key.
+
+See docs/design/sharing.md#encryption.
+"""
 
 from __future__ import annotations
 

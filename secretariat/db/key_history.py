@@ -1,7 +1,7 @@
 """Remember on this computer which keys a file has had, to notice a copy that weakens its protection.
 
-Whoever can write in a folder can forge a plain copy, journal included, so a copy never vouches for itself. See decision
-073.
+Whoever can write in a folder can forge a plain copy, journal included, so a copy never vouches for itself.
+See docs/design/sharing.md#encryption.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Keep a restored or repaired file from giving a number that it holds, or that is on a legal paper (decision 075)."""
+"""Keep a restored or repaired file from giving a number that it holds, or that is on a legal paper.
+
+See docs/design/sharing.md#missing-actions.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,9 @@
-"""Keep what a migration has no field for, in the list « Conservé d'une version antérieure » (decision 082).
+"""Keep what a migration has no field for, in the list « Conservé d'une version antérieure ».
 
 Released migrations call these functions, so what they store must not change. Their French is not in the catalogue, for
 the same reason.
+
+See docs/design/storage.md#schema.
 """
 
 from __future__ import annotations

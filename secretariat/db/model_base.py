@@ -59,7 +59,8 @@ class Record(Base):
 
     A change needs the permission of the model's feature, unless ``__permission__`` or, for an update, a column's
     ``build_permission_info`` gives another. An action that changes a row may also change rows of the models in its
-    ``__side_effects__``, whatever they need; ``__caused_by__`` says the same from the other side (decision 074).
+    ``__side_effects__``, whatever they need; ``__caused_by__`` says the same from the other side
+    (docs/design/sharing.md#roles).
     """
 
     __abstract__ = True

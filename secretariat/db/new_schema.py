@@ -1,4 +1,4 @@
-"""Create the current schema from the models. See decision 082."""
+"""Create the current schema from the models. See docs/design/storage.md#schema."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Find the permission that an action needs, from what it changed (decision 074)."""
+"""Find the permission that an action needs, from what it changed (docs/design/sharing.md#roles)."""
 
 from __future__ import annotations
 

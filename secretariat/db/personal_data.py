@@ -1,4 +1,4 @@
-"""Define how a table declares its row owners, erasure policies and legal retention (decision 057).
+"""Define how a table declares its row owners, erasure policies and legal retention (docs/design/sharing.md#erasure).
 
 Exports and erasure are driven by these declarations. A test fails for a missing table, an undeclared link to a party,
 or a text column without an erasure policy in a table with owners.

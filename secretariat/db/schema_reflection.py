@@ -1,4 +1,7 @@
-"""Describe the tables of a database so that they can be created again, in a file or on a server (decision 072)."""
+"""Describe the tables of a database so that they can be created again, in a file or on a server.
+
+See docs/design/storage.md#copies.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Keep a computer that stops in the middle of an action from blocking the others on a server (decision 006)."""
+"""Keep a computer that stops in the middle of an action from blocking the others on a server.
+
+See docs/design/sharing.md#servers.
+"""
 
 from __future__ import annotations
 

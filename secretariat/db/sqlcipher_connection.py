@@ -1,4 +1,4 @@
-"""Adapt SQLCipher's driver, which is imported only for an encrypted file. See decision 073."""
+"""Adapt SQLCipher's driver, which is imported only for an encrypted file. See docs/design/sharing.md#encryption."""
 
 from __future__ import annotations
 

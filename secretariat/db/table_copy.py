@@ -1,4 +1,7 @@
-"""Copy an association table by table, between any two of a file and a PostgreSQL server. See decision 072."""
+"""Copy an association table by table, between any two of a file and a PostgreSQL server.
+
+See docs/design/storage.md#copies.
+"""
 
 from __future__ import annotations
 

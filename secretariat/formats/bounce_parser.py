@@ -1,6 +1,6 @@
 """Parse bounce reports (RFC 3464) and replies to sent messages.
 
-Incoming mail is untrusted, so it is parsed in the sandbox process (decision 024).
+Incoming mail is untrusted, so it is parsed in the sandbox process (docs/design/sharing.md#sandbox).
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Parse a saved e-mail (.eml) in the sandbox process (decision 024)."""
+"""Parse a saved e-mail (.eml) in the sandbox process (docs/design/sharing.md#sandbox)."""
 
 from __future__ import annotations
 

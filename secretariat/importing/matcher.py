@@ -1,4 +1,7 @@
-"""Match each column of a table with a field, from its header, its neighbours and its cells (decision 078)."""
+"""Match each column of a table with a field, from its header, its neighbours and its cells.
+
+See docs/design/imports.md#columns.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Send mail through Microsoft Graph, and give its replies the same results as those of SMTP (decision 076)."""
+"""Send mail through Microsoft Graph, and give its replies the same results as those of SMTP.
+
+See docs/design/mail.md#microsoft.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Sign in to Microsoft in the user's browser, and keep the tokens encrypted on this computer (decision 076)."""
+"""Sign in to Microsoft in the user's browser, and keep the tokens encrypted on this computer.
+
+See docs/design/mail.md#microsoft.
+"""
 
 from __future__ import annotations
 

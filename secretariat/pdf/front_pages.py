@@ -1,6 +1,8 @@
-"""Record in a PDF which pages start a sheet of paper, and arrange pages on two-sided sheets (decision 009).
+"""Record in a PDF which pages start a sheet of paper, and arrange pages on two-sided sheets.
 
 Pages count from 1. The list travels in the file, so a saved, stored or enclosed document prints like a new one.
+
+See docs/design/mail.md#printing.
 """
 
 from __future__ import annotations

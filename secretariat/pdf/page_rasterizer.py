@@ -1,4 +1,7 @@
-"""Render PDF pages to pixels: in this process for PDFs just generated, otherwise in the sandbox (decision 024)."""
+"""Render PDF pages to pixels: in this process for PDFs just generated, otherwise in the sandbox.
+
+See docs/design/sharing.md#sandbox.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Disable, with the reason, whatever the user's role or a read-only database forbids (decision 074).
+"""Disable, with the reason, whatever the user's role or a read-only database forbids (docs/design/sharing.md#roles).
 
 Declare the permission once, with ``@needs`` on the function that starts the action or with ``Route.permission``.
 Buttons and menu items take it from their callback, and any other way to the action shows the reason instead. A control

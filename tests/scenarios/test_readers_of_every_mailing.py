@@ -1,4 +1,4 @@
-"""Run every registered kind of mailing on one file, and check who can be written to (decision 033)."""
+"""Run every registered kind of mailing on one file, and check who can be written to (docs/design/mail.md#readers)."""
 
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta

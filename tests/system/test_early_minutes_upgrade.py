@@ -1,4 +1,7 @@
-"""Test that the minutes of the versions before 1.2.0 keep their seals, their papers and their texts (decision 050)."""
+"""Test that the minutes of the versions before 1.2.0 keep their seals, their papers and their texts.
+
+See docs/design/meetings.md#seals.
+"""
 
 # ruff: noqa: F811  (a fixture is taken by name from the helpers)
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Try every write action under every role (decision 074), and check that every table declares its permission."""
+"""Try every write action under every role, and check that every table declares its permission.
+
+See docs/design/sharing.md#roles.
+"""
 
 import json
 import os

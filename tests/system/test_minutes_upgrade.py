@@ -1,4 +1,7 @@
-"""Test that the minutes of 1.2.0 keep their verdict and their papers, and can still be corrected (decision 050)."""
+"""Test that the minutes of 1.2.0 keep their verdict and their papers, and can still be corrected.
+
+See docs/design/meetings.md#seals.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Test that a database created from the models equals one of version 1.2.0 that was upgraded (decision 082)."""
+"""Test that a database created from the models equals one of version 1.2.0 that was upgraded.
+
+See docs/design/storage.md#schema.
+"""
 
 from __future__ import annotations
 

@@ -178,7 +178,11 @@ def test_cited_names_and_options_are_in_the_sources(texts: dict[str, str], docum
     missing = []
     for name, text in documents.items():
         for code in list_inline_code(text):
-            if re.fullmatch(r"[\w.]+(?:\(\))?|--[\w-]+", code) and not PATH.fullmatch(code) and not COMMIT.fullmatch(code):
+            if (
+                re.fullmatch(r"[\w.]+(?:\(\))?|--[\w-]+", code)
+                and not PATH.fullmatch(code)
+                and not COMMIT.fullmatch(code)
+            ):
                 words = code.removesuffix("()").strip(".").split(".")
                 missing += [f"{name}: {code}" for word in words if word not in known]
     assert not missing, "\n".join(missing)

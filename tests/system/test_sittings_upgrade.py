@@ -1,9 +1,11 @@
-"""Test that the sittings and drafts of 1.2.0 come to the page with their text and their figures (decision 049).
+"""Test that the sittings and drafts of 1.2.0 come to the page with their text and their figures.
 
 Ten companies hold the same assembly five times. Four are there at the opening with two proxies, one of them blank.
 They vote on the accounts by secret ballot before the first item. A fifth arrives, and two have voted online. One
 leaves with a proxy, another proxy is handed on and a third is brought in. After a roll call on an amended text, the
 chair changes. An election takes two rounds, somebody steps out during a slate, and the last resolution is not reached.
+
+See docs/design/meetings.md#minutes.
 """
 
 from __future__ import annotations

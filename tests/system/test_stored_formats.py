@@ -1,4 +1,7 @@
-"""Test that what each released version stored opens whole (decision 082). Every new migration must pass."""
+"""Test that what each released version stored opens whole. Every new migration must pass.
+
+See docs/design/storage.md#schema.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Run every door by which money comes in against every situation of decision 070."""
+"""Run every door by which money comes in against every situation of docs/design/money.md#ledger."""
 
 import ast
 from datetime import date

@@ -1,4 +1,4 @@
-"""Keep erased people erased when an older state replaces an association. See decision 057."""
+"""Keep erased people erased when an older state replaces an association. See docs/design/sharing.md#erasure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Delete, a year after an erasure, the automatic copies that are older than it. See decision 057."""
+"""Delete, a year after an erasure, the automatic copies that are older than it. See docs/design/sharing.md#erasure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Keep the copies of a server under the key of the protected file that it came from. See decision 072."""
+"""Keep the copies of a server under the key of the protected file that it came from.
+
+See docs/design/storage.md#copies.
+"""
 
 from __future__ import annotations
 

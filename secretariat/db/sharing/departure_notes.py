@@ -1,4 +1,4 @@
-"""Read and write the notes that say who now works without a shared folder (decision 071).
+"""Read and write the notes that say who now works without a shared folder (docs/design/sharing.md#shared-folders).
 
 They are not work notes, which the next writer deletes: everybody must find them, however late she comes.
 """

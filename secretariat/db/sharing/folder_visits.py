@@ -1,6 +1,8 @@
-"""Count this computer's visits in a shared folder, to tell that folder from a copy at the same path (decision 071).
+"""Count this computer's visits in a shared folder, to tell that folder from a copy at the same path.
 
 Only this computer writes its count, so synchronisation never lowers it. A copy keeps the count of the day it was made.
+
+See docs/design/sharing.md#shared-folders.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Ask before this computer joins a shared folder or moves to another, since a copy looks the same (decision 071)."""
+"""Ask before this computer joins a shared folder or moves to another, since a copy looks the same.
+
+See docs/design/sharing.md#shared-folders.
+"""
 
 from __future__ import annotations
 

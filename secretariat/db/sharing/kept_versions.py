@@ -1,6 +1,6 @@
 """Keep the other versions of an association on this computer, and the list of their acknowledged actions.
 
-``missing_actions`` reports what the current file lacks of them. See decision 075.
+``missing_actions`` reports what the current file lacks of them. See docs/design/sharing.md#missing-actions.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Report the actions of the kept versions that the current file lacks.
 
 A report is computed from the kept versions and the acknowledged actions, so it survives a crash and disappears if the
-actions come back. See decision 075.
+actions come back. See docs/design/sharing.md#missing-actions.
 """
 
 from __future__ import annotations

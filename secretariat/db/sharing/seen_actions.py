@@ -1,7 +1,7 @@
 """Notice that a file lacks actions that this computer saw in it, or that a copy made elsewhere holds.
 
 What is found is kept for ``list_missing_actions``. An entry is logged after its commit, so a crash can only leave the
-log behind the file. See decision 075.
+log behind the file. See docs/design/sharing.md#missing-actions.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Copy an association's file from and to a shared folder, where SQLite never opens the shared copy (decision 071)."""
+"""Copy an association's file from and to a shared folder, where SQLite never opens the shared copy.
+
+See docs/design/sharing.md#shared-folders.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,9 @@
-"""Keep this computer's file in step with the copy in a shared folder, one writer at a time. See decision 071.
+"""Keep this computer's file in step with the copy in a shared folder, one writer at a time.
 
 Each computer works in a local file. The folder holds one closed copy and the notes that say who is working. Copies are
 compared by their journals, never by dates, because clocks are wrong. SQLite never opens the shared copy.
+
+See docs/design/sharing.md#shared-folders.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Create and find the links between this computer's files and their shared copies (decision 071)."""
+"""Create and find the links between this computer's files and their shared copies.
+
+See docs/design/sharing.md#shared-folders.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Mark an association as shared in its own journal, so that a copy taken out of the folder knows it (decision 071)."""
+"""Mark an association as shared in its own journal, so that a copy taken out of the folder knows it.
+
+See docs/design/sharing.md#shared-folders.
+"""
 
 from __future__ import annotations
 

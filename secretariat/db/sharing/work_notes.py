@@ -1,4 +1,4 @@
-"""Read and write the notes that say who is working on a shared association (decision 071)."""
+"""Read and write the notes that say who is working on a shared association (docs/design/sharing.md#shared-folders)."""
 
 from __future__ import annotations
 

@@ -1,6 +1,8 @@
-"""Keep a note beside an open file, so that a second computer never writes to it. See decision 075.
+"""Keep a note beside an open file, so that a second computer never writes to it.
 
 SQLite's WAL needs memory that all writers share. The processes of one computer do share it, and so share the note.
+
+See docs/design/sharing.md#missing-actions.
 """
 
 from __future__ import annotations

@@ -35,7 +35,7 @@ from secretariat.pdf.image_sanitizing import reduce_photo
 
 
 class AnnualReportService(BaseService):
-    """Compute, write, freeze and export annual reports (decision 058).
+    """Compute, write, freeze and export annual reports (docs/design/registers.md#activity-report).
 
     Every ``year`` is the starting year of a season; without fixed seasons, it is the calendar year. A method that edits
     a report raises ``ReportFrozenError`` if it is frozen, ``UserError`` if its year has not begun, and

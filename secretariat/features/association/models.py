@@ -60,7 +60,8 @@ class Association(Record):
         EnumType(MembershipYearKind), default=MembershipYearKind.CIVIL
     )
     year_start_month: Mapped[int] = mapped_column(default=1)
-    # The first days of consecutive financial years, in ISO form. Empty while they are the seasons (decision 081).
+    # The first days of consecutive financial years, in ISO form. Empty while they are the seasons.
+    # See docs/design/money.md#financial-years.
     financial_year_starts: Mapped[list[str]] = mapped_column(Json, default=list, server_default="[]")
     # The ``SigningOffice`` values whose holders sign unless somebody else is chosen.
     signing_offices: Mapped[list[str]] = mapped_column(
@@ -108,7 +109,10 @@ class Association(Record):
 
 
 class UserAccount(Record):
-    """Store a person who works in the association's data; ``login`` is hers on a server (decision 074)."""
+    """Store a person who works in the association's data; ``login`` is hers on a server.
+
+    See docs/design/sharing.md#roles.
+    """
 
     __tablename__ = "user_account"
     __permission__ = Permission.ADMINISTRATION

@@ -1,4 +1,4 @@
-"""Say who may sign a paper on a date, and select those whom a choice names (decision 083)."""
+"""Say who may sign a paper on a date, and select those whom a choice names (docs/design/meetings.md#signers)."""
 
 from __future__ import annotations
 

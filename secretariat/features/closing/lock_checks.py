@@ -1,4 +1,4 @@
-"""Refuse any action, undo or redo that would change a figure of a locked period (decision 045).
+"""Refuse any action, undo or redo that would change a figure of a locked period (docs/design/money.md#locks).
 
 Ticks, labels, notes, receipts and account numbers are no figures, and stay free.
 """

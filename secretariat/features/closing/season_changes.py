@@ -1,4 +1,4 @@
-"""Protect the accounts when the dates of the season change (decision 081)."""
+"""Protect the accounts when the dates of the season change (docs/design/money.md#financial-years)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Change the dates of the financial years (decision 081)."""
+"""Change the dates of the financial years (docs/design/money.md#financial-years)."""
 
 from __future__ import annotations
 

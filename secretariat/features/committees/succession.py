@@ -1,4 +1,7 @@
-"""Settle what becomes of the sitting officers when a mandate entered by hand takes their office (decision 083)."""
+"""Settle what becomes of the sitting officers when a mandate entered by hand takes their office.
+
+See docs/design/meetings.md#signers.
+"""
 
 from __future__ import annotations
 

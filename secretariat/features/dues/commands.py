@@ -107,7 +107,7 @@ class SaveEnrolment:
         own_edits: By party id, what a member takes instead of ``edit``.
         is_choice_only: Enrol nobody.
         is_renewal: Enrol them even before the season's call, and refuse if one of them is enrolled already.
-        is_mistake: The enrolments were wrong, so the change has no date of its own (decision 035).
+        is_mistake: The enrolments were wrong, so the change has no date of its own (docs/design/money.md#corrections).
         changed_on: By default ``refunded_on``, or else today. In a season that has ended, a change requires one of the
             two, and new enrolments take its first day.
         amount: The total of one member's due, or of her household's, instead of the proposed one.

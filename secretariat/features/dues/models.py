@@ -248,9 +248,11 @@ class Instalment(Record):
 
 
 class DueRise(Record):
-    """Store that a due was raised from ``noted_on``, and when that sum is payable. It is in no account (decision 035).
+    """Store that a due was raised from ``noted_on``, and when that sum is payable. It is in no account.
 
     A negative amount lowers the latest rises. From ``planned_on``, the due's instalments include the rise.
+
+    See docs/design/money.md#due-dates.
     """
 
     __tablename__ = "due_rise"
@@ -265,10 +267,12 @@ class DueRise(Record):
 
 
 class OrderItem(Record):
-    """Store a membership or class of an online order, a ticket (with ``receivable_id``), or its gift (decision 080).
+    """Store a membership or class of an online order, a ticket (with ``receivable_id``), or its gift.
 
     ``payment_id`` is the payment that the list made for it, or found already recorded. Until
     ``awaited_until``, HelloAsso is expected to collect another instalment.
+
+    See docs/design/imports.md#online-orders.
     """
 
     __tablename__ = "order_item"

@@ -34,7 +34,10 @@ class GrantState(TextChoices):
 
 
 def compute_grant_period(years: FinancialYears, year_from: int, year_to: int) -> FinancialYear:
-    """Join the financial years that a grant covers: all those that start in its calendar years (decision 081)."""
+    """Join the financial years that a grant covers: all those that start in its calendar years.
+
+    See docs/design/money.md#financial-years.
+    """
     first = years.get(year_from)
     last = years.find(date(year_to, 12, 31))
     return FinancialYear(key=first.key, starts_on=first.starts_on, ends_on=last.ends_on)

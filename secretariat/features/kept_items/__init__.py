@@ -1,4 +1,4 @@
-"""Show what an earlier version stored and no field holds any more (decision 082)."""
+"""Show what an earlier version stored and no field holds any more (docs/design/storage.md#schema)."""
 
 from secretariat.core.registry import Feature
 from secretariat.core.roles import Permission

@@ -1,4 +1,4 @@
-"""Keep the one book of all money: accounts, categories, receivables and transactions (decision 070)."""
+"""Keep the one book of all money: accounts, categories, receivables and transactions (docs/design/money.md#ledger)."""
 
 from secretariat.core.registry import Feature
 from secretariat.core.roles import Permission

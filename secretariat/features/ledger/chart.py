@@ -53,7 +53,8 @@ def add_or_update_account(unit: WriteUnit, command: SaveAccount) -> int:
     if opening != (account.opening_balance, account.opened_on):
         open_on = load_first_unlocked_date(unit.session)
         if account.opened_on is None and open_on > date.min:
-            # Earlier balances are computed backwards from this one, and locked ones must not move (decision 045).
+            # Earlier balances are computed backwards from this one, and locked ones must not move.
+            # See docs/design/money.md#locks.
             account.opening_counts_from = open_on
         account.opening_balance, account.opened_on = opening
 

@@ -1,4 +1,4 @@
-"""Choose the date on which a change enters the accounts (decision 035).
+"""Choose the date on which a change enters the accounts (docs/design/money.md#corrections).
 
 The correction of a mistake takes the date of the fact that it corrects. A new fact takes the date on which it happens.
 """

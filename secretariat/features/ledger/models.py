@@ -1,4 +1,4 @@
-"""Define the tables of the book: accounts, categories, receivables and transactions (decision 070).
+"""Define the tables of the book: accounts, categories, receivables and transactions (docs/design/money.md#ledger).
 
 Amounts are signed from the association's side: money that it receives or is owed is positive. No balance is stored.
 Each kind of receivable or transaction is a subclass in the same table, so ``select(Payment)`` finds only payments.

@@ -1,4 +1,7 @@
-"""Decide whose e-mail can be one message for nobody in particular, with everybody in Bcc (decision 033)."""
+"""Decide whose e-mail can be one message for nobody in particular, with everybody in Bcc.
+
+See docs/design/mail.md#drafts.
+"""
 
 from __future__ import annotations
 

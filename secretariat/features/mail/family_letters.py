@@ -1,4 +1,4 @@
-"""Decide who shares an e-mail or an envelope, and combine their texts (decision 068)."""
+"""Decide who shares an e-mail or an envelope, and combine their texts (docs/design/members.md#families)."""
 
 from __future__ import annotations
 

@@ -19,7 +19,7 @@ class RefusedEmail(Struct, frozen=True):
 
 
 class RefusalStreak:
-    """Track the refusals since the server last accepted an e-mail (decision 077).
+    """Track the refusals since the server last accepted an e-mail (docs/design/mail.md#refusals).
 
     A refusal is in doubt while it may be the sender's problem, and its e-mail then stays queued. The doubt ends when
     the server accepts another e-mail: the same refusal is then believed, so dead addresses cannot block a mailing.

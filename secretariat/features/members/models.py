@@ -30,7 +30,8 @@ class OnMerge(enum.Enum):
     STAYS = enum.auto()  # goes on referring to the absorbed record
 
 
-# Each foreign key to a party, membership or contact needs one of these as its column ``info`` (decision 053).
+# Each foreign key to a party, membership or contact needs one of these as its column ``info``.
+# See docs/design/members.md#merging.
 FOLLOWS_MERGE: dict[str, object] = {"on_merge": OnMerge.FOLLOWS}
 MERGED_BY_OWN_RULE: dict[str, object] = {"on_merge": OnMerge.OWN_RULE}
 STAYS_ON_MERGE: dict[str, object] = {"on_merge": OnMerge.STAYS}
@@ -419,7 +420,7 @@ class Erasure(Record):
 
 
 class PartyMerge(Record):
-    """Record that a party was merged into another, until they are unmerged (decision 053).
+    """Record that a party was merged into another, until they are unmerged (docs/design/members.md#merging).
 
     The journal lists the moved rows. The absorbed row stays, archived, because sealed minutes and locked accounts
     reference it. ``within_id`` links a merge of two persons to the merge of their organisations that caused it.

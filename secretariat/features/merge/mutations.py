@@ -1,7 +1,7 @@
 """Merge one record into another.
 
 Each step is flushed separately and so has its own row change in the journal; unmerging reverts those that are still
-current (decision 053).
+current (docs/design/members.md#merging).
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Separate two merged records again (decision 053)."""
+"""Separate two merged records again (docs/design/members.md#merging)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Provide the global full-text search of the database (« Rechercher partout », decision 051)."""
+"""Provide the global full-text search of the database (« Rechercher partout », docs/design/window.md#search)."""
 
 from secretariat.core.registry import Feature
 

@@ -3,4 +3,6 @@
 from secretariat.features.association.export_archive import NOT_EXPORTED
 from secretariat.features.takeover_guard import FEATURE
 
-NOT_EXPORTED.add(FEATURE, "It has no table. Relations between voters are never stored (decision 060).")
+NOT_EXPORTED.add(
+    FEATURE, "It has no table. Relations between voters are never stored (docs/design/meetings.md#related-voters)."
+)

@@ -1,4 +1,7 @@
-"""Load the alerts about an assembly's voters and candidates. They are never stored (NET-64, decision 060)."""
+"""Load the alerts about an assembly's voters and candidates. They are never stored (NET-64).
+
+See docs/design/meetings.md#related-voters.
+"""
 
 from __future__ import annotations
 

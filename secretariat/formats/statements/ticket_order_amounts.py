@@ -1,4 +1,4 @@
-"""Compute the amount paid for an order line: tariff plus options minus promo code (decision 055)."""
+"""Compute the amount paid for an order line: tariff plus options minus promo code (docs/design/money.md#tickets)."""
 
 from __future__ import annotations
 

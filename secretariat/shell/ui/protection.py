@@ -1,4 +1,7 @@
-"""Offer to protect the open association with a password, or to manage that protection (decision 073)."""
+"""Offer to protect the open association with a password, or to manage that protection.
+
+See docs/design/sharing.md#encryption.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Test what the seal of finished minutes covers, and pin the names under which it does (decision 050).
+"""Test what the seal of finished minutes covers, and pin the names under which it does (docs/design/meetings.md#seals).
 
 These names are a file format. If renaming a table, a column or a field fails a test here, fix the code.
 """

@@ -1,4 +1,7 @@
-"""Test that the law applies where the statutes are silent, and their rules where they are not (decision 046)."""
+"""Test that the law applies where the statutes are silent, and their rules where they are not.
+
+See docs/design/meetings.md#statutes.
+"""
 
 from __future__ import annotations
 

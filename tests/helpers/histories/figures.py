@@ -40,8 +40,8 @@ def read_figures(treasurer: Treasurer) -> Figures:
 def read_final_figures(treasurer: Treasurer) -> Figures:
     """Read, without zeros, what stays the same when a lock or a credit note makes a change count from a later date.
 
-    The change may then fall in another year. The payments made meanwhile keep the debts that they paid (decision 035),
-    so a family has the same balance, but not always on the same debt.
+    The change may then fall in another year. The payments made meanwhile keep the debts that they paid
+    (docs/design/money.md#corrections), so a family has the same balance, but not always on the same debt.
     """
     treasurer.go_to(READING_DAY)
     app = treasurer.app

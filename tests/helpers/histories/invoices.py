@@ -1,4 +1,4 @@
-"""Define the facts of sales, invoices and credit notes (decision 040)."""
+"""Define the facts of sales, invoices and credit notes (docs/design/money.md#invoices)."""
 
 from dataclasses import dataclass, replace
 from decimal import Decimal

@@ -1,4 +1,7 @@
-"""Lock financial years during a history, and check that their figures never move afterwards (decision 045)."""
+"""Lock financial years during a history, and check that their figures never move afterwards.
+
+See docs/design/money.md#locks.
+"""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

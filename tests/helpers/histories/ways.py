@@ -151,7 +151,8 @@ def _enter_among_mistakes(treasurer: Treasurer, fact: Fact, pending: list[tuple[
 def _enter_around_credit_notes(treasurer: Treasurer, fact: Fact) -> None:
     """Enter a fact in a file without mistakes, where a late credit note may have delayed the change of a debt.
 
-    The member then has the same balance, but perhaps on other debts or payments (decision 035).
+    The member then has the same balance, but perhaps on other debts or payments
+    (docs/design/money.md#sharing-payments).
     """
     entries = fact.fit_to_balances(treasurer) if _has_credit_notes(treasurer) else [fact]
     for entry in entries:

@@ -241,6 +241,9 @@ def read_database_files(app: Application) -> dict[str, bytes]:
 
 
 def _read_in_subprocess(file: Path) -> bytes:
-    """Read a file in a subprocess: closing a descriptor here would drop this process's locks (decision 022)."""
+    """Read a file in a subprocess: closing a descriptor here would drop this process's locks.
+
+    See docs/design/storage.md#integrity.
+    """
     code = "import sys; sys.stdout.buffer.write(open(sys.argv[1], 'rb').read(0 if sys.argv[1][-4:] == '-shm' else -1))"
     return subprocess.run([sys.executable, "-S", "-c", code, file], capture_output=True, check=True).stdout

@@ -1,4 +1,4 @@
-"""Cut time into financial years, which need not be the seasons (decision 081)."""
+"""Cut time into financial years, which need not be the seasons (docs/design/money.md#financial-years)."""
 
 from __future__ import annotations
 

@@ -48,7 +48,7 @@ class Statutes(Struct, frozen=True, kw_only=True):
 
     ``max_proxies`` None means no limit (AG-15); ``quorum`` None means no quorum (AG-19). A vote needs the fraction
     ``majority`` of ``majority_base``, or more than that if strict (AG-24). ``unsaid`` names the rules that the
-    association did not record, which take their legal defaults (decision 046).
+    association did not record, which take their legal defaults (docs/design/meetings.md#statutes).
     """
 
     # Convening

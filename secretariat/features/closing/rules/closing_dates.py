@@ -1,4 +1,4 @@
-"""List the ways to move the closing date of the accounts (decision 081)."""
+"""List the ways to move the closing date of the accounts (docs/design/money.md#financial-years)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Read from the mandates who signs on a date (decision 083)."""
+"""Read from the mandates who signs on a date (docs/design/meetings.md#signers)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Make the book agree with what HelloAsso's lists say of an order, whichever came first (decision 080)."""
+"""Make the book agree with what HelloAsso's lists say of an order, whichever came first.
+
+See docs/design/imports.md#online-orders.
+"""
 
 from collections.abc import Collection, Iterable, Sequence
 from datetime import date

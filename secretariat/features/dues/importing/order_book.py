@@ -1,4 +1,4 @@
-"""Receive, allocate and refund the money of online orders in the ledger (decision 080)."""
+"""Receive, allocate and refund the money of online orders in the ledger (docs/design/imports.md#online-orders)."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

@@ -1,4 +1,7 @@
-"""Give a season's enrolments the rates, activities and amounts that were ordered online (decision 080)."""
+"""Give a season's enrolments the rates, activities and amounts that were ordered online.
+
+See docs/design/imports.md#online-orders.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

@@ -1,4 +1,7 @@
-"""Make the payments of an order agree with its lines in HelloAsso's list of payments (decision 080)."""
+"""Make the payments of an order agree with its lines in HelloAsso's list of payments.
+
+See docs/design/imports.md#online-orders.
+"""
 
 from collections.abc import Sequence
 from datetime import date
@@ -160,7 +163,8 @@ class OrderInstalments:
             if not taken:
                 continue
             excess -= taken
-            # A payment cannot be rewritten once it is locked or a later transaction refers to it (decision 080).
+            # A payment cannot be rewritten once it is locked or a later transaction refers to it.
+            # See docs/design/imports.md#online-orders.
             if payment.paid_on < self._book.open_on or find_record_by(
                 self._session, Transaction.payment_id, payment.id
             ):

@@ -1,4 +1,7 @@
-"""Preview the orders in HelloAsso's list of members, and hand the new ones to ``OrderRecorder`` (decision 080)."""
+"""Preview the orders in HelloAsso's list of members, and hand the new ones to ``OrderRecorder``.
+
+See docs/design/imports.md#online-orders.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence

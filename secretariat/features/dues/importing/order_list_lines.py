@@ -1,4 +1,7 @@
-"""Read the lines of HelloAsso's list of members, beside the orders that are already stored (decision 080)."""
+"""Read the lines of HelloAsso's list of members, beside the orders that are already stored.
+
+See docs/design/imports.md#online-orders.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence

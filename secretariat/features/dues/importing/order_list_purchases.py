@@ -1,4 +1,7 @@
-"""Read what each line of a list of orders buys: a rate, activities, or nothing new (decision 080)."""
+"""Read what each line of a list of orders buys: a rate, activities, or nothing new.
+
+See docs/design/imports.md#online-orders.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date

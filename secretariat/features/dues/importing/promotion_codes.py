@@ -1,4 +1,7 @@
-"""Turn a listed payment's promotion code into a discount, until the order's members are known (decision 080)."""
+"""Turn a listed payment's promotion code into a discount, until the order's members are known.
+
+See docs/design/imports.md#online-orders.
+"""
 
 from collections.abc import Collection
 from decimal import Decimal

@@ -1,4 +1,4 @@
-"""Load the unpaid dues as « À encaisser » and the reminders ask for them (decision 041)."""
+"""Load the unpaid dues as « À encaisser » and the reminders ask for them (docs/design/money.md#reminders)."""
 
 from dataclasses import replace
 from datetime import date

@@ -1,4 +1,7 @@
-"""Find what HelloAsso is still to collect from those who pay an online order in instalments (decision 080)."""
+"""Find what HelloAsso is still to collect from those who pay an online order in instalments.
+
+See docs/design/imports.md#online-orders.
+"""
 
 from collections import defaultdict
 from datetime import date

@@ -1,4 +1,7 @@
-"""Load what the book and HelloAsso's lists of members and of payments say about each order (decision 080)."""
+"""Load what the book and HelloAsso's lists of members and of payments say about each order.
+
+See docs/design/imports.md#online-orders.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection

@@ -1,4 +1,4 @@
-"""Load the calls, reminders and formal notices that named each debt (decision 013)."""
+"""Load the calls, reminders and formal notices that named each debt (docs/design/money.md#reminders)."""
 
 from __future__ import annotations
 

@@ -46,7 +46,8 @@ class AccountStatement(Struct, frozen=True, kw_only=True):
     Attributes:
         names: By party id, the member and the relatives who have a debt or a payment in it.
         has_family: Whether the member has relatives who may share her statement.
-        held: The cheques kept for later. They count as paid, since the payer has nothing more to do (decision 042).
+        held: The cheques kept for later. They count as paid, since the payer has nothing more to do
+            (docs/design/money.md#cheques).
         coming: The part of the balance that is for a season not yet begun.
     """
 

@@ -1,4 +1,7 @@
-"""Work out, day by day, when money moves between dues and their payers' advances (decision 035)."""
+"""Work out, day by day, when money moves between dues and their payers' advances.
+
+See docs/design/money.md#sharing-payments.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,4 +1,4 @@
-"""Work out by which dates the parts of a due are payable (decision 035)."""
+"""Work out by which dates the parts of a due are payable (docs/design/money.md#due-dates)."""
 
 from __future__ import annotations
 

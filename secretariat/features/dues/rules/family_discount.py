@@ -1,4 +1,4 @@
-"""Compute the family discount of a price list from who is enrolled in a season (decision 067)."""
+"""Compute the family discount of a price list from who is enrolled in a season (docs/design/money.md#enrolments)."""
 
 from collections import defaultdict
 from collections.abc import Iterable

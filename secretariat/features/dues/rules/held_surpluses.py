@@ -1,4 +1,7 @@
-"""Work out which dues the surplus of held cheques covers until their deposit (decision 035)."""
+"""Work out which dues the surplus of held cheques covers until their deposit.
+
+See docs/design/money.md#sharing-payments.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,4 +1,7 @@
-"""Work out how much of a due's mark « Réglé avant l'import » each of its payments replaces (decision 067)."""
+"""Work out how much of a due's mark « Réglé avant l'import » each of its payments replaces.
+
+See docs/design/money.md#enrolments.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import date

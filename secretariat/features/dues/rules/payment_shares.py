@@ -1,4 +1,4 @@
-"""Share a payment among the debts that the user named (decision 035)."""
+"""Share a payment among the debts that the user named (docs/design/money.md#sharing-payments)."""
 
 from collections.abc import Mapping, Sequence
 from decimal import Decimal

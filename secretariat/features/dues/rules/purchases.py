@@ -1,4 +1,4 @@
-"""Decide what each line that a person ordered for a season stands for (decision 080)."""
+"""Decide what each line that a person ordered for a season stands for (docs/design/imports.md#online-orders)."""
 
 import enum
 import re

@@ -34,7 +34,7 @@ class Prorata(enum.StrEnum):
 
 
 class DuesOrigin(enum.StrEnum):
-    """List the ways in which a due, or the campaign that holds it, comes to exist (decision 067)."""
+    """List the ways in which a due, or the campaign that holds it, comes to exist (docs/design/money.md#enrolments)."""
 
     CALL = "call"
     AUTOMATIC = "automatic"  # owed without a call, in an association of persons
@@ -267,7 +267,8 @@ def compute_dues_status(
     # A call for a future year decides the status only if it is the member's first.
     called = [due for due in all_called if due.starts_on <= on or due.due_on < on] or all_called
 
-    # A held cheque is no income yet, but its payer has nothing more to do, and is not late (decision 042).
+    # A held cheque is no income yet, but its payer has nothing more to do, and is not late.
+    # See docs/design/money.md#cheques.
     held = {due.id: min(due.held, due.balance) for due in called if due.held and due.balance > 0}
     held_total = sum(held.values(), ZERO)
     unpaid = [due for due in apply_allocations(called, held) if due.balance > 0]

@@ -1,4 +1,7 @@
-"""Let members' advances pay their open dues on the first day that both existed (decision 035)."""
+"""Let members' advances pay their open dues on the first day that both existed.
+
+See docs/design/money.md#sharing-payments.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping

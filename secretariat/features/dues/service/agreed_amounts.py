@@ -1,4 +1,7 @@
-"""Ask whether new prices change the amounts that were set by hand, imported or ordered online (decision 067)."""
+"""Ask whether new prices change the amounts that were set by hand, imported or ordered online.
+
+See docs/design/money.md#enrolments.
+"""
 
 from collections import defaultdict
 from collections.abc import Sequence

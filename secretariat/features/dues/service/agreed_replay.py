@@ -1,4 +1,7 @@
-"""Work out what new prices change of a due that is partly agreed, by going through its changes again (decision 067)."""
+"""Work out what new prices change of a due that is partly agreed, by going through its changes again.
+
+See docs/design/money.md#enrolments.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace

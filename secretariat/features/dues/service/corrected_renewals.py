@@ -1,4 +1,7 @@
-"""Give renewals the date and the classes that a payment would have given if it had been right (decision 067)."""
+"""Give renewals the date and the classes that a payment would have given if it had been right.
+
+See docs/design/money.md#enrolments.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace

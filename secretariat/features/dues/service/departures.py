@@ -1,4 +1,4 @@
-"""Ask whether the dues of a leaving member stay owed, and again if she comes back (decision 067)."""
+"""Ask whether the dues of a leaving member stay owed, and again if she comes back (docs/design/money.md#enrolments)."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date

@@ -380,7 +380,7 @@ def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:
 
     for cheque in unit.session.scalars(select(Payment).where(Payment.slip_id == deposit_slip.id)).all():
         cheque.slip_id = None
-        # A cheque that was kept for later counted only because of this deposit (decision 035).
+        # A cheque that was kept for later counted only because of this deposit (docs/design/money.md#cheques).
         if cheque.cancelled_on is None and cheque.deposit_from != cheque.paid_on:
             hold_cheque_again(unit, cheque)
         for reversal in unit.session.scalars(select(Reversal).where(Reversal.payment_id == cheque.id)).all():

@@ -123,7 +123,7 @@ def _build_reduction_rows(
     dues_with_ids: Iterable[tuple[PlannedDue, int]], terms: SeasonTerms, open_on: date
 ) -> list[dict[str, object]]:
     """Build the column values of the adjustments that record the reductions of new dues."""
-    # As a line of its due, a reduction needs no special case in invoices and accounts (decision 044).
+    # As a line of its due, a reduction needs no special case in invoices and accounts (docs/design/money.md#scales).
     return [
         {
             "receivable_id": due_id,
@@ -211,9 +211,11 @@ def announce_change_date(unit: WriteUnit, due: Due, on: date | None) -> date:
 
 
 def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | None = None) -> None:
-    """Raise or lower a due: in place if nothing has happened to it, else by a dated line (decision 035).
+    """Raise or lower a due: in place if nothing has happened to it, else by a dated line.
 
     Without ``on``, it corrects a mistake. Its invoice gets a credit note, and any excess paid becomes credit.
+
+    See docs/design/money.md#corrections.
     """
     due = state.due
     # Nobody entered what was paid before the import, so a lower price lowers that amount and gives no credit.

@@ -1,4 +1,7 @@
-"""Enrol members for a season. Calls, renewals, payments, imports and new records all come here (decision 067)."""
+"""Enrol members for a season. Calls, renewals, payments, imports and new records all come here.
+
+See docs/design/money.md#enrolments.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace

@@ -1,4 +1,7 @@
-"""Save the form of an enrolment, within a unit of work. Its running total rehearses the same code (decision 067)."""
+"""Save the form of an enrolment, within a unit of work. Its running total rehearses the same code.
+
+See docs/design/money.md#enrolments.
+"""
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace

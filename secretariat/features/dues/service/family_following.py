@@ -1,4 +1,4 @@
-"""Let family reductions follow who is enrolled and who is in which family (decision 067)."""
+"""Let family reductions follow who is enrolled and who is in which family (docs/design/money.md#enrolments)."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping

@@ -1,4 +1,4 @@
-"""Give a member the advance that her due left on a payment without a party (decision 035)."""
+"""Give a member the advance that her due left on a payment without a party (docs/design/money.md#sharing-payments)."""
 
 from sqlalchemy import func, select
 

@@ -1,4 +1,7 @@
-"""Let the money that a lowered due frees complete the places and sales that its payment paid (decision 035)."""
+"""Let the money that a lowered due frees complete the places and sales that its payment paid.
+
+See docs/design/money.md#sharing-payments.
+"""
 
 from collections.abc import Collection
 

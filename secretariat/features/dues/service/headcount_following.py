@@ -1,4 +1,7 @@
-"""Let dues follow a headcount that is entered after their call but dated on or before it (decision 044)."""
+"""Let dues follow a headcount that is entered after their call but dated on or before it.
+
+See docs/design/money.md#scales.
+"""
 
 from dataclasses import replace
 from datetime import date

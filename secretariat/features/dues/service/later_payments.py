@@ -1,4 +1,7 @@
-"""Split again, in date order, the payments that were typed while a mistake showed other debts (decision 035)."""
+"""Split again, in date order, the payments that were typed while a mistake showed other debts.
+
+See docs/design/money.md#sharing-payments.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Let the money that is put on a due replace its mark « Réglé avant l'import » (decision 067).
+"""Let the money that is put on a due replace its mark « Réglé avant l'import » (docs/design/money.md#enrolments).
 
 A payment only gets a split on the due. What it replaces is written here, as a ``SETTLED`` line that names the payment,
 so that every balance, paper and account reads the right amount.

@@ -1,4 +1,7 @@
-"""Correct a payment wherever it has gone since: on a slip, on a statement or in a locked period (decision 070)."""
+"""Correct a payment wherever it has gone since: on a slip, on a statement or in a locked period.
+
+See docs/design/money.md#corrections.
+"""
 
 from datetime import date
 from decimal import Decimal

@@ -1,4 +1,4 @@
-"""Change which debts a payment pays, at the user's request (decision 035)."""
+"""Change which debts a payment pays, at the user's request (docs/design/money.md#sharing-payments)."""
 
 from collections.abc import Mapping
 from datetime import date

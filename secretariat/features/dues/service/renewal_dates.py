@@ -1,4 +1,4 @@
-"""Date the enrolments that a payment made, once that payment is corrected (decision 067).
+"""Date the enrolments that a payment made, once that payment is corrected (docs/design/money.md#enrolments).
 
 A later change by hand, or an order, would have enrolled the member on its own day if the payment had not.
 """

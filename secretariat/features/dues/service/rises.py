@@ -1,4 +1,4 @@
-"""Give every rise of a due its own due date, whichever action raised it (decision 035)."""
+"""Give every rise of a due its own due date, whichever action raised it (docs/design/money.md#due-dates)."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator

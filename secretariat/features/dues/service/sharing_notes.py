@@ -1,4 +1,7 @@
-"""Remember whether the user chose the shares of a payment, or only its debts (decision 035)."""
+"""Remember whether the user chose the shares of a payment, or only its debts.
+
+See docs/design/money.md#sharing-payments.
+"""
 
 from collections.abc import Sequence
 

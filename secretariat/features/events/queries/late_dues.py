@@ -141,7 +141,7 @@ def _find_first_counted_day(transaction: Mapping[str, Any]) -> date | None:
     paid_on: date = transaction["paid_on"]
     is_mistake = booked_on is None and transaction["cancelled_on"] is not None
 
-    # Whoever has handed in a cheque is not late, even before its deposit (decision 042).
+    # Whoever has handed in a cheque is not late, even before its deposit (docs/design/money.md#cheques).
     if transaction["method"] == PaymentMethod.CHEQUE and not is_mistake:
         return min(paid_on, booked_on or paid_on)
     return booked_on

@@ -1,4 +1,4 @@
-"""Compute and describe the dates of repeated and duplicated events (decision 054)."""
+"""Compute and describe the dates of repeated and duplicated events (docs/design/registers.md#events)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Compute the price of a registration (decision 055)."""
+"""Compute the price of a registration (docs/design/money.md#tickets)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Make the places already taken follow a change of an event's prices, or of a member's dues (decision 055)."""
+"""Make the places already taken follow a change of an event's prices, or of a member's dues.
+
+See docs/design/money.md#tickets.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Extend a change of one event to the following dates of its series (decision 054)."""
+"""Extend a change of one event to the following dates of its series (docs/design/registers.md#events)."""
 
 from __future__ import annotations
 

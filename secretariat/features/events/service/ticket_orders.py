@@ -1,4 +1,7 @@
-"""Record the money of an imported participant list. Tickets paid online are items of their order (decision 080)."""
+"""Record the money of an imported participant list. Tickets paid online are items of their order.
+
+See docs/design/imports.md#online-orders.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import date

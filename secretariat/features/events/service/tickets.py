@@ -1,4 +1,4 @@
-"""Manage the holder, price and payments of event registrations (decision 055)."""
+"""Manage the holder, price and payments of event registrations (docs/design/money.md#tickets)."""
 
 from __future__ import annotations
 

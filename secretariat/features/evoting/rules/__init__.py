@@ -1,1 +1,4 @@
-"""Interpret the files of e-voting tools: map columns, identify voters, count ballots (decision 047)."""
+"""Interpret the files of e-voting tools: map columns, identify voters, count ballots.
+
+See docs/design/meetings.md#online-votes.
+"""

@@ -1,4 +1,4 @@
-"""Declare the columns of a file of online votes, and propose their fields (decision 078)."""
+"""Declare the columns of a file of online votes, and propose their fields (docs/design/imports.md#columns)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Count the lines of a vote file with the weights of the roll and the proxies (decision 047)."""
+"""Count the lines of a vote file with the weights of the roll and the proxies.
+
+See docs/design/meetings.md#online-votes.
+"""
 
 from __future__ import annotations
 

@@ -126,7 +126,10 @@ class VoteImportDialog(ModalDialog):
 
 
 def _sort_each_column(rows: Sequence[Sequence[str]]) -> list[tuple[str, ...]]:
-    """Sort the columns apart: in the order of the file, their examples would show who chose what (decision 047)."""
+    """Sort the columns apart: in the order of the file, their examples would show who chose what.
+
+    See docs/design/meetings.md#online-votes.
+    """
     columns = [sorted(cells) for cells in zip_longest(*rows, fillvalue="")]
     return list(zip(*columns, strict=True))
 

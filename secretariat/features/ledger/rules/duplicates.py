@@ -1,4 +1,4 @@
-"""Decide whether two movements of money may be the same one, entered twice (decision 070)."""
+"""Decide whether two movements of money may be the same one, entered twice (docs/design/money.md#ledger)."""
 
 from __future__ import annotations
 

@@ -183,7 +183,8 @@ class ReceivableHistory(Struct):
 
     def is_advance(self, on: date) -> bool:
         """Return whether the money held on a date pays a due whose season has not started."""
-        # Otherwise a club's result would depend on whether its members renew in June or in September (decision 070).
+        # Otherwise a club's result would depend on whether its members renew in June or in September.
+        # See docs/design/money.md#ledger.
         return on < self.earned_on and self.kind is ReceivableKind.DUE
 
     def compute_amount(self, on: date) -> Decimal:

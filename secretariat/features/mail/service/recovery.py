@@ -1,4 +1,4 @@
-"""Recover the mail that was sent from a version of the file that was set aside (decision 033)."""
+"""Recover the mail that was sent from a version of the file that was set aside (docs/design/mail.md#outbox)."""
 
 from __future__ import annotations
 

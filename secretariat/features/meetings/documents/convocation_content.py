@@ -155,7 +155,7 @@ class ConvocationBuilder:
         )
 
     def build_letter(self, row: RecipientRow, *notes: str) -> ConvocationRecipient:
-        """Build the personal part of a convocation, with its proxy token (decision 025).
+        """Build the personal part of a convocation, with its proxy token (docs/design/sharing.md#qr-codes).
 
         ``notes`` are added to the reference lines.
         """
@@ -260,7 +260,10 @@ class ConvocationBuilder:
         return values
 
     def build_proxy_token(self, row: RecipientRow) -> str:
-        """Build the scannable code of a proxy form, e.g. ``POUV1|2027-AGO-01|0003|…`` (decision 025)."""
+        """Build the scannable code of a proxy form, e.g. ``POUV1|2027-AGO-01|0003|…``.
+
+        See docs/design/sharing.md#qr-codes.
+        """
         return build_proxy_code(self.draft.association.card_key, self.draft.meeting.reference, row.number)
 
     def build_receipt_list(self, rows: Sequence[RecipientRow]) -> AttendanceSheetContent:

@@ -1,4 +1,4 @@
-"""Add versions of minutes to the minute book (decision 050)."""
+"""Add versions of minutes to the minute book (docs/design/meetings.md#seals)."""
 
 from __future__ import annotations
 

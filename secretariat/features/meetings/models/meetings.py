@@ -205,7 +205,10 @@ class Annex(Record):
 
 
 class MeetingMinutes(Record):
-    """Store the minutes as Markdown, with a paragraph such as ``{{vote 12}}`` for each block (decision 049)."""
+    """Store the minutes as Markdown, with a paragraph such as ``{{vote 12}}`` for each block.
+
+    See docs/design/meetings.md#minutes.
+    """
 
     __tablename__ = "meeting_minutes"
     __label__ = N_("Minutes")

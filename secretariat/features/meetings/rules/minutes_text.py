@@ -1,6 +1,6 @@
 """Read and change the stored text of minutes: Markdown with a paragraph such as ``{{vote 12}}`` for each block.
 
-A position in the text is the number of paragraphs above it, blocks included (decision 049).
+A position in the text is the number of paragraphs above it, blocks included (docs/design/meetings.md#minutes).
 """
 
 from __future__ import annotations

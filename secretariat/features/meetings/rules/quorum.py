@@ -87,7 +87,8 @@ def compute_quorum_figures(
         threshold = clamp_quorum(share, base, statutes.quorum_floor, statutes.quorum_cap, statutes.quorum_floor_halved)
 
     counts_remote = statutes.quorum_counts_remote or threshold is None
-    # Statutes that are silent on video do not forbid it: it counts until the chair decides (decision 017).
+    # Statutes that are silent on video do not forbid it: it counts until the chair decides.
+    # See docs/design/meetings.md#attendance.
     is_remote_assumed = not counts_remote and not statutes.specifies("remote_allowed", "quorum_counts_remote")
 
     return QuorumFigures(

@@ -1,4 +1,4 @@
-"""Record that a meeting was moved after its date was announced (decision 028)."""
+"""Record that a meeting was moved after its date was announced (docs/design/meetings.md#convocations)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Restore a meeting that was cancelled by mistake (decision 028)."""
+"""Restore a meeting that was cancelled by mistake (docs/design/meetings.md#convocations)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Work out and save the families that an import makes (decision 037)."""
+"""Work out and save the families that an import makes (docs/design/imports.md#members)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Ask whether those who live with a person follow her when her postal address changes (decision 068)."""
+"""Ask whether those who live with a person follow her when her postal address changes.
+
+See docs/design/members.md#families.
+"""
 
 from __future__ import annotations
 

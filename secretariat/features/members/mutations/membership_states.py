@@ -1,4 +1,4 @@
-"""Change the state of a membership, at once or on a scheduled date (decision 026)."""
+"""Change the state of a membership, at once or on a scheduled date (docs/design/members.md#states)."""
 
 from __future__ import annotations
 

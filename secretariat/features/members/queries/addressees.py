@@ -51,7 +51,7 @@ class _ContactChoice(NamedTuple):
 
 
 class AddressBook:
-    """Tell who reads a party's mail on a date, and at which addresses (decision 068).
+    """Tell who reads a party's mail on a date, and at which addresses (docs/design/members.md#families).
 
     ``party_ids`` limits what is loaded, and ``kind`` and ``contact_ids`` are as in ``load_addressees``.
     """

@@ -1,4 +1,4 @@
-"""Route a person's mail to the guardian or the adults of the household (decision 068)."""
+"""Route a person's mail to the guardian or the adults of the household (docs/design/members.md#families)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Propose families in an association that an earlier version created (decision 068)."""
+"""Propose families in an association that an earlier version created (docs/design/members.md#families)."""
 
 from __future__ import annotations
 

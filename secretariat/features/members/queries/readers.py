@@ -1,4 +1,4 @@
-"""Decide who may be written to. Every kind of mailing asks ``load_readers`` (decision 033)."""
+"""Decide who may be written to. Every kind of mailing asks ``load_readers`` (docs/design/mail.md#readers)."""
 
 from __future__ import annotations
 

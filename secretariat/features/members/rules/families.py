@@ -1,4 +1,4 @@
-"""Find the persons who are one family, and the adult who answers for a minor (decision 068)."""
+"""Find the persons who are one family, and the adult who answers for a minor (docs/design/members.md#families)."""
 
 from __future__ import annotations
 

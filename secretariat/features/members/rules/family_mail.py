@@ -1,4 +1,4 @@
-"""Name the adults to whom the mail of a household or of a minor is addressed (decision 068)."""
+"""Name the adults to whom the mail of a household or of a minor is addressed (docs/design/members.md#families)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Decide for which periods the membership history is complete (decision 058)."""
+"""Decide for which periods the membership history is complete (docs/design/registers.md#activity-report)."""
 
 from __future__ import annotations
 

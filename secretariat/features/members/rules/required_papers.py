@@ -1,4 +1,4 @@
-"""Decide whether a member has handed in the papers that the association requires (decision 031)."""
+"""Decide whether a member has handed in the papers that the association requires (docs/design/members.md#fields)."""
 
 from __future__ import annotations
 

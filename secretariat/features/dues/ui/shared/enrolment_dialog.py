@@ -36,7 +36,7 @@ _REFUND_METHODS = (PaymentMethod.TRANSFER, PaymentMethod.CHEQUE, PaymentMethod.C
 
 
 class ChangeCause(IntEnum):
-    """Tell why an enrolment changes, which decides the date from which it does (decision 035)."""
+    """Tell why an enrolment changes, which decides the date from which it does (docs/design/money.md#corrections)."""
 
     MISTAKE = 1
     NEW_FACT = 2

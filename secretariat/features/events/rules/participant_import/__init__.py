@@ -1,1 +1,4 @@
-"""Turn pasted text or a ticket site's export into an import action per participant (decision 055)."""
+"""Turn pasted text or a ticket site's export into an import action per participant.
+
+See docs/design/imports.md#participants.
+"""

@@ -1,4 +1,4 @@
-"""Declare the fields of a participant list, for the import pipeline (decision 078)."""
+"""Declare the fields of a participant list, for the import pipeline (docs/design/imports.md#columns)."""
 
 from __future__ import annotations
 

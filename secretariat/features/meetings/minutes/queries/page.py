@@ -1,4 +1,7 @@
-"""Load the page of a meeting's minutes, from which they are shown, printed and copied to Word (decision 049)."""
+"""Load the page of a meeting's minutes, from which they are shown, printed and copied to Word.
+
+See docs/design/meetings.md#minutes.
+"""
 
 from __future__ import annotations
 

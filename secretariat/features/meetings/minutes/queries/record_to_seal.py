@@ -1,7 +1,9 @@
-"""Load the text, annexes and results of a meeting under the names that its seal gives them (decision 050).
+"""Load the text, annexes and results of a meeting under the names that its seal gives them.
 
 The keys are a file format. When a table or a column changes, change how a value is read here, never its key or meaning.
 A key may be added: the versions that were finished without it ignore it.
+
+See docs/design/meetings.md#seals.
 """
 
 from __future__ import annotations

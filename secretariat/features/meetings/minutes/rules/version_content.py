@@ -1,4 +1,4 @@
-"""Read what a version of finished minutes stores under its fingerprint (decision 050).
+"""Read what a version of finished minutes stores under its fingerprint (docs/design/meetings.md#seals).
 
 Every key of the content is a file format. None is taken from the name of a table or of a column.
 """

@@ -1,4 +1,4 @@
-"""Verify the minute book internally and against fingerprints kept elsewhere (decision 050)."""
+"""Verify the minute book internally and against fingerprints kept elsewhere (docs/design/meetings.md#seals)."""
 
 from __future__ import annotations
 

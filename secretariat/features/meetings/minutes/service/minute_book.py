@@ -1,4 +1,4 @@
-"""Finish and correct minutes, and print the minute book (decision 050)."""
+"""Finish and correct minutes, and print the minute book (docs/design/meetings.md#seals)."""
 
 from __future__ import annotations
 

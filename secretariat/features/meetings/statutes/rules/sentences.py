@@ -1,4 +1,4 @@
-"""Define the six sentences of the page « Vos statuts », whose blanks are rules (decision 046)."""
+"""Define the six sentences of the page « Vos statuts », whose blanks are rules (docs/design/meetings.md#statutes)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Define the rules of the statutes that are asked only when they first matter (decision 046)."""
+"""Define the rules of the statutes that are asked only when they first matter (docs/design/meetings.md#statutes)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Show the page on which the minutes of any meeting are written, sent and finished (decision 049)."""
+"""Show the page on which the minutes of any meeting are written, sent and finished.
+
+See docs/design/meetings.md#minutes.
+"""
 
 from __future__ import annotations
 
