@@ -7,6 +7,7 @@ from io import BytesIO
 from pathlib import Path
 
 import pytest
+from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.errors import NotFoundError
@@ -15,6 +16,7 @@ from secretariat.features.dues.rows.account_statements import AccountStatement
 from secretariat.features.dues.service.account_statements import AccountStatementService
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.models import Message
 from secretariat.features.members.commands import NewGuardian
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.account_statements import add_places, check_statements_agree, load_statement, lower_due
@@ -211,6 +213,24 @@ def test_a_parents_own_dues_do_not_go_to_the_address_on_his_childs_record(app: A
     assert "1 RUE HAUTE" in " ".join(addressee.address_lines).upper()
 
 
+@pytest.mark.parametrize("is_opened_on_guardian", [False, True])
+@pytest.mark.parametrize("has_one_home", [True, False])
+def test_a_guardian_without_an_address_gets_the_statement_at_the_one_home_of_her_children(
+    app: Application, club: FamilyClub, is_opened_on_guardian: bool, has_one_home: bool
+) -> None:
+    tom = club.add("Tom Roy", street="1 rue Haute", **CHILD)
+    zoe = club.add("Zoé Roy", relative=tom, street="1 rue Haute" if has_one_home else "9 rue Basse", **CHILD)
+    mother = app.members.set_guardian(tom, NewGuardian(first_name="Anne", last_name="Gay", email="anne@example.org"))
+    app.members.set_guardian(zoe, mother)
+
+    letters = app.service(AccountStatementService).prepare_letter(mother if is_opened_on_guardian else tom)
+
+    (addressee,) = letters.addressees
+    assert (addressee.party_id, addressee.email) == (mother, "anne@example.org")
+    assert ("ANNE GAY 1 RUE HAUTE 63000" in read_letter_texts(letters, mother)[0].upper()) is has_one_home
+    assert bool(addressee.address_lines) is has_one_home
+
+
 def test_adults_of_one_household_share_a_statement_only_at_one_address(app: Application, club: FamilyClub) -> None:
     paul = club.add("Paul Roy", street="1 rue Haute")
     marie = club.add("Marie Roy", relative=paul, street="1 rue Haute")
@@ -268,3 +288,15 @@ def test_the_command_shows_and_prints_the_balance_of_the_list_of_debts(run: Run,
     assert flat("Relevé de votre compte") in flat(texts((tmp_path / "releve.pdf").read_bytes())[0])
     assert run(*command, tmp_path / "envoi.pdf", "--send").code == 0
     assert run("--db", demo, "dues", "statement", "99999").code == 1
+
+
+def test_a_statement_can_be_posted_to_a_guardian_at_her_childrens_address(app: Application, club: FamilyClub) -> None:
+    lucie, arthur = club.add_siblings()
+    mother = app.members.set_guardian(lucie, NewGuardian(first_name="Anne", last_name="Gay", email="anne@example.org"))
+    app.members.set_guardian(arthur, mother)
+    letters = app.service(AccountStatementService).prepare_letter(lucie)
+
+    app.outbox.mark_sent(queue_mailing(app, letters, {mother: (Channel.PAPER,)}, enclosures=()))
+
+    with app.store.read() as unit:
+        assert unit.session.scalars(select(Message.sent_on)).all() == [app.today]

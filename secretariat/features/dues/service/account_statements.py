@@ -20,6 +20,7 @@ from secretariat.features.members.models import Party
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.member_emails import DUES_RECIPIENT_ROLES
 from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules.families import build_place
 from secretariat.features.members.rules.family_mail import NamedPerson, sort_persons
 from secretariat.pdf.atomic_file_output import Target
 
@@ -69,8 +70,25 @@ def _load_reader(session: Session, party_id: int, statement: AccountStatement) -
     if reader.family is None:
         return reader
 
+    family = reader.family
+    if not reader.address_lines and (home := _find_single_home(session, statement)) is not None:
+        assert home.family is not None
+        family = replace(family, street_lines=home.family.street_lines)
+        reader = replace(reader, address=home.address, address_lines=family.address_lines, address_problem=None)
+
     relatives = [
         NamedPerson(party.id, party.civility, party.first_name, party.last_name or party.name)
         for party in session.scalars(select(Party).where(Party.id.in_(statement.names.keys() - {reader.party_id})))
     ]
-    return replace(reader, family=replace(reader.family, members=sort_persons([*reader.family.members, *relatives])))
+    return replace(reader, family=replace(family, members=sort_persons([*family.members, *relatives])))
+
+
+def _find_single_home(session: Session, statement: AccountStatement) -> MemberAddressee | None:
+    """Return somebody whom a statement names, if all those who have a postal address have hers.
+
+    Of two addresses, one may be that of another parent, who must not see the rest of the family.
+    """
+    people = load_addressees(session, statement.on, DUES_RECIPIENT_ROLES, statement.names, with_non_members=True)
+    housed = [person for person in people.values() if person.family and person.family.street_lines]
+    places = {build_place(person.address.street or person.address.locality, person.address.city) for person in housed}
+    return housed[0] if len(places) == 1 else None
