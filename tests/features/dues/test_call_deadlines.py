@@ -17,7 +17,7 @@ from tests.helpers.backdating import on_day
 from tests.helpers.due_shares import LicenceClub
 from tests.helpers.dues_status import reason_text
 from tests.helpers.pdf.pdf_samples import flat
-from tests.helpers.services.dues_letters_sample import addressee, create_debtors, read_letter_texts
+from tests.helpers.services.dues_letters_sample import addressee, create_debtors, pay, read_letter_texts
 
 DAY = timedelta(days=1)
 DELAY = timedelta(days=15)
@@ -52,6 +52,16 @@ def bea(app: Application) -> int:
 
 def test_a_call_for_a_late_due_asks_to_pay_on_receipt(app: Application, bea: int) -> None:
     assert "Merci de le régler dès réception." in read_call(app, 2026, bea)
+
+
+def test_a_call_for_a_partly_paid_due_asks_only_for_the_rest(app: Application, bea: int) -> None:
+    pay(app, bea, "5")
+
+    text = read_call(app, 2026, bea)
+
+    assert "déjà reçu 5,00 € et vous en remercions. Le reste, soit 15,00 €, est à régler dès réception." in text
+    assert "Si vous avez tout réglé entre-temps" in text
+    assert "Merci de le régler" not in text
 
 
 def test_a_call_for_an_early_renewal_gives_the_last_day_on_which_it_is_not_late(app: Application, bea: int) -> None:

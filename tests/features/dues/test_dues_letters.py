@@ -78,7 +78,7 @@ def test_a_person_is_asked_for_her_own_dues_and_for_no_headcount(app: Applicatio
     pay(app, members["Awa"], "80", year=2026)
     for text in read_letter_texts(app.dues_letters.prepare_calls(2027), members["Awa"]):
         assert "Madame, chère adhérente, Nous vous adressons l’appel de votre cotisation 2027 à l’association" in text
-        assert "Nous avons déjà reçu 20,00 € et vous en remercions. Seul le reste est à régler." in text
+        assert "Nous avons déjà reçu 20,00 € et vous en remercions. Le reste, soit 40,00 €, est à régler" in text
         assert "ffectif" not in text
 
 

@@ -159,6 +159,7 @@ class DuesCallLetters(DebtLetters):
             "deadline": self._format_deadline(parts),
             "year": due.label,
             "called": _("{amount} including tax", amount=called) if self.is_taxed else called,
+            "rest": self._format_money(due.unpaid),
             "period": format_due_period(due),
             "headcount": _format_headcount(due.headcount) if due.bracket else "",
             "reduction": reduction,

@@ -116,6 +116,7 @@ DUES_CALL = TemplateType(
             "year": _YEAR,
             "called": _CALLED,
             "period": _PERIOD,
+            "rest": MergeField(label=N_("Left to pay"), is_personal=True),
             "deadline": MergeField(label=N_("When to pay"), is_personal=True, implied_by="due_on"),
             "headcount": _HEADCOUNT,
             "reduction": MergeField(
