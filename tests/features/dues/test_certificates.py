@@ -8,16 +8,18 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import NotFoundError
-from secretariat.features.dues.commands import SaveEnrolment
+from secretariat.features.dues.commands import CancelPayment, SaveEnrolment
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
-from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
+from tests.helpers.account_statements import lower_due
 from tests.helpers.due_shares import LicenceClub
 from tests.helpers.dues_status import reason_text
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_letters_sample import addressee, read_letter_texts
+from tests.helpers.services.siblings import Siblings
 
 
 def read_exclusion(letters: Correspondence, party_id: int) -> str:
@@ -119,4 +121,48 @@ def test_a_certificate_shows_a_stopped_class_and_a_partly_refunded_cheque(app: A
     text = read_certificate(app, mia)
 
     assert "Jazz (une partie de la saison) 100,00 €" in text
-    assert "par chèque (sur 620,00 €) 01/06/2027 420,00 €" in text
+    assert "par chèque 01/06/2027 620,00 € Remboursement en espèces 01/06/2027 −200,00 €" in text
+    assert "Montant net reçu 420,00 €" in text
+
+
+def test_a_certificate_says_what_was_paid_refunded_and_kept_of_a_single_payment(app: Application) -> None:
+    club = LicenceClub(app)
+    bea = club.add("Bea Noel")
+    club.pay(bea, 20, method=PaymentMethod.CHEQUE)
+    lower_due(app, bea, 5)
+
+    text = read_certificate(app, bea)
+
+    assert "par chèque 01/06/2027 20,00 € Remboursement par virement 01/06/2027 −15,00 €" in text
+    assert "Montant net reçu 5,00 €" in text
+    assert "a été réglée" not in text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("is_cancelled", [False, True])
+def test_a_payment_refunded_in_full_stays_on_the_certificate_of_a_chosen_member(
+    app: Application, is_cancelled: bool
+) -> None:
+    club = LicenceClub(app)
+    bea = club.add("Bea Noel")
+    club.pay(bea, 20, method=PaymentMethod.TRANSFER)
+    if is_cancelled:
+        (row,) = app.dues.payments()
+        refund = CancelPayment(id=row.id, version=row.version, reason="Motif", ending=PaymentReversal.REFUNDED)
+        app.dues.cancel_payment(refund)
+    lower_due(app, bea, 0)
+
+    text = read_certificate(app, bea)
+
+    assert "par virement 01/06/2027 20,00 € Remboursement par virement 01/06/2027 −20,00 €" in text
+    assert "Montant net reçu 0,00 €" in text
+    assert not app.dues_letters.prepare_certificates(2026).addressees
+
+
+def test_a_certificate_leaves_out_the_refund_of_a_sisters_due(app: Application) -> None:
+    club = Siblings(app)
+    club.pay(club.leo, 166, 166)
+    lower_due(app, club.manon, 100)
+
+    assert "Remboursement" not in read_certificate(app, club.leo)
+    assert "(sur 332,00 €) 19/09/2026 166,00 € Remboursement" in read_certificate(app, club.manon)

@@ -2,8 +2,9 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import NOTHING, format_date, format_list, format_money, format_short_date
@@ -14,12 +15,21 @@ from secretariat.features.dues.rules.shares import ShareKey, ShareKind, round_to
 from secretariat.features.dues.text.dues_phrases import format_due_period
 from secretariat.features.dues.text.enrolment_phrases import format_activity_names
 from secretariat.features.dues.text.letter_template_types import PAYMENTS, SHARES_TABLE
-from secretariat.features.dues.text.payment_phrases import format_payment_method
+from secretariat.features.dues.text.payment_phrases import format_payment_method, format_refund_label
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_types import Placeholder
 from secretariat.pdf.letter_content import LetterPart, LetterTable
+
+
+class _PaymentLine(NamedTuple):
+    """A row of the table of payments. The amount of a refund is negative."""
+
+    payer: str
+    method: str
+    on: date | None
+    amount: Decimal
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -62,7 +72,7 @@ class DuesCertificateLetters(LetterCorrespondence):
             "household_lines": self._describe_household_lines(household_shares),
             "activities": format_activity_names([share.label for share in own_shares if share.activity_id]),
             "is_paid_at_once": _is_paid_at_once(certificate),
-            "paid": format_list([self._describe_payment(part) for part in certificate.payments]),
+            "paid": format_list([self._describe_payment(part) for part in certificate.payments if part.amount]),
             "owed": self._format_money(certificate.unpaid) if certificate.unpaid else "",
         }
 
@@ -107,30 +117,38 @@ class DuesCertificateLetters(LetterCorrespondence):
         return round_to_total(exact, amount, get_currency(self.stationery.association.currency))
 
     def _build_payments_table(self, certificate: DuesCertificate) -> LetterTable:
-        """Build one row per payment, without the columns that would be empty."""
-        parts = certificate.payments
+        """Build one row per payment and per refund, without the columns that would be empty."""
+        lines = [line for part in certificate.payments for line in self._list_payment_lines(part)]
         columns = {}
-        if any(part.payer for part in parts):
-            columns[_("Paid by")] = [part.payer or NOTHING for part in parts]
-        columns[_("Method")] = [self._format_payment_cell(part) for part in parts]
-        if any(part.paid_on for part in parts):
-            columns[_("Date")] = [format_short_date(part.paid_on) if part.paid_on else NOTHING for part in parts]
-        columns[_("Amount")] = [self._format_money(part.amount) for part in parts]
+        if any(line.payer for line in lines):
+            columns[_("Paid by")] = [line.payer or NOTHING for line in lines]
+        columns[_("Method")] = [line.method for line in lines]
+        if any(line.on for line in lines):
+            columns[_("Date")] = [format_short_date(line.on) if line.on else NOTHING for line in lines]
+        columns[_("Amount")] = [self._format_money(line.amount) for line in lines]
 
         blanks = [""] * (len(columns) - 2)
-        total = (_("Total"), *blanks, self._format_money(sum((part.amount for part in parts), ZERO)))
+        total_title = _("Amount kept") if certificate.has_refunds else _("Total")
+        total = (total_title, *blanks, self._format_money(sum((line.amount for line in lines), ZERO)))
         return LetterTable(
             title=_("Payments of the household") if certificate.is_shared else _("Payments"),
             titles=tuple(columns),
             rows=tuple(zip(*columns.values(), strict=True)),
-            total=total if len(parts) > 1 else (),
+            total=total if len(lines) > 1 else (),
             figures=frozenset({len(columns) - 1}),
         )
 
+    def _list_payment_lines(self, part: CertifiedPayment) -> list[_PaymentLine]:
+        lines = [_PaymentLine(part.payer, self._format_payment_cell(part), part.paid_on, part.amount_before_refunds)]
+        for refund in part.refunds:
+            how = "" if part.is_from_other_home else format_payment_method(refund.method, "")
+            lines.append(_PaymentLine("", format_refund_label(how), refund.refunded_on, -refund.amount))
+        return lines
+
     def _format_payment_cell(self, part: CertifiedPayment) -> str:
-        """Name the method, with the whole amount if some of it was refunded or paid for something else."""
+        """Name the method, with the whole amount if some of it paid for something else."""
         method_text = _format_method(part) or _("Unknown method")
-        if part.amount == part.payment.amount or part.is_from_other_home:
+        if part.amount_before_refunds == part.payment.amount or part.is_from_other_home:
             return method_text
         return _("{how} (out of {amount})", how=method_text, amount=self._format_money(part.payment.amount))
 
@@ -146,7 +164,7 @@ class DuesCertificateLetters(LetterCorrespondence):
 
 def _is_paid_at_once(certificate: DuesCertificate) -> bool:
     """Return whether one ordinary payment settled a due that no household shares."""
-    if certificate.is_shared or certificate.unpaid or len(certificate.payments) != 1:
+    if certificate.is_shared or certificate.unpaid or certificate.has_refunds or len(certificate.payments) != 1:
         return False
     (part,) = certificate.payments
     return not part.payer and part.payment.kept_until is None

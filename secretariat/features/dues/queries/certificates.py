@@ -18,9 +18,12 @@ from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.payments import load_attested_payment_rows, load_replaced_payments
 from secretariat.features.dues.queries.share_names import load_named_shares
 from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.payments import RefundRow
 from secretariat.features.dues.rows.shares import CertifiedPayment, DuesCertificate, NamedShare
-from secretariat.features.ledger.models import Payment, Split
+from secretariat.features.ledger.models import Payment, Reversal, Split, Transaction
 from secretariat.features.ledger.queries.allocations import load_allocations
+from secretariat.features.ledger.queries.refunds import load_refund_origins
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentReversal
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.family_directory import FamilyDirectory
 from secretariat.features.members.queries.season_members import load_season_members
@@ -40,7 +43,7 @@ def load_certificates(
         condition &= is_due_of(party_ids)
     dues = {due.id: due for due in load_due_rows(session, on, condition)}
     payments = _load_payments(session, dues, condition, on)
-    certified = [due for due in dues.values() if party_ids or due.id in payments]
+    certified = [due for due in dues.values() if party_ids or any(part.amount for part in payments.get(due.id, ()))]
 
     shares = load_named_shares(session, certified)
     members = load_season_members(session, year, party_ids or None)
@@ -72,9 +75,14 @@ def _mark_if_stopped(share: NamedShare, party_id: int, taken_ids: Collection[int
 def _load_payments(
     session: Session, dues: Mapping[int, DueRow], condition: ColumnElement[bool], on: date
 ) -> dict[int, list[CertifiedPayment]]:
-    """Load by due id what stays paid or handed over, oldest first, for the dues that match the condition."""
-    allocations = load_allocations(session, Split.receivable_id.in_(select(Due.id).where(condition).correlate(None)))
-    rows = {row.id: row for row in load_attested_payment_rows(session, {part.payment_id for part in allocations})}
+    """Load by due id what was paid or handed over, oldest first, for the dues that match the condition."""
+    is_for_dues = Split.receivable_id.in_(select(Due.id).where(condition).correlate(None))
+    refunds = _load_refunds(session, set(session.scalars(select_payments_of_dues(condition))), dues)
+    amounts = dict.fromkeys(refunds, ZERO)
+    for part in load_allocations(session, is_for_dues):
+        assert part.receivable_id is not None
+        amounts[part.payment_id, part.receivable_id] = part.amount
+    rows = {row.id: row for row in load_attested_payment_rows(session, {payment_id for payment_id, _due_id in amounts})}
 
     payment_ids = select(Payment.id).where(Payment.id.in_(select_payments_of_dues(condition)))
     is_from_list = Payment.operation.startswith(LIST_OPERATION_PREFIX)
@@ -87,27 +95,52 @@ def _load_payments(
 
     families = FamilyDirectory(session, on)
     by_due = defaultdict(list)
-    for part in sorted(allocations, key=lambda part: (rows[part.payment_id].paid_on, part.payment_id)):
-        assert part.receivable_id is not None
-        payment = rows[part.payment_id]
+    for payment_id, due_id in sorted(amounts, key=lambda ids: (rows[ids[0]].paid_on, ids)):
+        payment = rows[payment_id]
 
         # A payment is filed under a member even if a relative made it, so her name does not say who paid.
         names_payer = not payment.member_number or payment.id in organisation_payment_ids
-        is_third_party = names_payer and payment.party_id != dues[part.receivable_id].party_id
+        is_third_party = names_payer and payment.party_id != dues[due_id].party_id
         # A guardian's name is only the default, so it is not certified either.
         typed_name = payment.payer_name if payment.guardian_id is None else ""
 
         payer = typed_name or (payment.name if is_third_party else "")
-        is_from_other_home = families.live_apart(payment.party_id, dues[part.receivable_id].party_ids)
+        is_from_other_home = families.live_apart(payment.party_id, dues[due_id].party_ids)
         certified = CertifiedPayment(
             payment=payment,
-            amount=part.amount,
+            amount=amounts[payment_id, due_id],
+            refunds=tuple(refunds.get((payment_id, due_id), ())),
             payer="" if is_from_other_home else payer,
             is_from_other_home=is_from_other_home,
             paid_on=None if payment.id in undated_ids else payment.paid_on,
         )
-        by_due[part.receivable_id].append(certified)
+        by_due[due_id].append(certified)
     return {due_id: _limit_held_cheques(parts, dues[due_id].balance) for due_id, parts in by_due.items()}
+
+
+def _load_refunds(
+    session: Session, payment_ids: Collection[int], due_ids: Collection[int]
+) -> dict[tuple[int, int], list[RefundRow]]:
+    """Load by (payment id, due id) what some payments put on some dues and was then paid back, oldest first."""
+    amounts = defaultdict[tuple[int, int | None], Decimal](Decimal)  # by (id of the refund, debt id)
+    for origin in load_refund_origins(session, payment_ids):
+        amounts[origin.refund_id, origin.freed_by.receivable_id] += origin.amount
+
+    # A payment that is refunded as a whole goes back by its reversal.
+    refunded = select(Payment.id).where(Payment.id.in_(payment_ids), Payment.ending == PaymentReversal.REFUNDED)
+    reversals = select(Reversal.id).where(Reversal.payment_id.in_(refunded))
+    splits = select(Split.transaction_id, Split.receivable_id, Split.amount).where(Split.transaction_id.in_(reversals))
+    for reversal_id, debt_id, amount in session.execute(splits):
+        amounts[reversal_id, debt_id] -= amount
+
+    refunds = defaultdict(list)
+    for (refund_id, due_id), amount in amounts.items():
+        if due_id is not None and due_id in due_ids:
+            refund = session.get_one(Transaction, refund_id)
+            assert refund.payment_id is not None
+            row = RefundRow(id=refund.id, refunded_on=refund.paid_on, amount=amount, method=refund.method)
+            refunds[refund.payment_id, due_id].append(row)
+    return refunds
 
 
 def _limit_held_cheques(parts: Iterable[CertifiedPayment], balance: Decimal) -> list[CertifiedPayment]:

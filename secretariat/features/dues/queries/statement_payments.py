@@ -11,13 +11,13 @@ from typing import NamedTuple
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.queries.payments import load_replaced_payments
 from secretariat.features.dues.queries.statement_debts import StatementDebt
 from secretariat.features.dues.rows.account_statements import AccountStatementLine
-from secretariat.features.dues.text.payment_phrases import format_payment_method
+from secretariat.features.dues.text.payment_phrases import format_payment_method, format_refund_label
 from secretariat.features.ledger.models import Credit, Split, Transaction
 from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.queries.conditions import (
@@ -145,7 +145,7 @@ class StatementPayments:
 
         if transaction.amount < 0:
             how = format_payment_method(transaction.method, "", self._means_names[transaction.id])
-            return AccountStatementLine(on=day, label=_join_words(pgettext("payment", "Refund"), how), refunded=-amount)
+            return AccountStatementLine(on=day, label=format_refund_label(how), refunded=-amount)
 
         label = self._describe_payment(payment)
         if amount != payment.amount and payment.party_id in self._family_ids:

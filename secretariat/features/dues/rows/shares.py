@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from secretariat.core.structs import Struct
 from secretariat.features.dues.rows.dues import DueRow
-from secretariat.features.dues.rows.payments import PaymentRow
+from secretariat.features.dues.rows.payments import PaymentRow, RefundRow
 from secretariat.features.dues.rules.shares import DueShare, sum_shares
 from secretariat.features.ledger.rules.kinds import ZERO
 
@@ -25,6 +25,7 @@ class CertifiedPayment(Struct, frozen=True, kw_only=True):
     """Hold the part of a payment that went to a due. The payer and the date are empty unless somebody entered them.
 
     ``is_from_other_home`` marks the payment of a separated parent, of which only the part and the date are shown.
+    ``amount`` is what stays paid after the ``refunds``, each of which holds only what it gave back of this due.
     """
 
     payment: PaymentRow
@@ -32,6 +33,11 @@ class CertifiedPayment(Struct, frozen=True, kw_only=True):
     payer: str
     paid_on: date | None
     is_from_other_home: bool = False
+    refunds: tuple[RefundRow, ...] = ()
+
+    @property
+    def amount_before_refunds(self) -> Decimal:
+        return sum((refund.amount for refund in self.refunds), self.amount)
 
 
 class DuesCertificate(Struct, frozen=True, kw_only=True):
@@ -47,6 +53,15 @@ class DuesCertificate(Struct, frozen=True, kw_only=True):
     @property
     def is_shared(self) -> bool:
         return bool(self.due.covered) or any(not share.person for share in self.shares)
+
+    @property
+    def kept_payments(self) -> tuple[PaymentRow, ...]:
+        """Return the payments that were not refunded in full."""
+        return tuple(part.payment for part in self.payments if part.amount)
+
+    @property
+    def has_refunds(self) -> bool:
+        return any(part.refunds for part in self.payments)
 
     @property
     def unpaid(self) -> Decimal:

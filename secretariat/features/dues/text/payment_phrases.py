@@ -148,3 +148,9 @@ def format_held_surpluses(surpluses: Sequence[HeldSurplus], currency: str) -> st
 
 def format_locked_payments_note(open_on: date) -> str:
     return _("Payments dated in a locked period are recorded on {day}.", day=format_short_date(open_on))
+
+
+def format_refund_label(how: str) -> str:
+    """Format a label such as « Remboursement par virement » from a formatted method, which may be empty."""
+    noun = pgettext("payment", "Refund")
+    return f"{noun} {how}".strip()
