@@ -83,6 +83,12 @@ class FieldRow(QWidget):
             self._ensure_message_widget().show_message(state, text)
         self.control.setAccessibleDescription(text)
 
+    def set_help(self, text: str) -> None:
+        """Replace the help text. Another message stays in its place until it is cleared."""
+        self._help = text
+        if self._state in ("", "help"):
+            self.set_state("")
+
     def add_link(self, widget: QWidget) -> None:
         """Put a link above the right end of the control."""
         self._header_layout.addWidget(widget)

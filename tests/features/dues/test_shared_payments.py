@@ -90,7 +90,7 @@ def test_the_form_offers_no_refund_of_money_that_goes_to_the_sister(club: Siblin
 
     quote = club.app.dues.quote_enrolment(club.build_change(club.leo, "Enfant"))
 
-    assert (quote.passed_on, quote.excess) == ({"Manon Roux": 16}, 8)
+    assert (quote.freed.passed_on, quote.excess) == ({"Manon Roux": 16}, 8)
 
 
 @pytest.mark.parametrize("day", [PAID_ON, MARCH])

@@ -59,6 +59,22 @@ class EnrolmentDraft(Struct, frozen=True, kw_only=True):
         return self.renewed_ids is not None
 
 
+class FreedMoney(Struct, frozen=True, kw_only=True):
+    """What becomes of the money that was paid beyond lowered dues.
+
+    Attributes:
+        refundable: By payment id, what is left once ``passed_on`` and ``offered`` are spent.
+        passed_on: By debtor's name, what goes to other debts without a question.
+        offered: By debtor's name, what saving asks to spend on relatives' debts.
+        spent_unless_refunded: By member's name, the part of ``refundable`` that would pay her own other dues.
+    """
+
+    refundable: Mapping[int, Decimal] = msgspec.field(default_factory=dict)
+    passed_on: Mapping[str, Decimal] = msgspec.field(default_factory=dict)
+    offered: Mapping[str, Decimal] = msgspec.field(default_factory=dict)
+    spent_unless_refunded: Mapping[str, Decimal] = msgspec.field(default_factory=dict)
+
+
 class EnrolmentQuote(Struct, frozen=True, kw_only=True):
     """Hold the total of the dues that an enrolment concerns, before and after it is saved."""
 
@@ -71,11 +87,14 @@ class EnrolmentQuote(Struct, frozen=True, kw_only=True):
     family_reduction: Decimal = ZERO  # what the family discount has taken off ``after``, before late joining
     relative_amounts: Mapping[str, Decimal] = msgspec.field(default_factory=dict)  # the other dues that change, by name
     received: Decimal = ZERO  # on these dues beforehand, with the cheques that are held
-    excess: Decimal = ZERO  # received beyond the new amount
-    # What is freed but goes to the other debts of the same payments, by debtor's name. It is no part of ``excess``.
-    passed_on: Mapping[str, Decimal] = msgspec.field(default_factory=dict)
+    freed: FreedMoney = msgspec.field(default_factory=FreedMoney)  # only known from a rehearsal
     held_surpluses: tuple[HeldSurplus, ...] = ()  # not received yet, so they cannot be refunded
     has_price: bool = True  # false for a prospect, or while a headcount is missing
     is_protected: bool = False
     is_shared: bool = False  # it also counts other members of the household
     cancels_invoice: bool = False
+
+    @property
+    def excess(self) -> Decimal:
+        """Return what can be refunded."""
+        return sum(self.freed.refundable.values(), ZERO)

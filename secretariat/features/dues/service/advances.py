@@ -109,8 +109,12 @@ def warn_of_held_surpluses(unit: WriteUnit) -> None:
     """Tell the user of the surplus that an action leaves on held cheques. No advance shows it before their deposit."""
     changed_ids = set(unit.list_changed_ids(Split))
     surpluses = [surplus for id_, surplus in load_held_surpluses(unit.session).items() if id_ in changed_ids]
-    if surpluses:
-        unit.notices.append(format_held_surpluses(surpluses, load_currency(unit.session).code))
+    if not surpluses:
+        return
+
+    notice = format_held_surpluses(surpluses, load_currency(unit.session).code)
+    if notice not in unit.notices:  # advances are also used before a question about them
+        unit.notices.append(notice)
 
 
 def _use_held_surpluses(unit: WriteUnit, history: AdvanceHistory, open_on: date) -> bool:

@@ -6,6 +6,7 @@ from decimal import Decimal
 from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
+from secretariat.features.dues.commit_steps import use_advances
 from secretariat.features.dues.queries.expected_dues import load_payment_season
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
 from secretariat.features.dues.service.advances import redo_allocations
@@ -37,8 +38,13 @@ def offer_credits_to_relatives(unit: WriteUnit, party_ids: Collection[int]) -> N
     household_ids = load_household_ids(session)
     concerned_ids = {household_ids.get(party_id) for party_id in party_ids}
     family_ids = [party_id for party_id, household_id in household_ids.items() if household_id in concerned_ids]
+    if not load_credits(session, family_ids):
+        return
+
+    # Only what is left by the other debts of its payment, and by the holder's own dues, is offered.
+    use_advances.run(unit)
     holder_ids = sorted(load_credits(session, family_ids))
-    redo_allocations(unit, holder_ids)  # only what the holder's own dues leave is offered
+    redo_allocations(unit, holder_ids)
 
     for holder_id in holder_ids:
         credits = [credit for credit in load_credits(session, [holder_id]).get(holder_id, ()) if not credit.is_reserved]

@@ -1,7 +1,6 @@
 """Work out the amounts that the form of an enrolment shows, before and after its change."""
 
-from collections.abc import Collection, Mapping
-from decimal import Decimal
+from collections.abc import Collection
 
 from sqlalchemy import func, select
 
@@ -13,14 +12,11 @@ from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.held_surpluses import load_held_surpluses
 from secretariat.features.dues.queries.household_dues import load_related_ids
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.queries.shared_payments import load_debts_to_complete
 from secretariat.features.dues.rows.deposits import HeldSurplus
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote
-from secretariat.features.dues.rules.payment_shares import fill_debts
-from secretariat.features.ledger.models import Receivable, Split, Transaction
-from secretariat.features.ledger.queries.allocations import load_allocations, load_credits
+from secretariat.features.ledger.models import Split
+from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.models import Party
 from secretariat.features.members.queries.season_members import narrow_to_parties
 
 
@@ -36,39 +32,7 @@ class DuesSnapshot:
         self._states = self._load_states()
         self._received = load_allocations(unit.session, Split.receivable_id.in_(self._states))
         self._totals = {due_id: state.total for due_id, state in self._states.items()}
-        self._credits = self._load_credits()
         self._held_surpluses = load_held_surpluses(unit.session)
-
-    def load_excess(self) -> dict[int, Decimal]:
-        """Load by payment id the money that has become credit since the snapshot, and that its other debts leave."""
-        excess, _passed_on = self._share_freed_money()
-        return excess
-
-    def _share_freed_money(self) -> tuple[dict[int, Decimal], dict[int, Decimal]]:
-        """Return what stays credit by payment id, and by debt id what goes to the other debts of these payments."""
-        excess = {}
-        passed_on: dict[int, Decimal] = {}
-        for payment_id, credit in self._load_credits().items():
-            gain = credit - self._credits.get(payment_id, ZERO)
-            if gain <= 0:
-                continue
-
-            debts = load_debts_to_complete(self._unit.session, self._unit.get(Transaction, payment_id))
-            filled = fill_debts(gain, debts, passed_on)
-            gain -= sum(filled.values(), ZERO) - sum(passed_on.values(), ZERO)
-            passed_on = filled
-            if gain:
-                excess[payment_id] = gain
-        return excess, passed_on
-
-    def _name_debtors(self, parts: Mapping[int, Decimal]) -> dict[str, Decimal]:
-        """Add up amounts, given by debt id, by the name of their debtors."""
-        amounts: dict[str, Decimal] = {}
-        for debt_id, part in parts.items():
-            debt = self._unit.get(Receivable, debt_id)
-            name = debt.counterparty if debt.party_id is None else self._unit.get(Party, debt.party_id).name
-            amounts[name] = amounts.get(name, ZERO) + part
-        return amounts
 
     def load_quote(self) -> EnrolmentQuote:
         """Compare the dues that the members had or have now."""
@@ -89,7 +53,6 @@ class DuesSnapshot:
         others = [states[due_id] for due_id in sorted(states.keys() - due_ids)]
         followers = [state for state in others if state.enrollees and state.total != self._totals[state.due.id]]
 
-        excess, passed_on = self._share_freed_money()
         return EnrolmentQuote(
             before=sum((self._totals[due_id] for due_id in former_ids), ZERO),
             after=sum((state.total for state in kept), ZERO),
@@ -98,8 +61,6 @@ class DuesSnapshot:
             family_reduction=sum((member.family_reduction for state in kept for member in state.enrollees), ZERO),
             relative_amounts={state.enrollees[0].name: state.total for state in followers},
             received=sum((part.amount for part in self._received if part.receivable_id in former_ids), ZERO),
-            excess=sum(excess.values(), ZERO),
-            passed_on=self._name_debtors(passed_on),
             held_surpluses=self._load_new_held_surpluses(),
             is_protected=any(self._states[due_id].is_protected for due_id in former_ids),
             is_shared=bool(sharer_ids - self._party_ids),
@@ -116,10 +77,6 @@ class DuesSnapshot:
         is_concerned = (Enrolment.year == self._year) | (Enrolment.id > self._last_enrolment_id)
         due_ids = select(Enrolment.due_id).where(is_concerned, is_related).correlate(None)
         return load_due_states(self._unit.session, load_today(self._unit), Due.id.in_(due_ids))
-
-    def _load_credits(self) -> dict[int, Decimal]:
-        by_party = load_credits(self._unit.session)
-        return {credit.allocation.payment_id: credit.amount for credits in by_party.values() for credit in credits}
 
 
 def quote_unenrolled(unit: WriteUnit, party_ids: Collection[int], year: int) -> EnrolmentQuote:

@@ -35,6 +35,8 @@ from secretariat.features.dues.service.renewals import renew_members
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.field_checks import check_field_amount
 from secretariat.features.ledger.locked_dates import build_locked_date_error
+from secretariat.features.ledger.queries.allocations import load_allocations
+from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.reversals import refund_on_typed_date
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.models import Category, Headcount, Party
@@ -45,10 +47,13 @@ from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.season_rows import SeasonChoice
 
 
-def save_enrolment(unit: WriteUnit, command: SaveEnrolment, *, needs_date: bool = True) -> EnrolmentQuote:
+def save_enrolment(
+    unit: WriteUnit, command: SaveEnrolment, refundable: Mapping[int, Decimal], *, needs_date: bool = True
+) -> EnrolmentQuote:
     """Change one season of some members, label the action and return the amounts. Raises ``UserError``.
 
-    Without ``needs_date``, an undated change to a season that is over is made today.
+    ``refundable`` is what the command's refund gives back, by payment id. Without ``needs_date``, an undated change to
+    a season that is over is made today.
     """
     # Fix the permission before any due changes, so that whoever may edit a record may do this while dues only follow.
     unit.find_permission()
@@ -71,8 +76,8 @@ def save_enrolment(unit: WriteUnit, command: SaveEnrolment, *, needs_date: bool 
     if quote.is_protected and is_unexpected_amount:
         amount = format_money(quote.after, load_currency(unit.session))
         raise UserError(N_("The amount is now {amount}. Check it, then save again."), amount=amount)
-    if command.refund_method is not None and quote.excess:
-        _refund(unit, snapshot.load_excess(), command.refunded_on or load_today(unit), command.refund_method)
+    if command.refund_method is not None and refundable:
+        _refund(unit, refundable, command.refunded_on or load_today(unit), command.refund_method)
 
     _pass_on_choices(unit, command, offer, waiting_ids)
     mark_followed(unit)
@@ -225,7 +230,13 @@ def set_enrolment_amount(
     repricing.apply(accept_changes)
 
 
-def _refund(unit: WriteUnit, excess: dict[int, Decimal], on: date, method: PaymentMethod) -> None:
+def _refund(unit: WriteUnit, refundable: Mapping[int, Decimal], on: date, method: PaymentMethod) -> None:
+    # The user may have answered a question otherwise than the rehearsal, and so freed less.
+    parts = load_allocations(unit.session, is_of_payments(refundable.keys()))
+    excess = {part.payment_id: min(part.amount, refundable[part.payment_id]) for part in parts if part.is_credit}
+    if not excess:
+        return
+
     unit.require_permission(Permission.MONEY)
     for payment_id, amount in excess.items():
         refund_on_typed_date(unit, payment_id, amount, on, method)

@@ -27,6 +27,7 @@ from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.credit_use import offer_credits_to_relatives
 from secretariat.features.dues.service.enrolment_saving import save_enrolment
+from secretariat.features.dues.service.freed_money_quotes import PaymentsSnapshot
 from secretariat.features.dues.service.new_member_enrolment import enrol_new_member
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rates import find_season_to_keep, load_season_to_price
@@ -97,8 +98,12 @@ class EnrolmentActions(BaseService):
     def quote_enrolment(self, command: SaveEnrolment) -> EnrolmentQuote:
         """Compute the amounts that :meth:`save_enrolment` would give, without saving. The date may be missing."""
         with self._rehearse() as unit:
-            # A refund changes no amount of the quote.
-            return save_enrolment(unit, replace(command, seen_amount=None, refund_method=None), needs_date=False)
+            snapshot = PaymentsSnapshot(unit, command.year, command.party_ids)
+            # The form offers the refund from this quote, which therefore cannot depend on it.
+            unrefunded = replace(command, seen_amount=None, refund_method=None, refunded_on=None)
+            quote = save_enrolment(unit, unrefunded, {}, needs_date=False)
+            freed = snapshot.trace_freed_money(self._store.pipeline, lambda: _offer_credits(unit, command, quote))
+            return replace(quote, freed=freed)
 
     def quote_new_member(self, command: AddMember) -> EnrolmentQuote:
         """Compute the amounts that adding a member would give, without saving."""
@@ -107,17 +112,19 @@ class EnrolmentActions(BaseService):
             (party_id,) = insert_members(unit, [command], today)
             link_relatives(unit, party_id, command)
             year = command.season_year or load_period(unit.session, today).year
-            return enrol_new_member(unit, party_id, year, command.amount)
+            snapshot = PaymentsSnapshot(unit, year, [party_id])
+            quote = enrol_new_member(unit, party_id, year, command.amount)
+            return replace(quote, freed=snapshot.trace_freed_money(self._store.pipeline))
 
     def save_enrolment(self, command: SaveEnrolment) -> EnrolmentQuote:
         """Enrol members, change their enrolments or save their choices, with any refund, and return the amounts.
 
         Raises ``ValidationError``, or ``UserError`` if the season is closed or the rate has no price.
         """
+        refundable = {} if command.refund_method is None else self.quote_enrolment(command).freed.refundable
         with self._store.write() as unit:
-            quote = save_enrolment(unit, command)
-            if quote.after != quote.before:
-                offer_credits_to_relatives(unit, command.party_ids)
+            quote = save_enrolment(unit, command, refundable)
+            _offer_credits(unit, command, quote)
             return quote
 
     def activities(self, year: int | None = None) -> tuple[PricedActivity, ...]:
@@ -134,3 +141,8 @@ class EnrolmentActions(BaseService):
             season = load_season_to_price(unit, year)
             unit.label(N_("Activities of {year} saved"), year=season.label)
             write_activities(unit, activities, season.year, find_season_to_keep(unit, season))
+
+
+def _offer_credits(unit: WriteUnit, command: SaveEnrolment, quote: EnrolmentQuote) -> None:
+    if quote.after != quote.before:
+        offer_credits_to_relatives(unit, command.party_ids)

@@ -1,6 +1,7 @@
 """Test the dialog « Relevé du compte », and the lines of refunds in « Paiements »."""
 
 from collections.abc import Iterator
+from decimal import Decimal
 
 import pytest
 from PySide6.QtWidgets import QApplication
@@ -8,6 +9,7 @@ from PySide6.QtWidgets import QApplication
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.routes import PaymentsRoute, Route
+from secretariat.features.dues.commands import RefundCredit
 from secretariat.features.dues.routes import SendAccountStatementRoute
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.shared.account_statement_dialog import AccountStatementDialog
@@ -27,7 +29,9 @@ def arthur(app: Application) -> int:
     """Return a child who paid 150 and got 100 back, and whose sister owes 200."""
     _lucie, arthur = FamilyClub(app, rule=None).add_siblings()
     pay(app, arthur, 150)
-    lower_due(app, arthur, 50)
+    lower_due(app, arthur, 50, is_refunded=False)
+    (row,) = app.dues.payments()
+    app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=Decimal(100), refunded_on=app.today))
     return arthur
 
 

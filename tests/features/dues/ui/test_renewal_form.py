@@ -330,3 +330,30 @@ def test_a_renewal_that_is_overpaid_announces_the_credit(
     screen.click(payment.record)
 
     assert "La somme de 50,00 € payée en trop est conservée comme avance." in " ".join(changes[0].notices[0].split())
+
+
+def test_the_form_announces_the_question_about_a_relative_and_refunds_only_the_rest(
+    club: FamilyClub, screen: Screen
+) -> None:
+    lucie, arthur = club.add_siblings()
+    club.app.dues.record_payment(RecordPayment(party_id=lucie, paid_on=club.app.today, amount=Decimal(200)))
+    club.app.dues.record_payment(RecordPayment(party_id=arthur, paid_on=club.app.today, amount=Decimal(100)))
+    screen.show_season(2026)
+    dialog = screen.open_enrolment(lucie)
+
+    dialog.fields.amount.set_value(Decimal(150))
+    dialog.form.changed.emit("amount")
+    screen.user.wait(50)
+    screen.wait()
+
+    assert read_text(dialog.refund) == "Rembourser 20,00 €"
+    assert "vous pourrez utiliser 30,00 € pour payer ce que doit Arthur Morel." in read_text(dialog.fields.total.detail)
+
+    dialog.fields.amount.set_value(Decimal(180))
+    dialog.form.changed.emit("amount")
+    screen.user.wait(50)
+    screen.wait()
+
+    assert not dialog.refund.isVisible()
+    dialog.fields.amount.clear()
+    dialog.reject()

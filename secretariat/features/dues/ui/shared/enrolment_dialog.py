@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QCheckBox
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote
@@ -20,7 +20,7 @@ from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.dues.ui.shared.enrolment_fields import EnrolmentFields
 from secretariat.features.dues.ui.shared.enrolment_rows import EnrolmentRows
 from secretariat.features.dues.ui.shared.radio_field import RadioField
-from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.rules.members import get_category_title
 from secretariat.features.members.ui.shared.field_widgets import build_headcount_edit
 from secretariat.ui.actions import act
@@ -146,8 +146,7 @@ class EnrolmentDialog(FormDialog):
         later = _("Do not enrol yet: only prepare the renewal")
         form.add_checkbox("is_choice_only", _("Enrolment"), text=later)
 
-        hint = _("Without a refund, it is kept as credit.")
-        form.add_checkbox("is_refunded", _("Excess received"), text="", span=6, help=hint)
+        form.add_checkbox("is_refunded", _("Excess received"), text="", span=6)
         self.refund = form.get_control("is_refunded", QCheckBox)
         methods = [(method, _(PAYMENT_METHOD_LABELS[method])) for method in _REFUND_METHODS]
         form.add_choice("refund_method", _("Refunded by"), PaymentMethod.TRANSFER, methods, span=3)
@@ -240,6 +239,7 @@ class EnrolmentDialog(FormDialog):
 
     def _show_refund(self, quote: EnrolmentQuote) -> None:
         self.refund.setText(_("Refund {amount}", amount=format_money(quote.excess, self._enrolment.currency)))
+        self.form.fields["is_refunded"].set_help(_explain_unrefunded(quote, self._enrolment.currency))
         self.form.fields["is_refunded"].setVisible(quote.excess > 0)
         self.form.fields["refund_method"].setVisible(self._is_refunded)
         self.form.fields["refunded_on"].setVisible(self._is_refunded)
@@ -301,7 +301,7 @@ class EnrolmentDialog(FormDialog):
             is_choice_only=not self._enrols,
             is_renewal=self._enrolment.is_renewal,
             is_mistake=self._is_mistake,
-            changed_on=None if self._is_change else self._read_shown("changed_on"),  # a change's date moves no total
+            changed_on=self._read_shown("changed_on"),
             amount=self._read_shown("amount"),
             headcount=self._read_corrected_headcount(),
             over={party_id: choices[party_id] for party_id in edits if party_id in choices},
@@ -310,7 +310,6 @@ class EnrolmentDialog(FormDialog):
     def _build_command(self, values: dict[str, Any]) -> SaveEnrolment:
         command = replace(
             self._build_quoted_command(values["season_year"]),
-            changed_on=self._read_shown("changed_on"),
             reason=values["reason"],
             refund_method=self._read_shown("refund_method"),
             refunded_on=self._read_shown("refunded_on"),
@@ -318,6 +317,17 @@ class EnrolmentDialog(FormDialog):
         if self.fields.quote is not None and command.amount is None:
             command = replace(command, seen_amount=self.fields.quote.after)
         return command
+
+
+def _explain_unrefunded(quote: EnrolmentQuote, currency: str) -> str:
+    spent = quote.freed.spent_unless_refunded
+    if not spent:
+        return _("Without a refund, it is kept as credit.")
+    return _(
+        "Without a refund, {amount} goes to other dues of {names}.",
+        amount=format_money(sum(spent.values(), ZERO), currency),
+        names=format_list(list(spent)),
+    )
 
 
 def _format_title(draft: EnrolmentDraft) -> str:

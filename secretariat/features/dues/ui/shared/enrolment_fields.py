@@ -135,8 +135,12 @@ class EnrolmentFields(QObject):
             yield _("The family discount of {amount} is deducted.", amount=self._format(quote.family_reduction))
         for name, amount in quote.relative_amounts.items():
             yield _("The due of {name} becomes {amount}.", name=name, amount=self._format(amount))
-        for name, amount in quote.passed_on.items():
+        for name, amount in quote.freed.passed_on.items():
             yield _("The {amount} overpaid goes to what {name} owes.", name=name, amount=self._format(amount))
+        for name, amount in quote.freed.offered.items():
+            yield _(
+                "When you save, you can use {amount} to pay what {name} owes.", name=name, amount=self._format(amount)
+            )
 
     def _explain(self, quote: EnrolmentQuote) -> str:
         season = self.offer.period.label
