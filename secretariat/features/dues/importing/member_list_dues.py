@@ -4,6 +4,7 @@ from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from functools import partial
+from typing import NamedTuple
 
 import msgspec
 from sqlalchemy import select
@@ -11,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.structs import Struct
+from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
@@ -77,6 +79,13 @@ class ListedDue(Struct, eq=False):
         return is_one_due and not self.has_known_edit and self.listed_price is None
 
 
+class SavedIds(NamedTuple):
+    """The stored ids of the new rates and of all activities, by the ids of the plan; 0 for a rate left uncreated."""
+
+    rates: Mapping[int, int]
+    activities: Mapping[int, int]
+
+
 def _build_provisional_id(index: int) -> int:
     """Return an id for a rate, an activity or a household that the import will create. No stored one is negative."""
     return -1 - index
@@ -137,13 +146,14 @@ class ListedSeason:
         """Return the distinct dues of some members. Those who cannot be enrolled have none."""
         return list(dict.fromkeys(self.dues[ref] for ref in refs if ref in self.dues))
 
-    def find_saved_rate_ids(self, session: Session) -> dict[int, int]:
-        """Return the ids that the new rates have got, by their provisional ones; 0 for one that was not created."""
+    def find_saved_ids(self, session: Session) -> SavedIds:
+        """Return the ids that the rates and activities have once the import has created the new ones."""
         find_category = build_category_finder(session)
-        rate_ids = {}
-        for name, provisional_id in self._new_rate_ids.items():
-            rate_ids[provisional_id], _name = find_category(name)
-        return rate_ids
+        ids_by_name = {normalize(name): id_ for id_, name in load_activity_names(session).items()}
+        return SavedIds(
+            rates={id_: find_category(name)[0] for name, id_ in self._new_rate_ids.items()},
+            activities={id_: ids_by_name[normalize(name)] for name, id_ in self.activity_ids.items()},
+        )
 
     def _assume_prices(self, new_prices: NewPrices) -> None:
         """Add to ``prices`` the rates and activities that the import will create, under provisional ids."""

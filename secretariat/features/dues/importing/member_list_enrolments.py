@@ -9,13 +9,13 @@ from functools import partial
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
-from secretariat.core.text_normalization import normalize
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.importing.member_list_choices import hash_kept_enrolment
-from secretariat.features.dues.importing.member_list_dues import ListedDue, ListedSeason, compute_price
+from secretariat.features.dues.importing.member_list_dues import ListedDue, ListedSeason, SavedIds, compute_price
 from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.rules.listed_amounts import fit_to_amount
+from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.service.change_approval import accept_changes
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -24,7 +24,7 @@ from secretariat.features.member_import.imported_value_hashes import hash_import
 from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref, resolve_ref
 from secretariat.features.member_import.rows import Difference, ImportAnswers
 from secretariat.features.members.mutations.dues_options import set_discount
-from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts
+from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.text import format_discount_size
 
 
@@ -228,47 +228,60 @@ class ListedEnrolments:
             is_past_edit = self._season.terms.is_past_club_season and due.is_edited and bool(due.states)
             if due.listed_price is not None or due.needs_approval or is_past_edit or refs.intersection(due.refs):
                 by_date[self._get_change_date(due)].append(due)
+        if not by_date:
+            return
+
+        # Most orders change nothing, and one reading of the season shows which.
+        year = self._season.terms.year
+        stored = Repricing(unit, year)
+        saved_ids = self._season.find_saved_ids(unit.session)
         for on, dues in by_date.items():
-            self._save_dues(unit, new_ids, dues, on)
+            changed = [due for due in dues if self._differs(stored, due, new_ids, saved_ids)]
+            if not changed:
+                continue
 
-    def _save_dues(
-        self, unit: WriteUnit, new_ids: Mapping[int, int], dues: Sequence[ListedDue], on: date | None
-    ) -> None:
-        party_ids = [resolve_ref(ref, new_ids) for due in dues for ref in due.refs]
-        terms = self._season.terms
+            # The dues that this import has just created had the list's amounts from the start: there is nothing to ask.
+            is_from_start = (
+                on is None and self._season.terms.is_past_club_season and not any(due.states for due in dues)
+            )
+            party_ids = [resolve_ref(ref, new_ids) for due in changed for ref in due.refs]
+            repricing = Repricing(unit, year, party_ids, on=on, is_mistake=is_from_start)
+            for due in changed:
+                for member, is_regrouped in self._build_members(repricing, due, new_ids, saved_ids):
+                    if is_regrouped:
+                        repricing.regroup(member.party_id)
+                    repricing.edit(member)
+            repricing.apply(accept_changes, is_quiet=True)
 
-        # The dues that this import has just created had the list's amounts from the start: there is nothing to ask.
-        is_from_start = on is None and terms.is_past_club_season and not any(due.states for due in dues)
-        repricing = Repricing(unit, terms.year, party_ids if on else None, on=on, is_mistake=is_from_start)
-        rate_ids = self._season.find_saved_rate_ids(unit.session)
-        ids_by_name = {normalize(name): id_ for id_, name in load_activity_names(unit.session).items()}
-        activity_ids = {id_: ids_by_name[normalize(name)] for name, id_ in self._season.activity_ids.items()}
+    def _differs(self, stored: Repricing, due: ListedDue, new_ids: Mapping[int, int], saved_ids: SavedIds) -> bool:
+        members = self._build_members(stored, due, new_ids, saved_ids)
+        return any(is_regrouped or member != stored.members[member.party_id] for member, is_regrouped in members)
 
-        for due in dues:
-            members = []
-            for planned in due.members:
-                member = repricing.members.get(resolve_ref(planned.party_id, new_ids))
-                if member is None:
-                    continue
-                if rate_id := rate_ids.get(planned.category_id, planned.category_id):
-                    member = replace(member, category_id=rate_id)
-                if planned.household_id != member.household_id:
-                    repricing.regroup(member.party_id)
-                if planned.is_family_reduction_fixed:
-                    member = replace(member, family_reduction=planned.family_reduction, is_family_reduction_fixed=True)
-                activities = {activity_ids[id_]: price for id_, price in planned.activities.items()}
-                members.append(
-                    replace(member, activities=activities, discount=planned.discount, surcharge=planned.surcharge)
-                )
+    def _build_members(
+        self, repricing: Repricing, due: ListedDue, new_ids: Mapping[int, int], saved_ids: SavedIds
+    ) -> list[tuple[Enrollee, bool]]:
+        """Return the enrolled members of a due as the list leaves them, each with whether her household changes."""
+        members = []
+        are_regrouped = []
+        for planned in due.members:
+            member = repricing.members.get(resolve_ref(planned.party_id, new_ids))
+            if member is None:
+                continue
+            if rate_id := saved_ids.rates.get(planned.category_id, planned.category_id):
+                member = replace(member, category_id=rate_id)
+            if planned.is_family_reduction_fixed:
+                member = replace(member, family_reduction=planned.family_reduction, is_family_reduction_fixed=True)
+            activities = {saved_ids.activities[id_]: price for id_, price in planned.activities.items()}
+            members.append(
+                replace(member, activities=activities, discount=planned.discount, surcharge=planned.surcharge)
+            )
+            are_regrouped.append(planned.household_id != member.household_id)
 
-            if due.listed_price is not None and len(members) == len(due.members):
-                # The scale's own reductions are known for a new member only once her record exists.
-                price = partial(compute_price, repricing.prices, repricing.find_state(members[0].party_id))
-                members = fit_to_amount(members, due.listed_price, price, repricing.prices.currency)
-            for member in members:
-                repricing.edit(member)
-
-        repricing.apply(accept_changes, is_quiet=True)
+        if due.listed_price is not None and len(members) == len(due.members):
+            # The scale's own reductions are known for a new member only once her record exists.
+            price = partial(compute_price, repricing.prices, repricing.find_state(members[0].party_id))
+            members = fit_to_amount(members, due.listed_price, price, repricing.prices.currency)
+        return list(zip(members, are_regrouped, strict=True))
 
     def save_discounts(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
         """Show on the records the discounts that the amounts gave. One for a season never replaces a lasting one."""
@@ -286,5 +299,5 @@ class ListedEnrolments:
                 party_id = resolve_ref(ref, new_ids)
                 discount = given.get(party_id)
                 former = stored.get(party_id)
-                if former is None or (former.year is not None and former.year <= year):
+                if (discount or former) and (former is None or (former.year is not None and former.year <= year)):
                     set_discount(unit, party_id, replace(discount, year=year) if discount else None, is_from_list=True)

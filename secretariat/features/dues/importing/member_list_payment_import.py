@@ -1002,6 +1002,8 @@ class DuesPaymentImporter:
             payers = self._list_party_ids(year, {ref for account in accounts for ref in account.refs}, new_ids)
             days = (claim.entry.received_on or dates[year] for account in accounts for claim in account.claims)
             terms = self._load_terms(unit, year, min(days), listed_on)
-            plan = enrol(unit, terms, payers, with_household=False, is_from_payment=True)
+            claims = [claim for account in accounts for claim in account.claims] if self.orders else []
+            ordered_ids = {resolve_ref(claim.member.ref, new_ids) for claim in claims}
+            plan = enrol(unit, terms, payers, with_household=False, is_from_payment=True, ordered_ids=ordered_ids)
             reasons |= {member.party_id: str(member.problem) for member in plan.left_out}
         return reasons

@@ -13,7 +13,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.importing.listed_card_payments import ListedCardPayments
-from secretariat.features.dues.importing.order_book import OrderBook
+from secretariat.features.dues.importing.order_book import OrderBook, OrderPayment
 from secretariat.features.dues.importing.order_instalments import OrderInstalments
 from secretariat.features.dues.importing.order_money import (
     get_refunded_line_id,
@@ -35,6 +35,8 @@ from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.reallocations import allocate_anew
 
 _MEMBERSHIP_CAMPAIGN = "adhesion"  # HelloAsso's type of campaign, normalised
+
+_UnpaidItems = tuple[OnlineOrder, Sequence[OrderItem]]
 
 
 class OrderRecorder:
@@ -82,11 +84,21 @@ class OrderRecorder:
 
         for order, new in zip(orders, listed, strict=True):
             order.payer = new.payer or order.payer
-            order.items += [self._book.add_item(item) for item in new.items]
+            order.items += new.items
+        new_items = [item for new in listed for item in new.items]
+        self._book.confirm_enrolments(new_items)
 
         # A payment that was matched by its payer's name may be on the due that another order pays.
         released = self._release_for_new_items(orders)
+        unpaid: list[_UnpaidItems] = []
         for order, new, payments in zip(orders, listed, released, strict=True):
+            items = [item for item in new.items if item.payment_id is None]
+            if len(items) == len(new.items) and not (order.lines or order.refunds or order.payments):
+                unpaid.append((order, items))
+                continue
+
+            self._assume_paid(unpaid)  # the earlier orders pay first
+            unpaid.clear()
             if payments:
                 self._listed_payments.cancel_duplicates(new, recorded_ids)
             for payment in payments:
@@ -96,8 +108,13 @@ class OrderRecorder:
                 if item.payment_id and all(payment.id != item.payment_id for payment in order.payments):
                     order.payments.append(self._unit.get(Payment, item.payment_id))
             self._instalments.follow_payments_list(order)
-            self._assume_paid(order, [item for item in new.items if item.payment_id is None])
+            self._assume_paid([(order, items)])
             self._instalments.await_instalments(order)
+        self._assume_paid(unpaid)
+
+        # Saved last, the items already name their payments. What an item leaves unset takes its column's default.
+        rows = (OrderItem.column_values(item).items() for item in new_items)
+        self._unit.insert_rows(OrderItem, [{name: value for name, value in row if value is not None} for row in rows])
 
     def record_tickets_list(self, new_item_ids: Collection[int], refunded_item_ids: Collection[int]) -> None:
         """Pay some saved tickets with the money of their orders, and refund others."""
@@ -109,16 +126,15 @@ class OrderRecorder:
             for payment in payments:
                 self._give_to_items(order, payment)
             self._instalments.follow_payments_list(order)
-            self._assume_paid(order, [item for item in order.items if item.id in new_item_ids and not item.payment_id])
+            items = [item for item in order.items if item.id in new_item_ids and not item.payment_id]
+            self._assume_paid([(order, items)])
 
         self._refund_listed_items(refunded_item_ids)
 
     def follow_season(self, references: Collection[str]) -> None:
         """Give the payments of some orders to the dues of the season to which their items were moved."""
         orders = [self._orders[reference] for reference in references]
-        for order in orders:
-            for item in order.items:
-                self._book.add_item(item)
+        self._book.confirm_enrolments([item for order in orders for item in order.items])
         self._reallocate_payments(orders)
 
     def _release_for_new_items(self, orders: Sequence[OnlineOrder]) -> list[list[Payment]]:
@@ -167,24 +183,36 @@ class OrderRecorder:
         if has_members_list and any(line.amount > 0 and is_of_campaign(line, _MEMBERSHIP_CAMPAIGN) for line in lines):
             self._book.advice.append(_("Import HelloAsso’s list of members too: it says whom the new orders are for."))
 
-    def _assume_paid(self, order: OnlineOrder, items: Sequence[OrderItem]) -> None:
-        """Record new items as paid on the day of the order, unless the list of payments covers that day."""
-        days = [*(line.booked_on for line in order.lines), *(refund.paid_on for refund in order.refunds)]
-        if order.is_online and min(days, default=date.max) <= order.ordered_on:
-            return
+    def _assume_paid(self, unpaid: Sequence[_UnpaidItems]) -> None:
+        """Record new items as paid on the day of their order, unless the list of payments covers that day."""
+        book = self._book
+        rooms = book.load_rooms(item for _order, items in unpaid for item in items)
+        planned: list[tuple[OrderPayment, list[OrderItem]]] = []
+        for order, items in unpaid:
+            days = [*(line.booked_on for line in order.lines), *(refund.paid_on for refund in order.refunds)]
+            if order.is_online and min(days, default=date.max) <= order.ordered_on:
+                continue
 
-        memberships = [item for item in items if not item.is_gift]
-        amount = sum_row_amounts(memberships)
-        if order.is_online:
-            amount -= sum_row_amounts(line for line in order.lines if line.amount > 0)
-        if amount > 0:
-            payment = self._book.receive_dues(order, order.ordered_on, amount, memberships)
-            for item in memberships:
-                item.payment_id = payment.id
+            memberships = [item for item in items if not item.is_gift]
+            amount = sum_row_amounts(memberships)
+            if order.is_online:
+                amount -= sum_row_amounts(line for line in order.lines if line.amount > 0)
+            if amount > 0:
+                payment = book.build_dues_payment(order, order.ordered_on, amount, memberships, rooms)
+                planned.append((payment, memberships))
 
-        for item in items:
-            if item.is_gift and not self._book.has_gift(order):
-                item.payment_id = self._book.receive_gift(order, order.ordered_on, item.amount).id
+            item = next((item for item in items if item.is_gift), None)
+            if item is not None and not book.has_gift(order):
+                gift = book.build_gift_payment(order, order.ordered_on, item.amount)
+                if typed := book.claim_typed_gift(gift):
+                    item.payment_id = typed.id
+                else:
+                    planned.append((gift, [item]))
+
+        saved = book.receive([payment for payment, _items in planned]) if planned else []
+        for (_payment, items), row in zip(planned, saved, strict=True):
+            for item in items:
+                item.payment_id = row.id
 
     def _list_displaced(self, listed: Sequence[OnlineOrder]) -> list[OnlineOrder]:
         """List the known orders of several members that found a due paid by the money of those now listed."""
@@ -242,7 +270,9 @@ class OrderRecorder:
         payment.is_split_automatic = False
 
         gift = self._book.sum_gifts(payment)
-        splits = self._book.split_among_dues(order, payment.amount - gift, order.items)
+        splits = self._book.split_among_dues(
+            order, payment.amount - gift, order.items, self._book.load_rooms(order.items)
+        )
         allocate_anew(
             self._unit, payment, [*splits, SplitDraft(gift, category_id=self._book.gifts_id)], self._book.open_on
         )

@@ -1,16 +1,18 @@
 """Receive, allocate and refund the money of online orders in the ledger (docs/design/imports.md#online-orders)."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
+from typing import NamedTuple
 
 from sqlalchemy import select
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import name_key
+from secretariat.db.id_chunks import chunk_ids, iter_id_filters
 from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
@@ -20,7 +22,7 @@ from secretariat.features.dues.importing.order_money import (
     take_parts,
 )
 from secretariat.features.dues.models import Due, Enrolment, OrderItem
-from secretariat.features.dues.queries.marked_dues import load_marks
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql
 from secretariat.features.dues.queries.online_orders import (
     OnlineOrder,
 )
@@ -33,11 +35,11 @@ from secretariat.features.ledger.mutations import add_transaction, delete_transa
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import Allocation, load_allocations
 from secretariat.features.ledger.queries.conditions import is_of_payments, select_splits
-from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.reallocations import move_amounts
 from secretariat.features.ledger.receiving import IncomingMoney, name_payer, receive_money_in_bulk
 from secretariat.features.ledger.reversals import refund_credit, reverse_payment
 from secretariat.features.ledger.rules.kinds import (
+    LATEST,
     ZERO,
     CategoryKey,
     PaymentMethod,
@@ -50,6 +52,15 @@ from secretariat.features.members.rules.members import PartyKind, State
 
 CORRECTION_PREFIX = "order-correction:"
 """Start of the key of a refund that moved no real money: it takes back instalments that were counted too early."""
+
+
+class OrderPayment(NamedTuple):
+    """A payment of an order, before it is recorded."""
+
+    order: OnlineOrder
+    day: date
+    party_id: int | None
+    splits: Sequence[SplitDraft]
 
 
 class OrderBook:
@@ -65,13 +76,21 @@ class OrderBook:
         self.notes: list[str] = []
         self.advice: list[str] = []  # about the whole list, whereas each note is about one change
         self.payment_count = 0
+        self._parties: list[Party] = []  # the session forgets the records that nothing holds
+        self._enrolments: dict[tuple[int, int], Enrolment] = {}  # by (party id, year)
 
-    def add_item(self, item: OrderItem) -> OrderItem:
-        """Save an item of an order."""
-        # The order enrols the member, even while the first instalments pay only for her brother.
-        if enrolment := self._find_enrolment(item):
+    def _load_members(self, items: Collection[OrderItem]) -> None:
+        """Load at once the records and enrolments that paying some items will ask for one by one."""
+        for ids in chunk_ids({item.party_id for item in items if item.party_id}):
+            self._parties += self._session.scalars(select(Party).where(Party.id.in_(ids)))
+            for enrolment in self._session.scalars(select(Enrolment).where(Enrolment.party_id.in_(ids))):
+                self._enrolments[enrolment.party_id, enrolment.year] = enrolment
+
+    def confirm_enrolments(self, items: Sequence[OrderItem]) -> None:
+        """Let orders keep their members enrolled, even while the first instalments pay only for a brother."""
+        self._load_members(items)
+        for enrolment in filter(None, map(self._find_enrolment, items)):
             enrolment.is_from_payment = False
-        return self._unit.add(item)
 
     def find_open_date(self, day: date) -> date:
         """Return the nearest day that is neither locked nor in the future."""
@@ -79,8 +98,15 @@ class OrderBook:
 
     def receive_dues(self, order: OnlineOrder, day: date, amount: Decimal, items: Sequence[OrderItem]) -> Payment:
         """Record a payment of an order for the dues or the places of some items."""
-        splits = self.split_among_dues(order, amount, items)
-        return self._receive(order, day, self._choose_party_id(order, items, splits), splits)
+        (payment,) = self.receive([self.build_dues_payment(order, day, amount, items, self.load_rooms(items))])
+        return payment
+
+    def build_dues_payment(
+        self, order: OnlineOrder, day: date, amount: Decimal, items: Sequence[OrderItem], rooms: dict[int, Decimal]
+    ) -> OrderPayment:
+        """Describe a payment for the dues or the places of some items, and deduct it from their ``rooms``."""
+        splits = self.split_among_dues(order, amount, items, rooms)
+        return OrderPayment(order, day, self._choose_party_id(order, items, splits), splits)
 
     def refile(self, order: OnlineOrder, payment: Payment, splits: Sequence[SplitDraft]) -> None:
         """File a payment that was matched before its order's members were known as ``receive_dues`` would have."""
@@ -125,25 +151,51 @@ class OrderBook:
         return order.items[0].party_id if order.items else None
 
     def _is_active_member(self, party_id: int | None) -> bool:
-        memberships = load_records_by(self._session, Membership.party_id, party_id) if party_id else []
-        return any(membership.state is State.ACTIVE for membership in memberships)
+        return party_id in self._active_ids
+
+    @cached_property
+    def _active_ids(self) -> set[int]:
+        return set(self._session.scalars(select(Membership.party_id).where(Membership.state == State.ACTIVE)))
 
     def receive_gift(self, order: OnlineOrder, day: date, amount: Decimal) -> Payment:
-        """Record a gift apart from the dues, since its tax receipt is for the payer, who may not be a member."""
-        party_id = self._find_payer_id(order)
-        same = select(Payment).filter_by(paid_on=day, amount=amount, party_id=party_id, reference="")
+        """Record a gift, unless it was typed already, and return its payment."""
+        gift = self.build_gift_payment(order, day, amount)
+        return self.claim_typed_gift(gift) or self.receive([gift])[0]
+
+    def build_gift_payment(self, order: OnlineOrder, day: date, amount: Decimal) -> OrderPayment:
+        """Describe a gift apart from the dues, since its tax receipt is for the payer, who may not be a member."""
+        return OrderPayment(order, day, self._find_payer_id(order), [SplitDraft(amount, category_id=self.gifts_id)])
+
+    def claim_typed_gift(self, gift: OrderPayment) -> Payment | None:
+        """Give an order the payment that a user has typed for its gift, if there is one, and return it."""
+        amount = sum_row_amounts(gift.splits)
+        same = select(Payment).filter_by(paid_on=gift.day, amount=amount, party_id=gift.party_id, reference="")
         for typed in self._session.scalars(same).all():
-            if self.sum_gifts(typed) == amount and (party_id or name_key(typed.payer) == name_key(order.payer)):
-                order.payments.append(typed)
+            is_same_donor = gift.party_id or name_key(typed.payer) == name_key(gift.order.payer)
+            if is_same_donor and self.sum_gifts(typed) == amount:
+                gift.order.payments.append(typed)
                 return typed
-        return self._receive(order, day, party_id, [SplitDraft(amount, category_id=self.gifts_id)])
+        return None
 
-    def _receive(self, order: OnlineOrder, day: date, party_id: int | None, splits: Sequence[SplitDraft]) -> Payment:
-        if day < self.open_on:
-            note = format_locked_payments_note(self.open_on)
-            if note not in self.notes:
-                self.notes.append(note)
+    def receive(self, payments: Sequence[OrderPayment]) -> list[Payment]:
+        """Record payments in bulk, add them to their orders, and return them in the same order."""
+        note = format_locked_payments_note(self.open_on)
+        if any(payment.day < self.open_on for payment in payments) and note not in self.notes:
+            self.notes.append(note)
 
+        # Unlike a typed payment's, these numbers are released if the import is undone.
+        ids = receive_money_in_bulk(self._unit, [self._build_money(payment) for payment in payments])
+        saved: list[Payment] = []
+        for condition in iter_id_filters(Payment.id, ids):
+            saved += self._session.scalars(select(Payment).where(condition).order_by(Payment.id))
+
+        for payment, row in zip(payments, saved, strict=True):
+            payment.order.payments.append(row)
+        self.payment_count += len(saved)
+        return saved
+
+    def _build_money(self, payment: OrderPayment) -> IncomingMoney:
+        order, day, party_id, splits = payment
         values = {
             "party_id": party_id,
             "payer_name": self._find_payer_name(order, party_id),
@@ -153,12 +205,7 @@ class OrderBook:
             "method": order.method,
             "reference": order.reference,
         }
-
-        # Unlike a typed payment's, these numbers are released if the import is undone.
-        (payment_id,) = receive_money_in_bulk(self._unit, [IncomingMoney(values, splits, order.is_online)])
-        self.payment_count += 1
-        order.payments.append(self._unit.get(Payment, payment_id))
-        return order.payments[-1]
+        return IncomingMoney(values, splits, order.is_online)
 
     def _has_erased_member(self, order: OnlineOrder) -> bool:
         return any(item.party_id in self._erased_ids for item in order.items)
@@ -167,8 +214,24 @@ class OrderBook:
     def _erased_ids(self) -> set[int]:
         return {party_id for party_id in self._session.scalars(select(Erasure.party_id)) if party_id}
 
-    def split_among_dues(self, order: OnlineOrder, amount: Decimal, items: Sequence[OrderItem]) -> list[SplitDraft]:
-        """Pay the items' dues in turn, each up to what was ordered for it. The rest is kept as credit."""
+    def load_rooms(self, items: Iterable[OrderItem]) -> dict[int, Decimal]:
+        """Load by id what the dues of some items can still receive."""
+        rooms = {}
+        for condition in iter_id_filters(Due.id, set(filter(None, map(self.find_due_id, items)))):
+            ledger = DuesBalanceSql(LATEST, condition)
+            for due_id, owed, paid, mark in self._session.execute(
+                ledger.select(Due.id, ledger.amount, ledger.paid, ledger.mark)
+            ):
+                rooms[due_id] = owed + max(mark, ZERO) - paid
+        return rooms
+
+    def split_among_dues(
+        self, order: OnlineOrder, amount: Decimal, items: Sequence[OrderItem], rooms: dict[int, Decimal]
+    ) -> list[SplitDraft]:
+        """Pay the items' dues in turn, each up to what was ordered for it, and deduct that from their ``rooms``.
+
+        The rest is kept as credit.
+        """
         ordered: dict[int, Decimal] = {}
         for item in items:
             if not item.is_refunded and (due_id := self.find_due_id(item)):
@@ -184,11 +247,10 @@ class OrderBook:
                         ordered[given.receivable_id] -= given.amount
 
         splits = []
-        marks = load_marks(self._session, Due.id.in_(ordered))
         for due_id, limit in ordered.items():
-            owed, paid = load_amount_and_paid(self._session, due_id)
-            if (part := min(amount, limit, owed + marks.get(due_id, ZERO) - paid)) > 0:
+            if (part := min(amount, limit, rooms[due_id])) > 0:
                 splits.append(SplitDraft(part, due_id))
+                rooms[due_id] -= part
                 amount -= part
         if amount:
             splits.append(SplitDraft(amount))
@@ -273,8 +335,11 @@ class OrderBook:
         self.note_refund_date()
 
     def _find_enrolment(self, item: OrderItem) -> Enrolment | None:
-        enrolments = load_records_by(self._session, Enrolment.party_id, item.party_id)
-        return next((enrolment for enrolment in enrolments if enrolment.year == item.year), None)
+        if item.party_id is None or item.year is None:
+            return None
+        if enrolment := self._enrolments.get((item.party_id, item.year)):
+            return enrolment
+        return self._session.scalar(select(Enrolment).filter_by(party_id=item.party_id, year=item.year))
 
     def find_due_id(self, item: OrderItem) -> int | None:
         """Return the due or the place that an item pays, if there is one."""

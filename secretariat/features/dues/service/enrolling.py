@@ -47,6 +47,7 @@ def enrol(
     with_cancelled: bool = False,
     edits: Mapping[int, EnrolmentEdit] | None = None,
     is_from_payment: bool = False,
+    ordered_ids: Collection[int] = (),
     is_announced: bool = True,
     paid_amounts: Mapping[int, Decimal] | None = None,
     progress: Progress | None = None,
@@ -58,6 +59,7 @@ def enrol(
 
     Args:
         is_from_payment: End the enrolment if its payment is later cancelled as a mistake.
+        ordered_ids: The members whose online order keeps them enrolled, whatever becomes of the payment.
         is_announced: Whether the user knows the amounts. If not, those who join their household's due leave it as it
             is and come without their activities, for the caller to add with a ``Repricing``.
         paid_amounts: By party id, an amount that tells the bracket of a member whose headcount is not known.
@@ -82,7 +84,8 @@ def enrol(
     if with_cancelled:
         _delete_cancelled_enrolments(unit, terms.year, {member.party_id for member in members})
     due_ids = {party_id: due_id for due_id, due in by_id.items() for party_id in due.party_ids}
-    _insert_enrolments(unit, terms.year, members, due_ids, is_from_payment=is_from_payment)
+    payer_ids = {member.party_id for member in members}.difference(ordered_ids) if is_from_payment else set()
+    _insert_enrolments(unit, terms.year, members, due_ids, payer_ids)
 
     use_credits(unit, {due_id: due.party_ids for due_id, due in by_id.items()})
     if terms.is_past_club_season and members:
@@ -115,11 +118,16 @@ def _join_household_due(
 
 
 def _insert_enrolments(
-    unit: WriteUnit, year: int, members: Sequence[Enrollee], due_ids: Mapping[int, int], *, is_from_payment: bool
+    unit: WriteUnit, year: int, members: Sequence[Enrollee], due_ids: Mapping[int, int], payer_ids: Collection[int]
 ) -> None:
-    """Insert the enrolments of members with their activities; ``due_ids`` is by party id."""
-    common = {"year": year, "is_from_payment": is_from_payment}
-    rows = [build_enrolment_values(member, due_ids.get(member.party_id)) | common for member in members]
+    """Insert the enrolments of members with their activities; ``due_ids`` is by party id.
+
+    Those of ``payer_ids`` exist only through a payment.
+    """
+    rows = []
+    for member in members:
+        values = build_enrolment_values(member, due_ids.get(member.party_id))
+        rows.append(values | {"year": year, "is_from_payment": member.party_id in payer_ids})
     enrolment_ids = unit.insert_rows(Enrolment, rows)
 
     activities = [
