@@ -4,7 +4,7 @@ A transaction must not wait for a person. The window therefore lets the action f
 asks, and runs it again with the answer. Where nobody can be asked, the proposed answer is taken.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 
@@ -63,6 +63,7 @@ class UnansweredQuestionError(Exception):
 
 
 _responder: ContextVar[Callable[[ActionQuestion], bool] | None] = ContextVar("responder", default=None)
+_given_answers: ContextVar[Mapping[ActionQuestion, bool] | None] = ContextVar("given_answers", default=None)
 _chooser: ContextVar[Callable[[ChoiceQuestion], Choices | None] | None] = ContextVar("chooser", default=None)
 
 
@@ -76,18 +77,35 @@ def answering(responder: Callable[[ActionQuestion], bool]) -> Iterator[None]:
         _responder.reset(token)
 
 
+@contextmanager
+def using_answers(answers: Mapping[ActionQuestion, bool]) -> Iterator[None]:
+    """Give in the block the answers that the user chose beforehand. Other questions are asked as usual."""
+    token = _given_answers.set(answers)
+    try:
+        yield
+    finally:
+        _given_answers.reset(token)
+
+
+def _ask(question: ActionQuestion) -> bool | None:
+    """Return whether the user chooses the alternative; None where nobody can be asked."""
+    given = _given_answers.get() or {}
+    if question in given:
+        return given[question]
+    responder = _responder.get()
+    return None if responder is None else bool(responder(question))
+
+
 @screen_language()
 def chooses_alternative(question: ActionQuestion) -> bool:
     """Ask a question, and return whether the user prefers the alternative to the proposed answer."""
-    responder = _responder.get()
-    return responder is not None and responder(question)
+    return _ask(question) is True
 
 
 @screen_language()
 def obtains_consent(question: ActionQuestion) -> bool:
     """Ask a question, and return whether somebody chose the proposed answer; False where nobody can be asked."""
-    responder = _responder.get()
-    return responder is not None and not responder(question)
+    return _ask(question) is False
 
 
 @contextmanager

@@ -78,7 +78,9 @@ def test_mentions_are_found_on_the_screen_of_a_feature_that_is_on(demo_window: M
 def test_no_help_page_mentions_a_feature_that_is_off(window_without_features: MainWindow) -> None:
     window_without_features.show_help()
     # Like the screen that it explains, one page names the features that can be switched on.
-    pages = (page for page in window_without_features.help_window.pages.values() if page.name != "fonctionnalites")
+    # The « relevé » of another is a member's statement of account, not the bank's.
+    pages = window_without_features.help_window.pages.values()
+    pages = (page for page in pages if page.name not in ("fonctionnalites", "releve-du-compte"))
     assert not "\n".join(
         find_mentions(window_without_features, ((page.name, line) for page in pages for line in page.text.split("\n")))
     )

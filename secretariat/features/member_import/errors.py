@@ -27,3 +27,7 @@ class UndatedPaymentsError(UserError):
 
 class UnpricedSeasonError(UserError):
     """Raised when a list is for a past season whose rates the user has not given."""
+
+
+class LoweredDuesError(UserError):
+    """Online orders lower existing dues, and the user has not said whether they should."""

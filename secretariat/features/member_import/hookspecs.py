@@ -119,13 +119,15 @@ class ListedDuesSource(Struct, frozen=True, kw_only=True):
 class LinePaymentsPreview(Struct, frozen=True, kw_only=True):
     """Hold the dues, payments and warnings that one imported line yields; ``columns`` are fully used by them.
 
-    ``hashes`` stand for its amount due at the next import.
+    ``hashes`` stand for its amount due at the next import. With ``keeps_enrolment``, what the line changes on the
+    record counts only from the next season.
     """
 
     columns: tuple[int, ...] = ()
     payments: tuple[Difference, ...] = ()
     warnings: tuple[str, ...] = ()
     hashes: tuple[str, ...] = ()
+    keeps_enrolment: bool = False
 
 
 class OrderedChoice(Struct, frozen=True, kw_only=True):

@@ -1041,17 +1041,20 @@ class MemberImporter:
         if self._drafts[index].key in self._settled_keys:
             differences.append(Difference(label=_("Payment"), before="", after=_("Settled before the import")))
 
+        if self._has_only_persons:
+            rate = (BY_KEY["category"].label, self._drafts[index].values.get("category"))
+            differences = [
+                replace(entry, label=_("Rate")) if (entry.label, entry.after) == rate else entry
+                for entry in differences
+            ]
+
+        labels = (BY_KEY["category"].label, _("Rate"), _("Activities"), _("Discount"))
         if self._members.get(index) in self._lines.outdated_ids:
             # These are for the enrolment of the list's season, and replace nothing.
-            labels = (BY_KEY["category"].label, _("Activities"), _("Discount"))
-            differences = [replace(entry, before="") if entry.label in labels else entry for entry in differences]
-
-        if not self._has_only_persons:
-            return differences
-        rate = (BY_KEY["category"].label, self._drafts[index].values.get("category"))
-        return [
-            replace(entry, label=_("Rate")) if (entry.label, entry.after) == rate else entry for entry in differences
-        ]
+            return [replace(entry, before="") if entry.label in labels else entry for entry in differences]
+        if index in self._dues_previews and self._dues_previews[index].keeps_enrolment:
+            return [entry.postpone() if entry.label in labels else entry for entry in differences]
+        return differences
 
     def _list_field_differences(self, index: int) -> Sequence[Difference]:
         if index in self._members:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Callable, Sequence
 from collections.abc import Mapping as Dictionary
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
@@ -14,6 +14,7 @@ from typing import overload
 import msgspec
 
 from secretariat.core.i18n import N_, _, document_language, for_document
+from secretariat.core.questions import ActionQuestion
 from secretariat.core.structs import Struct
 from secretariat.features.member_import.column_questions import ActivityCandidate, ColumnRoleQuestion
 from secretariat.features.member_import.understanding.imported_line_draft import build_line_key
@@ -102,6 +103,13 @@ class DepositQuestion(Struct, frozen=True, kw_only=True):
     is_full_price: bool
 
 
+class LoweredDue(Struct, frozen=True, kw_only=True):
+    """An existing due that a list lowers by ``amount``. ``text`` gives its members and both totals."""
+
+    text: str
+    amount: Decimal
+
+
 class ListedSeasonSummary(Struct, frozen=True, kw_only=True):
     """Sum up what a list does to the dues of the season ``label``, which is empty for an association without dues.
 
@@ -110,6 +118,8 @@ class ListedSeasonSummary(Struct, frozen=True, kw_only=True):
         recent_seasons: Likewise, a club's last and running seasons; empty for online orders, which are dated.
         family_discount: In words, the family discount that explains the list, if the season has none.
         protected_changes: One sentence for each called, invoiced or paid due that differs from the list.
+        lowered_dues: The other dues that the list lowers.
+        lowering_needs_answer: Nothing can be imported until the user says whether they are lowered.
     """
 
     label: str = ""
@@ -118,6 +128,8 @@ class ListedSeasonSummary(Struct, frozen=True, kw_only=True):
     amount_column: int | None = None
     family_discount: str = ""
     protected_changes: tuple[str, ...] = ()
+    lowered_dues: tuple[LoweredDue, ...] = ()
+    lowering_needs_answer: bool = False
     deposit_questions: tuple[DepositQuestion, ...] = ()
 
 
@@ -171,6 +183,10 @@ class ImportAnswers:
     """Whether the family discount that explains the list's amounts is the association's."""
     changes_protected_dues: bool = False
     """Whether dues that were called, invoiced or paid follow the list too."""
+    lowers_dues: bool | None = None
+    """Whether the other dues that the list lowers follow it. They stay until the user has answered."""
+    alternatives: Dictionary[ActionQuestion, bool] = field(default_factory=dict)
+    """Whether she chose the alternative, for each of the report's ``form_questions`` that she has answered."""
     full_prices: Dictionary[str, bool] = field(default_factory=dict)
     """Whether a low amount is the price rather than a deposit, by the rate of the orders as the list writes it."""
     owing: frozenset[int] | None = None
@@ -186,6 +202,10 @@ class Difference(Struct, frozen=True, kw_only=True):
     label: str
     before: str
     after: str
+
+    def postpone(self) -> Difference:
+        """Return the change as one that the enrolment of the list's season does not follow."""
+        return replace(self, after=_("{value}, from next season on", value=self.after or "—"))
 
 
 class ImportDuplicateCandidate(Struct, frozen=True, kw_only=True):
@@ -287,6 +307,8 @@ class ImportReport(Struct, frozen=True, kw_only=True):
     value_questions: tuple[ValueQuestion, ...] = ()
     """Values that are not understood. Until one is answered, its lines or their payments are left out."""
     proposals: tuple[ImportProposal, ...] = ()
+    form_questions: tuple[ActionQuestion, ...] = ()
+    """What the rules of the forms ask while the import is rehearsed."""
     undecided_count: int = 0
     """Number of possible duplicates left out that ``takes_doubtful`` would create."""
     new_fields: tuple[str, ...] = ()

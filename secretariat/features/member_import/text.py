@@ -1,10 +1,12 @@
-"""Format the totals of an imported list, for the user to check against her sheet."""
+"""Format the totals of an imported list, and the question on the dues that it lowers."""
 
+from collections.abc import Sequence
+from decimal import Decimal
 from functools import partial
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_money, join_details
-from secretariat.features.member_import.rows import ImportReport
+from secretariat.features.member_import.rows import ImportReport, LoweredDue
 
 
 def format_import_totals(report: ImportReport) -> str:
@@ -58,3 +60,14 @@ def format_totals_detail(report: ImportReport) -> str:
             )
         )
     return join_details(*parts)
+
+
+def format_lowering_question(dues: Sequence[LoweredDue], currency: str) -> str:
+    """Ask whether existing dues are lowered, with the total and the first of them."""
+    return ngettext(
+        "This list lowers {count} due by {amount} ({first}). Should it be lowered?",
+        "This list lowers {count} dues by {amount} in all ({first}, etc.). Should they be lowered?",
+        len(dues),
+        amount=format_money(sum((due.amount for due in dues), Decimal(0)), currency),
+        first=dues[0].text,
+    )

@@ -156,7 +156,7 @@ def import_amount_due(app: Application, amount: int) -> list[ActionQuestion]:
     """Import an amount due for last season, and return the questions that were asked."""
     questions: list[ActionQuestion] = []
     source = app.imports.read_source(f"Nom;Prénom;Tarif;Montant dû\nDurand;Emma;Enfant;{amount}\n".encode())
-    answers = ImportAnswers(year=2025, changes_protected_dues=True)
+    answers = ImportAnswers(year=2025, changes_protected_dues=True, lowers_dues=True)
     with answering(lambda question: bool(questions.append(question))):
         app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=answers))
     return questions

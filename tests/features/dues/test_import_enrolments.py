@@ -186,15 +186,13 @@ def test_late_joining_explains_an_amount_and_applies_after_a_discount(club: Club
     assert club.discounts() == [Discount(amount=Decimal(10), year=2026)]
 
 
-def test_known_member_is_enrolled_only_by_a_payment_an_amount_or_a_named_season(club: Club) -> None:
+def test_season_list_enrols_its_known_members_unless_they_have_left(club: Club) -> None:
     names = "Nom;Prénom;Statut\nRoux;Léa;Actif\nBlanc;Bruno;Actif\nFaure;Farid;Actif\nHenry;Hana;Démissionnaire\n"
     club.import_list(names)
     assert len(club.dues()) == 3
 
     club.go_to(2027, 9)
-    club.import_list(
-        "Nom;Prénom;Ville;Cotisation;Payé\nRoux;Léa;Niort;;60\nBlanc;Bruno;Niort;60;\nFaure;Farid;Niort;;\n"
-    )
+    club.import_list("Nom;Prénom;Ville;Cotisation;Payé\nRoux;Léa;Niort;;60\nBlanc;Bruno;Niort;;\nHenry;Hana;Niort;;\n")
     assert club.dues(2027) == [(60, 60), (60, 0)]
 
     assert club.import_list(names, year=2027).changed == 1
@@ -236,7 +234,7 @@ def test_line_whose_due_is_kept_says_that_its_activities_are_kept_too(club: Club
     report = club.import_list(PIANO_LIST, activities=ACTIVITIES)
 
     assert club.enrolment() == (["Chorale"], None, 0)
-    assert "activités" in report.lines[0].warnings[1]
+    assert "Piano, à partir de la saison prochaine" in report.lines[0].summary
 
 
 def test_new_amount_brings_the_activities_that_only_the_record_had(club: Club) -> None:
@@ -332,7 +330,7 @@ def test_role_without_money_rights_imports_the_records_and_leaves_the_amounts_to
     assert club.dues() == [(40, 40), (54, 0), (60, 0)]
 
     club.app.store.role = Role.FULL
-    club.import_list(text)
+    club.import_list(text, lowers_dues=True)
     assert club.dues() == [(40, 40), (54, 54), (30, 30)]
 
 

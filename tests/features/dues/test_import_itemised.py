@@ -10,6 +10,7 @@ from secretariat.application.facade import Application
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.club_columns import ColumnRole
+from secretariat.features.member_import.rows import ImportAnswers
 from tests.helpers.club import create_club
 from tests.helpers.club_lists import GYM
 from tests.helpers.dues_sheets import (
@@ -165,7 +166,7 @@ def test_lone_amount_is_booked_only_once_its_question_is_answered(
     assert format_dues(app) == "60/0 40/0"
     assert [(question.is_open, "90,00" in question.text) for question in report.column_questions] == [(True, True)]
 
-    app.imports.import_file(path, {header: answer})
+    app.imports.import_file(path, {header: answer}, answers=ImportAnswers(lowers_dues=True))
     assert format_dues(app) == expected
     assert not app.imports.import_file(path).column_questions
 

@@ -407,7 +407,7 @@ def test_treasurer_adds_the_money_of_a_list_that_the_secretary_imported(club: Cl
     assert club.figures() == {}
 
     club.app.store.role = Role.MONEY
-    club.import_members(*orders)
+    club.import_members(*orders, lowers_dues=True)
     assert club.dues()["Eva"] == (100, 100)
     assert club.figures()["HelloAsso"] == 170 + 100
 

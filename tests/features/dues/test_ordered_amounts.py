@@ -152,7 +152,7 @@ def test_free_price_is_the_amount_that_each_member_chose(club: Club) -> None:
 def test_order_leaves_owed_an_activity_that_it_does_not_mention(club: Club) -> None:
     listed = "Nom;Prénom;Tarif;Activités\nRenaud;Alice;Adulte;Piano\n".encode()
     import_members_list(club.app, listed, activities={"Piano": RateAnswer(name="Piano", amount=Decimal(150))})
-    club.import_members(build_order(1, "Adulte", 120, promo=20))
+    club.import_members(build_order(1, "Adulte", 120, promo=20), lowers_dues=True)
     assert club.dues() == {"Alice": (250, 100)}
 
 

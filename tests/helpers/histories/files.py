@@ -46,7 +46,7 @@ class MembersFile(Fact):
         imports = treasurer.app.imports
         source = imports.read_source(self._build_list())
         # The club sells no deposits, whatever its list of prices says that day.
-        answers = ImportAnswers(year=self.year, full_prices={"Adulte": True})
+        answers = ImportAnswers(year=self.year, full_prices={"Adulte": True}, lowers_dues=True)
 
         # The club has no namesakes: a possible duplicate is the same member, with another payer's e-mail address.
         lines = imports.preview(source, answers=answers).lines

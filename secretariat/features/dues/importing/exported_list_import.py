@@ -37,6 +37,9 @@ class ExportedListImporter(DuesPaymentImporter):
         starting_year = line.cells[self._season_column][:4]  # of « 2026-2027 »
         return starting_year in ("", str(self.context.year))
 
+    def _is_paid_season(self) -> bool:
+        return False  # each line says whether its member is enrolled
+
     def _is_unenrolled(self, line: ListedMember) -> bool:
         has_payment = any(line.cells[index] for index in self.columns)
         return self._is_of_season(line) and normalize(line.cells[self._enrolled_column]) == "non" and not has_payment

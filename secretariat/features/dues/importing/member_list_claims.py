@@ -10,9 +10,11 @@ from typing import NamedTuple
 import msgspec
 
 from secretariat.core.structs import Struct
+from secretariat.features.dues.importing.recorded_payments import has_other_origin
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
+from secretariat.features.member_import.list_kinds import ListKind
 
 
 class ListedClaim(NamedTuple):
@@ -47,7 +49,16 @@ def sum_claims(claims: Iterable[ListedClaim]) -> Decimal:
 def build_payment_key(claim: ListedClaim) -> tuple[object, ...]:
     """Return the same key for the parts of one payment."""
     member, entry = claim
-    return member.ref, entry.year, entry.paid_on, entry.means, entry.cheque_number, entry.part
+    return (
+        member.ref,
+        entry.year,
+        entry.paid_on,
+        entry.means,
+        entry.cheque_number,
+        entry.part,
+        entry.payer,
+        entry.reference,
+    )
 
 
 def merge_payment_parts(parts: Iterable[tuple[ListedClaim, Decimal]]) -> list[tuple[ListedClaim, Decimal]]:
@@ -70,11 +81,12 @@ class SortedClaims(NamedTuple):
     repeated: list[ListedClaim]  # nothing tells them from an earlier payment of their member
 
 
-def sort_claims(account: ListedAccount, owed: Decimal | None) -> SortedClaims:
+def sort_claims(account: ListedAccount, owed: Decimal | None, kind: ListKind) -> SortedClaims:
     """Find the claims that stand for distinct money.
 
-    « oui » adds nothing to another claim. A member's amounts add up only if a means, a date or a cheque tells them
-    apart. In a household, the amount of the rate counts once, unless the cheques differ.
+    « oui » adds nothing to another claim. A member's amounts add up only if a means, a date, a cheque, a payer or a
+    reference tells them apart or, in a list of payments, an amount. In a household, the amount of the rate counts
+    once, unless the cheques differ.
     """
     has_amounts = any(claim.entry.amount for claim in account.claims)
     claims = SortedClaims([], [], [])
@@ -86,22 +98,22 @@ def sort_claims(account: ListedAccount, owed: Decimal | None) -> SortedClaims:
 
         if adds_nothing or (account.is_household and _repeats_household_rate(claim, others, owed)):
             claims.shared.append(claim)
-        elif any(_repeats_member_payment(claim, other) for other in others):
+        elif any(_repeats_member_payment(claim, other, kind) for other in others):
             claims.repeated.append(claim)
         else:
             claims.distinct.append(claim)
     return claims
 
 
-def _repeats_member_payment(claim: ListedClaim, other: ListedClaim) -> bool:
+def _repeats_member_payment(claim: ListedClaim, other: ListedClaim, kind: ListKind) -> bool:
     """Return whether nothing tells apart two claims of one member for the same activities."""
     if (claim.member.ref, claim.member.activity_columns) != (other.member.ref, other.member.activity_columns):
         return False
 
     entries = (claim.entry, other.entry)
-    if len({entry.means for entry in entries} - {""}) > 1:
+    if len({entry.means for entry in entries} - {""}) > 1 or has_other_origin(*entries):
         return False
-    if not all(entry.paid_on or entry.cheque_number for entry in entries):
+    if kind is not ListKind.PAYMENTS and not all(entry.paid_on or entry.cheque_number for entry in entries):
         return True
     return len({(entry.paid_on, entry.cheque_number, entry.amount) for entry in entries}) == 1
 

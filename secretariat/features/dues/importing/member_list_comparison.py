@@ -12,12 +12,17 @@ from secretariat.features.dues.importing.member_list_claims import ListedAccount
 from secretariat.features.dues.importing.member_list_context import ListImportContext
 from secretariat.features.dues.importing.member_list_findings import ListFindings
 from secretariat.features.dues.importing.member_list_ledger import ListedLedger
-from secretariat.features.dues.importing.recorded_payments import compute_new_amounts, is_other_payment
+from secretariat.features.dues.importing.recorded_payments import (
+    compute_new_amounts,
+    is_other_payment,
+    is_other_transaction,
+)
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.queries.open_charges import CalledDueTotals
 from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.member_refs import is_unsaved_ref
 from secretariat.features.member_import.rows import Difference
 
@@ -67,16 +72,22 @@ def list_new_amounts(
         room = max((account.price or ZERO) - listed, ZERO)
         recorded -= min(ledger.sum_earlier_excess(party_ids, account.year), room)
 
-    # A typed payment of a listed amount but by other means is not the list's, if the due has room for both.
+    # A recorded payment that cannot be one of the list's is other money, if the due has room for both.
     entries = [claim.entry for claim in claims]
     payments = ledger.list_payments(party_ids, account.year)
+    if context.source.kind is ListKind.PAYMENTS and not context.source.was_imported:
+        others = [paid for paid in payments if all(is_other_transaction(entry, paid) for entry in entries)]
+    else:  # a list of members gives all that each has paid so far
+        amounts = {entry.amount for entry in entries}
+        typed = [paid for paid in ledger.list_typed(party_ids, account.year) if paid.amount in amounts]
+        others = [paid for paid in typed if all(is_other_payment(entry, paid) for entry in entries)]
+
     room = (account.price or ZERO) - listed
-    for typed in ledger.list_typed(party_ids, account.year):
-        is_listed_amount = any(entry.amount == typed.amount for entry in entries)
-        if is_listed_amount and typed.amount <= room and all(is_other_payment(entry, typed) for entry in entries):
-            payments.remove(typed)
-            recorded = max(recorded - typed.amount, ZERO)
-            room -= typed.amount
+    for other in others:
+        if other.amount <= room:
+            payments.remove(other)
+            recorded = max(recorded - other.amount, ZERO)
+            room -= other.amount
 
     return list(zip(claims, compute_new_amounts(entries, payments, recorded), strict=True))
 

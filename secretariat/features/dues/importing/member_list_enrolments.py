@@ -22,7 +22,7 @@ from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
 from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref, resolve_ref
-from secretariat.features.member_import.rows import Difference, ImportAnswers
+from secretariat.features.member_import.rows import Difference, ImportAnswers, LoweredDue
 from secretariat.features.members.mutations.dues_options import set_discount
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.text import format_discount_size
@@ -44,7 +44,10 @@ class ListedEnrolments:
 
         self.warnings: dict[int, list[str]] = defaultdict(list)
         self.protected_changes: list[str] = []
+        self.lowered_dues: list[LoweredDue] = []
+        self.unlowered_refs: set[int] = set()
         self.kept_refs: set[int] = set()
+        self.kept_positions: set[int] = set()
         self.kept_hashes: dict[int, tuple[str]] = {}  # by position, for the import that will be allowed to change them
         self.renewed_refs: set[int] = set()
         # The members whose records already have what the list gives, so that their enrolments have no edit to follow.
@@ -60,7 +63,7 @@ class ListedEnrolments:
 
     def _plan(self, due: ListedDue) -> None:
         lines = [self._season.lines[ref] for ref in due.refs if ref in self._season.lines]
-        has_protected_edit = due.needs_approval  # before any amount of the list is imposed
+        has_edit = due.total != due.before  # before any amount of the list is imposed
         amount = self._season.reconcile_amounts(due, self._amounts)
         if amount is not None:
             self._plan_differing_amount(due, lines, amount)
@@ -71,35 +74,54 @@ class ListedEnrolments:
         if is_stated and self._season.prices.family_discount is not None:
             due.members = [replace(member, is_family_reduction_fixed=True) for member in due.members]
 
+        names = format_list([member.name for member in due.members])
+        before = self._get_current_total(due)
         if due.needs_approval and not self._is_approved(due):
-            names = format_list([member.name for member in due.members])
-            after = self._format(due.total)
-            change = _("{name}: {after} instead of {before}", name=names, after=after, before=self._format(due.before))
-            self.protected_changes.append(change)
-            if not self._answers.changes_protected_dues:
+            self.protected_changes.append(self._format_change(names, due.before, due.total))
+            is_accepted = self._answers.changes_protected_dues
+            if not is_accepted:
                 self._warn_of_kept_amount(lines[0], due.total, due.before)
-                if has_protected_edit:
-                    self._report_kept_choices(due)
-                due.total = due.before
-                self.kept_refs.update(due.refs)
-                return
-        self._accepted.append(due)
+        elif due.total is not None and due.total < before:
+            is_accepted = self.may_lower(lines[0], names, before, due.total)
+            if not is_accepted:
+                self.unlowered_refs.update(due.refs)
+        else:
+            is_accepted = True
 
-    def _report_kept_choices(self, due: ListedDue) -> None:
-        """Mark the enrolments that do not follow their lines, and warn of the activities that they keep."""
+        if is_accepted:
+            self._accepted.append(due)
+            return
+        if has_edit:
+            self._mark_kept_enrolments(due)
+        due.total = due.before
+        self.kept_refs.update(due.refs)
+
+    def may_lower(self, line: ListedMember, names: str, before: Decimal, after: Decimal) -> bool:
+        """Add an existing due that the list lowers to the question about them, and return the answer."""
+        self.lowered_dues.append(LoweredDue(text=self._format_change(names, before, after), amount=before - after))
+        if not self._answers.lowers_dues:
+            self._warn_of_kept_amount(line, after, before)
+        return bool(self._answers.lowers_dues)
+
+    def _format_change(self, names: str, before: Decimal, after: Decimal | None) -> str:
+        return _(
+            "{name}: {after} instead of {before}", name=names, after=self._format(after), before=self._format(before)
+        )
+
+    def _get_current_total(self, due: ListedDue) -> Decimal:
+        """Return the amount that the user sees for a due before the import."""
+        return due.before
+
+    def _mark_kept_enrolments(self, due: ListedDue) -> None:
+        """Mark the enrolments that do not follow their lines."""
         for member in due.members:
             line = self._season.lines.get(member.party_id)
             enrolled = self._season.enrolled.get(member.party_id)
             if line is None or enrolled is None:
                 continue
-
-            self.kept_hashes[line.position] = (hash_kept_enrolment(self._season.terms.year, enrolled),)
-            if member.activities.keys() != enrolled.activities.keys():
-                warning = _(
-                    "The {season} activities do not change either. To change them, choose “Change them this season”.",
-                    season=self._season.terms.label,
-                )
-                self.warnings[line.position].append(warning)
+            self.kept_positions.add(line.position)
+            if member.party_id not in self._refused_refs:
+                self.kept_hashes[line.position] = (hash_kept_enrolment(self._season.terms.year, enrolled),)
 
     def _is_approved(self, due: ListedDue) -> bool:
         """Return whether a protected due changes without a question."""
@@ -169,6 +191,15 @@ class ListedEnrolments:
     @property
     def accepted_refs(self) -> set[int]:
         return {ref for due in self._accepted for ref in due.refs} - self.kept_refs
+
+    @property
+    def _refused_refs(self) -> set[int]:
+        """Return the members whose dues the user chose not to lower. The same list does not ask again."""
+        return self.unlowered_refs if self._answers.lowers_dues is False else set()
+
+    @property
+    def decided_refs(self) -> set[int]:
+        return self.accepted_refs | self._refused_refs
 
     @property
     def first_date(self) -> date:

@@ -80,17 +80,20 @@ class ListedLedger:
     def _note_payments(self, session: Session) -> dict[int, RecordedPayment]:
         """Return all payments by id, after noting the dates of members' payments and those that were imported."""
         query = select(Payment.id, Payment.party_id, Payment.paid_on, Payment.amount, Payment.operation)
-        detailed = query.add_columns(Payment.method, Payment.cheque_number, Payment.deposit_from).order_by(Payment.id)
+        query = query.add_columns(Payment.method, Payment.cheque_number, Payment.deposit_from, Payment.reference)
+        query = query.add_columns(Payment.payer_name, Payment.guardian_id)
 
         payments = {}
-        for row in session.execute(detailed):
-            payment_id, party_id, day, amount, operation, method, cheque_number, deposit_from = row
-            payments[payment_id] = RecordedPayment(payment_id, amount, method, cheque_number, day)
+        for row in session.execute(query.order_by(Payment.id)):
+            payment_id, party_id, day, amount, operation, method, cheque_number, deposit_from, reference = row[:-2]
+            year = _parse_imported_year(operation)
+            is_default_payer = row.guardian_id is not None and year is None  # a form names the guardian unasked
+            payer = "" if is_default_payer else row.payer_name
+            payments[payment_id] = RecordedPayment(payment_id, amount, method, cheque_number, day, payer, reference)
             if party_id is None:
                 continue
 
             self.payment_dates |= {(party_id, day), (party_id, deposit_from or day)}
-            year = _parse_imported_year(operation)
             if year is not None:
                 self.payment_years[payment_id] = year
                 self._imported_payments[party_id, year].append(payments[payment_id])

@@ -82,6 +82,7 @@ from secretariat.features.member_import.hookspecs import (
     NewPrices,
 )
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref, resolve_ref
 from secretariat.features.member_import.rows import (
     Difference,
@@ -235,6 +236,7 @@ class DuesPaymentImporter:
                 payments=tuple(self.findings.differences[position]),
                 warnings=(*enrolments.warnings[position], *self.findings.warnings[position]),
                 hashes=(*hashes.get(position, ()), *enrolments.kept_hashes.get(position, ())),
+                keeps_enrolment=position in enrolments.kept_positions,
             )
             yield position, preview
 
@@ -256,7 +258,11 @@ class DuesPaymentImporter:
                 enrolled_refs.update(account.refs)
 
         is_season_named = self.context.answers.year is not None and self.context.source.may_set_amounts
-        asked_refs = self._list_renewing_refs() if is_season_named else priced_refs
+        asked_refs = priced_refs
+        if self.context.source.kind is ListKind.PAYMENTS:
+            asked_refs = ()
+        elif is_season_named or self._is_paid_season():
+            asked_refs = self._list_renewing_refs()
         enrolments.choose_members(asked_refs, enrolled_refs, is_season_named=is_season_named and not self.orders)
         for position, difference in enrolments.describe().items():
             self.findings.differences[position].insert(0, difference)
@@ -265,16 +271,27 @@ class DuesPaymentImporter:
             self.findings.differences[self._lines[ref].position] += self._missing_choices.differences[ref]
             enrolments.ahead_refs.add(ref)
 
+    def _is_paid_season(self) -> bool:
+        """Return whether the payments of a new list of enrolments show that it is that of the running season."""
+        source = self.context.source
+        if source.kind is not ListKind.ENROLMENTS or source.was_imported or not source.may_set_amounts:
+            return False
+
+        accounts = self.findings.accounts.values()
+        count = sum(len(account.claims) for account in accounts if account.year == self.context.year)
+        keeps_history = len(self.context.dues_columns.groups) > 1
+        return count > 0 and (keeps_history or count * 2 >= self.findings.paid_years.total())
+
     def _hash_amounts(
         self, enrolments: ListedEnrolments, amounts: Mapping[int, list[Decimal]], written: Mapping[int, list[Decimal]]
     ) -> dict[int, tuple[str, ...]]:
-        """Return by position the hashes of the accepted amounts due, by which a later import recognises them."""
+        """Return by position the hashes of the decided amounts due, by which a later import recognises them."""
         if not amounts:
             return {}
 
         year = self.context.year
         hashes = {}
-        for ref in amounts.keys() & enrolments.accepted_refs:
+        for ref in amounts.keys() & enrolments.decided_refs:
             distinct = sorted({*amounts[ref], *written.get(ref, ())})
             hashes[self._lines[ref].position] = tuple(hash_imported_value("due", year, amount) for amount in distinct)
         return hashes
@@ -327,7 +344,7 @@ class DuesPaymentImporter:
                 self.findings.used_columns[line.position] += columns.difference(unclear)
 
     def _list_renewing_refs(self) -> Collection[int]:
-        """Return the members whom the list enrols because the user named its season."""
+        """Return the members whom a season's list enrols, whether they have paid or not."""
         return self._lines
 
     def _read_lines(self, lines: Iterable[ListedMember]) -> dict[int, list[Decimal]]:
@@ -637,7 +654,15 @@ class DuesPaymentImporter:
             price, _problem = self._find_price(member, entry.year)
             needs_waiver = bool(price)
         else:
-            needs_waiver = bool(due.amount) and not self.context.source.was_imported
+            needs_waiver = bool(
+                due.amount and (self.context.answers.lowers_dues or not self.context.source.was_imported)
+            )
+            if (
+                needs_waiver
+                and self._enrolments
+                and not self._enrolments.may_lower(member, member.name, due.amount, ZERO)
+            ):
+                return False
         if needs_waiver:
             self._exemptions.append(ListedClaim(member, entry))
             label = pgettext("column", "Dues {year}", year=self.context.years[entry.year].label)
@@ -723,7 +748,7 @@ class DuesPaymentImporter:
         if dues and account.price is None:
             account.price = sum_account_dues([due.amount for due in dues], is_household=account.is_household)
 
-        claims = sort_claims(account, account.price)
+        claims = sort_claims(account, account.price, self.context.source.kind)
         account.claims = claims.distinct
 
         for claim in claims.shared:
@@ -779,7 +804,8 @@ class DuesPaymentImporter:
 
         if self._enrolments is None:
             return summary
-        return replace(summary, protected_changes=tuple(self._enrolments.protected_changes))
+        changes = tuple(self._enrolments.protected_changes)
+        return replace(summary, protected_changes=changes, lowered_dues=tuple(self._enrolments.lowered_dues))
 
     def prepare(self, unit: WriteUnit) -> str:
         """Price a past season; return a note if that was needed.
@@ -879,6 +905,7 @@ class DuesPaymentImporter:
             year=year,
             approve=keep_protected,
             unenrolled_ids=unenrolled_ids,
+            kept_ids=enrolments.unlowered_refs if enrolments else (),
             keeps_later_choices=keeps_later,
             listed_on=listed_on,
         )

@@ -129,6 +129,8 @@ class ListedPaymentWriter:
             method=PaymentMethod.VOUCHER if means_id else entry.method,
             account_id=means_id,
             cheque_number=entry.cheque_number,
+            payer_name=entry.payer,
+            reference=entry.reference,
             note=_("From the list “{file}”", file=self._file_name),
             allocation=allocation,
             keep_credit=True,

@@ -414,7 +414,7 @@ class OrderBook:
         if not (drafts := self._load_plain_splits(income)):
             return
 
-        payment = self._receive(order, income.paid_on, self._find_debtor_id(order), drafts)
+        (payment,) = self.receive([OrderPayment(order, income.paid_on, self._find_debtor_id(order), drafts)])
         payment.account_id = income.account_id
         payment.is_cleared = True
         match.transaction_id = payment.id

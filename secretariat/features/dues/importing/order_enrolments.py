@@ -127,6 +127,9 @@ class OrderedEnrolments(ListedEnrolments):
             due.total = (due.total or ZERO) - sum(line.amount for line in codes)
             self._codes[due] += codes
 
+    def _get_current_total(self, due: ListedDue) -> Decimal:
+        return due.before + sum(line.amount for line in self._codes[due])
+
     def withdraw_codes(self, unit: WriteUnit) -> None:
         """Take back the discounts that were set aside. Call it before the changes are saved."""
         for due in self._accepted:

@@ -411,6 +411,9 @@ class OrderListImporter(DuesPaymentImporter):
             summary = replace(summary, choices=choices if len(choices) > 1 else {})
         if self._ordered_enrolments:
             summary = replace(summary, deposit_questions=tuple(self._ordered_enrolments.questions.values()))
+            summary = replace(
+                summary, lowering_needs_answer=self.context.source.may_set_amounts
+            )  # an order is read only once
         return summary
 
     def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:

@@ -1,12 +1,15 @@
 """Find which payments of an updated list are already recorded."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from typing import NamedTuple
 
+from secretariat.core.text_normalization import name_key, normalize
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
+
+_DATE_TOLERANCE = timedelta(days=14)  # a payment may be typed under the day of its deposit, or of its statement
 
 
 class RecordedPayment(NamedTuple):
@@ -17,6 +20,8 @@ class RecordedPayment(NamedTuple):
     method: PaymentMethod
     cheque_number: str
     paid_on: date
+    payer: str
+    reference: str
 
 
 def compute_new_amounts(
@@ -52,6 +57,20 @@ def is_other_payment(entry: ParsedDuesEntry, payment: RecordedPayment) -> bool:
     methods = {entry.recorded_method, payment.method} - {PaymentMethod.UNKNOWN}
     numbers = {entry.cheque_number.lstrip("0"), payment.cheque_number.lstrip("0")} - {""}
     return len(methods) > 1 or len(numbers) > 1
+
+
+def is_other_transaction(entry: ParsedDuesEntry, payment: RecordedPayment) -> bool:
+    """Return whether a line of a list of payments is not a recorded one, going also by its origin and its date."""
+    is_far = entry.paid_on is not None and abs(entry.paid_on - payment.paid_on) > _DATE_TOLERANCE
+    has_same_cheque = bool(entry.cheque_number) and entry.cheque_number.lstrip("0") == payment.cheque_number.lstrip("0")
+    return not has_same_cheque and (is_far or is_other_payment(entry, payment) or has_other_origin(entry, payment))
+
+
+def has_other_origin(entry: ParsedDuesEntry, other: ParsedDuesEntry | RecordedPayment) -> bool:
+    """Return whether two payments name different payers or references."""
+    payers = {name_key(entry.payer), name_key(other.payer)} - {""}
+    references = {normalize(entry.reference), normalize(other.reference)} - {""}
+    return len(payers) > 1 or len(references) > 1
 
 
 def _compare(entry: ParsedDuesEntry, payment: RecordedPayment) -> tuple[bool, ...]:

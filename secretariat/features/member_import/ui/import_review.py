@@ -26,6 +26,7 @@ from secretariat.features.member_import.text import format_import_totals, format
 from secretariat.features.member_import.ui.column_questions import ImportColumnQuestions
 from secretariat.features.member_import.ui.deposit_questions import ImportDepositQuestions
 from secretariat.features.member_import.ui.dues_prompt import ImportDuesPrompt
+from secretariat.features.member_import.ui.form_questions import ImportFormQuestions
 from secretariat.features.member_import.ui.line_panel import ImportLinePanel, is_already_chosen
 from secretariat.features.member_import.ui.owing_question import ImportOwingQuestion
 from secretariat.features.member_import.ui.proposal_list import ImportProposalList
@@ -120,6 +121,8 @@ class ImportReviewStep(QWidget):
         self.season.changed.connect(self.answers_changed)
         self.deposits = ImportDepositQuestions()
         self.deposits.changed.connect(self.answers_changed)
+        self.form_questions = ImportFormQuestions()
+        self.form_questions.changed.connect(self.answers_changed)
         self.values = ValueQuestionList(scrolls=False)
         self.values.answers_changed.connect(self.answers_changed)
         self.rates.changed.connect(self.answers_changed)
@@ -149,6 +152,7 @@ class ImportReviewStep(QWidget):
             self.proposals,
             self.rates,
             self.deposits,
+            self.form_questions,
             self.question,
             self.owing,
         )
@@ -241,7 +245,15 @@ class ImportReviewStep(QWidget):
 
     def focus_problem(self) -> str:
         """Show and focus the first unanswered question, and return what to do; empty if all are answered."""
-        for panel in (self.columns, self.season, self.values, self.rates, self.question, self.owing):
+        for panel in (
+            self.columns,
+            self.season,
+            self.values,
+            self.rates,
+            self.form_questions,
+            self.question,
+            self.owing,
+        ):
             if problem := panel.focus_problem():
                 self._prefers_list = False
                 self._share_height()
@@ -275,7 +287,8 @@ class ImportReviewStep(QWidget):
         self.values.set_questions(report.value_questions)
         self.proposals.show_proposals(report.proposals)
         self.columns.show_questions(report)
-        self.season.show_questions(report.season)
+        self.season.show_questions(report.season, report.currency)
+        self.form_questions.show_questions(report.form_questions)
         self.deposits.show_questions(report.season.deposit_questions)
         self.rates.show_questions(report, source)
 
@@ -362,6 +375,8 @@ class ImportReviewStep(QWidget):
             owing=self.owing.answer(),
             full_prices=self.deposits.answers(),
             takes_family_discount=self.season.family.answer.value(),
+            lowers_dues=self.season.lowered.answer.value(),
+            alternatives=self.form_questions.answers(),
             changes_protected_dues=self.season.protected.answer.value(),
         )
 
@@ -371,6 +386,7 @@ class ImportReviewStep(QWidget):
         self.rates.forget()
         self.season.forget()
         self.deposits.show_questions(())
+        self.form_questions.show_questions(())
         self.proposals.forget()
         self.owing.restore(None)
         self._prefers_list = False

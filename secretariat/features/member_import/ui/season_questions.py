@@ -8,6 +8,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.features.member_import.rows import (
     ListedSeasonSummary,
 )
+from secretariat.features.member_import.text import format_lowering_question
 from secretariat.features.member_import.ui.question_rows import ImportChoiceRow
 from secretariat.ui.widgets.layout_containers import Panel
 
@@ -27,8 +28,12 @@ class ImportSeasonQuestions(Panel):
             _("This season or from the next?"),
             [(False, _("Keep this season’s amounts")), (True, _("Change them this season"))],
         )
+        self.lowered = ImportChoiceRow(
+            _("Lowered dues"),
+            [(None, _("Choose…")), (True, _("Yes, follow the list")), (False, _("No, keep the amounts"))],
+        )
         self._choices: dict[int, str] = {}
-        self._rows = (self.season, self.family, self.protected)
+        self._rows = (self.season, self.family, self.protected, self.lowered)
         self.add(*self._rows)
         for choice_row in self._rows:
             choice_row.answer.currentIndexChanged.connect(self.changed)
@@ -43,8 +48,9 @@ class ImportSeasonQuestions(Panel):
 
     def _withdraw_approval(self) -> None:
         self.protected.answer.setCurrentIndex(0)  # it was given for the dues of another season
+        self.lowered.answer.setCurrentIndex(0)
 
-    def show_questions(self, summary: ListedSeasonSummary) -> None:
+    def show_questions(self, summary: ListedSeasonSummary, currency: str) -> None:
         """Show the questions that a list raises, or hide the panel if there are none."""
         # An answer changes how the payments are read, and must not remove the question that they raised.
         former_choices = {} if self.year is None else self._choices
@@ -69,7 +75,11 @@ class ImportSeasonQuestions(Panel):
         self.protected.ask(protected if changes else "")
         self.protected.setToolTip("\n".join(changes))
 
-        self.setVisible(bool(seasons or summary.family_discount or changes))
+        lowered = summary.lowered_dues
+        self.lowered.ask(format_lowering_question(lowered, currency) if lowered else "")
+        self.lowered.setToolTip("\n".join(due.text for due in lowered))
+
+        self.setVisible(bool(seasons or summary.family_discount or changes or lowered))
 
     def forget(self) -> None:
         with QSignalBlocker(self):
@@ -77,8 +87,13 @@ class ImportSeasonQuestions(Panel):
                 choice_row.answer.set_value(None)
 
     def focus_problem(self) -> str:
-        """Focus the season if it is asked and not chosen, and return what to do; empty otherwise."""
-        if self.season.isHidden() or self.season.answer.value() is not None:
-            return ""
-        self.season.answer.setFocus()
-        return _("Choose the season that this list is for.")
+        """Focus the first question that waits for an answer, and return what to do; empty if there is none."""
+        problems = {
+            self.season: _("Choose the season that this list is for."),
+            self.lowered: _("Say whether these dues are lowered."),
+        }
+        for choice_row, problem in problems.items():
+            if not choice_row.isHidden() and choice_row.answer.value() is None:
+                choice_row.answer.setFocus()
+                return problem
+        return ""

@@ -1,0 +1,129 @@
+"""Test whom a season's list enrols, and that it lowers no due and announces no change behind the user's back."""
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.member_import.errors import LoweredDuesError
+from secretariat.features.member_import.rows import ImportAnswers
+from tests.helpers.services.online_club import Club
+from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
+
+PAID_HEADER = "Nom;Prénom;Tarif;Montant payé;Mode de paiement;Date de paiement"
+
+
+@pytest.fixture
+def club(app: Application) -> Club:
+    return Club(app)
+
+
+def import_lines(club, *lines, **answers):
+    return import_members_list(club.app, "\n".join(lines).encode(), **answers)
+
+
+def order(rate="Adulte", price=120, promo=0):
+    return SampleOrder(1, date(2026, 11, 20), "Marc Leroy", [OrderedMember("Marc Leroy", rate, price, promo=promo)])
+
+
+def test_second_list_enrols_the_returning_members_who_have_not_paid(club):
+    import_lines(club, PAID_HEADER, "Leroy;Marc;Adulte;120;Espèces;12/09/2026", "Said;Karim;Adulte;;;")
+    club.go_to(2027, 10, 5)
+
+    import_lines(club, PAID_HEADER, "Said;Karim;Adulte;240;Espèces;12/09/2027", "Leroy;Marc;Adulte;;;")
+
+    assert club.dues(2027)["Marc"] == (120, 0)
+
+
+def test_last_seasons_list_imported_again_renews_nobody(club):
+    lines = (PAID_HEADER, "Leroy;Marc;Adulte;120;Espèces;", "Said;Karim;Adulte;;;")
+    import_lines(club, *lines)
+    club.go_to(2027, 10, 5)
+
+    import_lines(club, *lines)
+
+    assert club.dues(2027) == {}
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ("Nom;Prénom;Tarif", "Leroy;Marc;Enfant"),
+        ("Nom;Prénom;Tarif;Montant dû", "Leroy;Marc;Adulte;80"),
+        ("Nom;Prénom;Tarif;Réduction", "Leroy;Marc;Adulte;40 €"),
+    ],
+    ids=["rate", "amount", "discount"],
+)
+def test_list_lowers_an_unpaid_due_only_once_the_user_agrees(club, lines):
+    club.add_adult("Marc", "Leroy")
+
+    report = import_lines(club, *lines)
+    assert [due.amount for due in report.season.lowered_dues] == [40]
+    assert club.dues() == {"Marc": (120, 0)}
+
+    import_lines(club, *lines, lowers_dues=True)
+    assert club.dues() == {"Marc": (80, 0)}
+
+
+def test_exemption_waives_an_existing_due_only_once_the_user_agrees(club):
+    club.add_adult("Marc", "Leroy")
+    lines = ("Nom;Prénom;Payé", "Leroy;Marc;exonéré", "Said;Karim;oui")
+
+    assert [due.amount for due in import_lines(club, *lines).season.lowered_dues] == [120]
+    assert club.dues()["Marc"] == (120, 0)
+
+    import_lines(club, *lines, lowers_dues=True)
+    assert club.dues()["Marc"] == (0, 0)
+
+
+@pytest.mark.parametrize(("lowers_dues", "asked"), [(True, 110), (False, 120)])
+def test_orders_that_lower_a_due_wait_for_the_answer(club, lowers_dues, asked):
+    club.add_adult("Marc", "Leroy")
+
+    with pytest.raises(LoweredDuesError, match="10,00"):
+        club.import_members(order(promo=10))
+    assert club.dues() == {"Marc": (120, 0)}
+
+    club.import_members(order(promo=10), lowers_dues=lowers_dues)
+    assert club.dues() == {"Marc": (asked, 110)}
+
+
+def test_class_that_a_paid_member_keeps_is_announced_for_the_next_season(club):
+    club.app.dues.save_activities(
+        [PricedActivity(name="Karaté", amount=Decimal(50)), PricedActivity(name="Judo", amount=Decimal(80))]
+    )
+    import_lines(club, "Nom;Prénom;Tarif;Activité;Payé", "Said;Karim;Adulte;Karaté;170")
+
+    (line,) = import_lines(club, "Nom;Prénom;Tarif;Activité", "Said;Karim;Adulte;Judo").lines
+
+    assert club.dues() == {"Karim": (170, 170)}
+    assert [change for change in line.changes if "Judo" in change and "saison prochaine" in change]
+
+
+def test_preview_gathers_a_forms_question_and_shows_the_effect_of_its_answer(club):
+    party_id = club.add_adult("Marc", "Leroy")
+    club.app.dues.record_payment(
+        RecordPayment(party_id=party_id, paid_on=date(2026, 11, 2), amount=Decimal(120), method=PaymentMethod.CASH)
+    )
+    content = build_members_list(order("Enfant", 80))
+    source = club.app.imports.read_source(content)
+
+    (question,) = club.app.imports.preview(source).form_questions
+    answers = {"alternatives": {question: True}, "lowers_dues": True}
+    assert club.app.imports.preview(source, answers=ImportAnswers(**answers)).totals.asked == 80
+
+    import_members_list(club.app, content, **answers)
+    assert club.dues() == {"Marc": (80, 80)}
+
+
+def test_list_does_not_ask_again_about_a_due_that_the_user_kept(club):
+    club.add_adult("Marc", "Leroy")
+    lines = ("Nom;Prénom;Tarif;Montant dû", "Leroy;Marc;Enfant;70")
+    import_lines(club, *lines, lowers_dues=False)
+
+    assert not import_lines(club, *lines).season.lowered_dues
+    assert club.dues() == {"Marc": (120, 0)}
