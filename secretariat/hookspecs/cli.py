@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Callable
-from typing import TypeAlias
+from pathlib import Path
+from typing import TYPE_CHECKING, TypeAlias
 
 from secretariat.core.registry import Hook
 from secretariat.core.structs import Struct
 from secretariat.hookspecs.window import Tab
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
 
 # Quoted because the class is generic only for type checkers. argparse gives it no public name.
 Subparsers: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
@@ -24,3 +28,6 @@ class CliCommands(Struct, frozen=True):
 
 CLI_COMMANDS: Hook[CliCommands] = Hook()
 """The commands of a feature that is switched off only say how to switch it on."""
+
+ONLINE_PAYMENT_COMMANDS: Hook[Callable[[Application, Path, argparse.Namespace], None]] = Hook()
+"""Import HelloAsso's list of payments with the options of an import command, even if its feature is off."""

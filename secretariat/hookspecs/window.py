@@ -187,6 +187,9 @@ GLOBAL_SEARCH: Hook[Callable[[UiContext, SearchHost], GlobalSearch]] = Hook()
 TICKET_FILE_DIALOGS: Hook[Callable[[QWidget, UiContext, Path], None]] = Hook()
 """Open, over a window, the import of a file of tickets that was given as a list of members."""
 
+ONLINE_PAYMENT_DIALOGS: Hook[Callable[[QWidget, UiContext, Path | None], None]] = Hook()
+"""Open, over a window, the import of HelloAsso's list of payments. It is offered even if its feature is off."""
+
 
 def find_page(route: Route, features: Collection[str]) -> PageSpec | None:
     """Return the page that shows a route, or None if there is none or its feature is switched off."""

@@ -11,14 +11,17 @@ from secretariat.core.routes import BankLinesRoute
 from secretariat.features.bank import FEATURE
 from secretariat.features.closing.hookspecs import BALANCE_CHECKS
 from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS, UNMATCHED_DEPOSITS
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
+from secretariat.hookspecs.cli import CLI_COMMANDS, ONLINE_PAYMENT_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.database import UNDO_GUARDS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
-from secretariat.hookspecs.window import PAGES, PageSpec, Tab
+from secretariat.hookspecs.window import ONLINE_PAYMENT_DIALOGS, PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
+    from argparse import Namespace
     from collections.abc import Callable
+    from pathlib import Path
 
+    from PySide6.QtWidgets import QWidget
     from sqlalchemy.orm import Session
 
     from secretariat.application import Application
@@ -65,6 +68,20 @@ def _add_commands(commands: Subparsers) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("bank",), _add_commands, Tab.ACCOUNTS))
+
+
+@ONLINE_PAYMENT_COMMANDS.implement(FEATURE)
+def _import_online_payments(app: Application, source: Path, arguments: Namespace) -> None:
+    from secretariat.features.bank.cli.statements import import_online_payments
+
+    import_online_payments(app, source, arguments)
+
+
+@ONLINE_PAYMENT_DIALOGS.implement(FEATURE)
+def _open_online_payments(window: QWidget, context: UiContext, file: Path | None) -> None:
+    from secretariat.features.bank.ui.online_payments_dialog import open_online_payments
+
+    open_online_payments(window, context, file)
 
 
 def _count_unmatched_lines(app: Application) -> int:

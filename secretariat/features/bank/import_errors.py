@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
 from secretariat.features.bank.text.imports import QUESTIONS
 from secretariat.formats.statements.statement_types import (
     StatementQuestion,
 )
+from secretariat.importing.payment_questions import PaymentQuestions
 
 
 class AmbiguousAccountError(UserError):
@@ -19,6 +21,19 @@ class NewAccountError(AmbiguousAccountError):
 
 class ImplausibleStatementError(UserError):
     """Raised when a file has a date far in the future, cents in francs, or a known order with other amounts."""
+
+
+class NotOnlinePaymentsError(UserError):
+    """Raised when HelloAsso's list of payments is expected, and another file is given."""
+
+
+class UndatedRefundsError(UserError):
+    """Raised when the user must date the refunds of a list of online payments before it can be imported."""
+
+    def __init__(self, questions: PaymentQuestions, currency: str) -> None:
+        super().__init__(N_("The list does not give the dates of its refunds."))
+        self.questions = questions
+        self.currency = currency
 
 
 class UnansweredImportQuestionError(UserError):

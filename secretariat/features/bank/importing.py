@@ -27,6 +27,7 @@ from secretariat.features.bank.rows import StatementImportResult
 from secretariat.features.bank.rules.cents import from_cents, from_optional_cents
 from secretariat.features.bank.text.imports import PER_FILE_QUESTIONS, build_duplicates_question
 from secretariat.features.dues.importing.online_orders import OrderRecorder
+from secretariat.features.dues.importing.order_lists import save_order_list
 from secretariat.features.ledger.bank_models import BankLayout, BankLine, BankStatement
 from secretariat.features.ledger.models import Account
 from secretariat.formats.statements.order_texts import parse_ticket_number
@@ -78,7 +79,7 @@ class StatementImporter:
         self._added_counts = [0] * len(file.sections)
         self._totals_after_closing = [0] * len(file.sections)
         self._signs: set[bool] = set()  # True for money received, False for money spent
-        self._has_new_refunds = False
+        self._valid_references: set[str] = set()  # of the orders whose payments the file shows as received
 
     def import_lines(self, progress: Progress, duplicates_answer: str = "") -> tuple[StatementImportResult, ...]:
         """Insert the new lines and return one result per section of the file. Can be cancelled.
@@ -99,7 +100,7 @@ class StatementImporter:
             detector = detectors[index]
             remaining = detector.resolve_deferred(are_same=duplicates_answer == "same")
             instalments[index].identify_refunds(section)
-            for refund in detector.iter_refund_lines(section):
+            for refund in self._list_refund_lines(detector, section):
                 remaining.append(refund)
                 self._count_refund(index, refund)
             self._insert_missing_lines(index, remaining)
@@ -122,6 +123,7 @@ class StatementImporter:
         for index, read_lines in chain(self._first_blocks, self._file.blocks):
             lines = list(map(instalments[index].identify, read_lines))
             if self._file.is_online:
+                self._valid_references.update(line.reference for line in lines if line.amount > 0)
                 lines = list(map(erased_payers.hide, lines))
             if self._accounts[index].currency == XPF.code and any(line.amount % 100 for line in lines):
                 message = N_("“{file}” has amounts with cents, but “{name}” is in francs. Check the file.")
@@ -150,6 +152,11 @@ class StatementImporter:
             if pairs:
                 raise UnansweredImportQuestionError(build_duplicates_question(pairs, self._accounts[0].currency))
 
+    def _list_refund_lines(self, detector: DuplicateLineDetector, section: StatementSection) -> list[StatementLine]:
+        if not section.refunded:
+            return []
+        return list(detector.iter_refund_lines(section, OrderRecorder(self._unit).date_refund_line))
+
     def _count_refund(self, index: int, refund: StatementLine) -> None:
         """Count a refund among the lines of its section, where it was counted as pending."""
         section = self._file.sections[index]
@@ -158,8 +165,6 @@ class StatementImporter:
         section.pending -= 1
         section.first_on = min(section.first_on or date.max, refund.booked_on)
         section.last_on = max(section.last_on or date.min, refund.booked_on)
-        if not self._load_ids_by_fingerprint(index, [refund]):
-            self._has_new_refunds = True
 
     def _insert_missing_lines(self, index: int, lines: Sequence[StatementLine]) -> None:
         # An account listed twice in the file defers each line twice, so some may be stored by now.
@@ -214,10 +219,9 @@ class StatementImporter:
             if refund.amount > 0 and not parse_ticket_number(refund.text)
         )
 
-        if self._has_new_refunds:
-            recorder.note_refund_date()
         if any(self._added_counts):
             recorder.note_unknown_members()
+            save_order_list(self._unit, self._valid_references)
         return recorder.notes, recorder.advice
 
     def store_original(self, content: bytes) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -175,18 +175,22 @@ class DuplicateLineDetector:
                 new.append(line)
         return new
 
-    def iter_refund_lines(self, section: StatementSection) -> Iterator[StatementLine]:
-        """Yield a debit, on the day of its payment, for each stored order that the file marks as refunded."""
+    def iter_refund_lines(
+        self, section: StatementSection, date_refund: Callable[[BankLine], date]
+    ) -> Iterator[StatementLine]:
+        """Yield a debit for each stored order that the file marks as refunded. ``date_refund`` dates the new ones."""
         for refund in section.refunded:
             paid = self._find_refunded_line(refund)
             if paid is None:
                 continue
 
             self._paired_ids.add(paid.id)
+            # The fingerprints of a file's lines are positive, so this one is free, and the same at each import.
+            fingerprint = -paid.id
+            stored = select(BankLine.booked_on).filter_by(account_id=paid.account_id, fingerprint=fingerprint)
             yield StatementLine(
-                # The fingerprints of a file's lines are positive, so this one is free, and the same at each import.
-                fingerprint=-paid.id,
-                booked_on=paid.booked_on,
+                fingerprint=fingerprint,
+                booked_on=self._session.scalar(stored) or date_refund(paid),
                 amount=to_cents(-paid.amount),
                 text=_("Refunded: {text}", text=paid.text),
                 payer=paid.payer,
@@ -195,6 +199,7 @@ class DuplicateLineDetector:
                 reference=refund.reference,
                 payment_reference="",
                 value_on=None,
+                refunded_line_id=paid.id,
             )
 
     def build_shared_lines(self) -> dict[str, object] | None:

@@ -14,6 +14,7 @@ from secretariat.features.bank.rules.proposals import BankLineShare, BankMatchPr
 from secretariat.features.bank.rules.statement_checks import StatementFinding
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.importing.left_out import LeftOutAmount
+from secretariat.importing.payment_questions import PaymentQuestions
 
 
 class BankAccountRow(Struct, frozen=True, kw_only=True):
@@ -102,6 +103,7 @@ class BankImportResult(Struct, frozen=True, kw_only=True):
     findings: tuple[AccountFinding, ...] = ()
     order_notes: tuple[str, ...] = ()
     order_advice: tuple[str, ...] = ()
+    payment_questions: PaymentQuestions | None = None  # if a list of online payments has new refunds
     stale_on: date | None = None  # last date in the file, if so old that the file may be the wrong one
 
     @property

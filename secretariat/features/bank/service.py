@@ -19,7 +19,11 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.queries import load_currency, load_financial_years
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.import_errors import UnansweredImportQuestionError
+from secretariat.features.bank.import_errors import (
+    NotOnlinePaymentsError,
+    UnansweredImportQuestionError,
+    UndatedRefundsError,
+)
 from secretariat.features.bank.importing import StatementImporter
 from secretariat.features.bank.opening_balances import give_opening_balance
 from secretariat.features.bank.queries.counterparts import load_offered_counterparts
@@ -45,6 +49,7 @@ from secretariat.features.bank.statement_removal import delete_statement
 from secretariat.features.ledger.bank_matches import UNMATCH_ACTION, acquire_bank_lock, revert_matches
 from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
 from secretariat.features.ledger.models import Account
+from secretariat.importing.payment_questions import PaymentAnswers, PaymentInquiry
 
 if TYPE_CHECKING:
     from secretariat.importing.proposal import ColumnProposal
@@ -191,10 +196,16 @@ class BankService(ReconciliationActions):
         answers: Mapping[str, str] | None = None,
         account_id: int | None = None,
         adds_account: bool = False,
+        payments: PaymentAnswers | None = None,
+        asks_refund_dates: bool = False,
+        is_online_only: bool = False,
         dry_run: bool = False,
         progress: Progress | None = None,
     ) -> BankImportResult:
         """Import the new lines of a bank file, all or none; a dry run only reports the result.
+
+        ``payments`` dates the refunds of online payments. The others are dated today or, with ``asks_refund_dates``,
+        raise ``UndatedRefundsError``. With ``is_online_only``, a bank's file raises ``NotOnlinePaymentsError``.
 
         Raises ``UnansweredImportQuestionError`` or ``AmbiguousAccountError`` if the user must decide something,
         ``UserError`` for an unreadable or inconsistent file, and ``InfrastructureError``. Can be cancelled through
@@ -212,13 +223,23 @@ class BankService(ReconciliationActions):
         file = open_statement(content, file_name=name, answers=answers, remembered=remembered, progress=progress)
         if file.question is not None:
             raise UnansweredImportQuestionError(file.question)
+        if is_online_only and not file.is_online:
+            raise NotOnlinePaymentsError(N_("“{file}” is not HelloAsso’s list of payments."), file=name)
 
         try:
             with self._store.write(N_("Bank statement “{file}” imported"), file=name) as write:
                 wait_for_other_imports(write.session.connection(), progress)
                 importer = StatementImporter(write, file, name, account_id=account_id, may_add_account=adds_account)
-                results = importer.import_lines(progress, (answers or {}).get("twins", ""))
-                order_notes, order_advice = importer.record_orders()
+                inquiry = PaymentInquiry(payments or PaymentAnswers(), self._today(write))
+                with inquiry.gathering():
+                    results = importer.import_lines(progress, (answers or {}).get("twins", ""))
+                    order_notes, order_advice = importer.record_orders()
+                questions = inquiry.questions
+                if asks_refund_dates and any(
+                    back.key not in inquiry.answers.refund_dates for back in questions.refunds
+                ):
+                    raise UndatedRefundsError(questions, results[0].currency)
+
                 importer.store_original(content)
                 importer.remember_answers(answers or {})
                 write.session.flush()
@@ -239,6 +260,7 @@ class BankService(ReconciliationActions):
                 findings=findings,
                 order_notes=tuple(order_notes),
                 order_advice=tuple(order_advice),
+                payment_questions=questions if questions.refunds else None,
                 stale_on=last_on if last_on < long_ago else None,
             )
         )

@@ -60,6 +60,7 @@ def _delete_or_move_lines(unit: WriteUnit, statement: BankStatement, others: Ite
     in_statement = BankLine.statement_id == statement.id
     matched_ids = set(session.scalars(select(BankMatch.line_id).join(BankLine).where(in_statement)))
 
+    deleted = []
     for line in session.scalars(select(BankLine).where(in_statement).order_by(BankLine.id)).all():
         new_owner = new_owners.get(line.id)
         if new_owner is not None and new_owner.shared is not None:
@@ -69,7 +70,15 @@ def _delete_or_move_lines(unit: WriteUnit, statement: BankStatement, others: Ite
             message = N_("The line “{text}” of {day} is matched. Unmatch it first.")
             raise LineStillMatchedError(message, text=line.text, day=format_short_date(line.booked_on))
         else:
-            session.delete(line)
+            deleted.append(line)
+
+    deleted_ids = {line.id for line in deleted}
+    for refund in session.scalars(select(BankLine).where(BankLine.refunded_line_id.is_not(None))).all():
+        if refund.refunded_line_id in deleted_ids:
+            refund.refunded_line_id = None
+    session.flush()
+    for line in deleted:
+        session.delete(line)
 
 
 def _release_account(unit: WriteUnit, account: Account) -> None:

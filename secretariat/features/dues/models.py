@@ -8,7 +8,7 @@ from sqlalchemy import BigInteger, ForeignKey, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
-from secretariat.db.column_types import Cents, EnumType
+from secretariat.db.column_types import Cents, EnumType, Json
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
     PersonalDataSpec,
@@ -320,6 +320,20 @@ class OrderRefund(Record):
     is_recorded: Mapped[bool] = mapped_column(default=False)
 
 
+class OrderList(Record):
+    """Store which online orders an imported list showed as valid, since none of them was refunded before that day.
+
+    A list of members has the starting ``year`` of its season, and the user's answer if she gave one.
+    """
+
+    __tablename__ = "order_list"
+
+    exported_on: Mapped[date]
+    valid_references: Mapped[list[str]] = mapped_column(Json)
+    year: Mapped[int | None] = mapped_column(default=None)
+    has_instalments: Mapped[bool | None] = mapped_column(default=None)
+
+
 PERSONAL_DATA_SPECS = (
     PersonalDataSpec(
         OrderItem,
@@ -386,6 +400,6 @@ PERSONAL_DATA_SPECS = (
         ),
         whose=(StoredShare.party_id,),
     ),
-    *ownerless_tables(N_("Dues"), Scale, ScaleLine, ScaleReduction, ActivityPrice, Campaign, OrderRefund),
+    *ownerless_tables(N_("Dues"), Scale, ScaleLine, ScaleReduction, ActivityPrice, Campaign, OrderList, OrderRefund),
 )
 PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=50)

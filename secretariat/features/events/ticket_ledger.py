@@ -291,7 +291,6 @@ class TicketLedger:
                 "account_id": online_id if entry.is_online else None,
                 "paid_on": entry.paid_on,
                 "booked_on": max(entry.paid_on, self.open_on),
-                "deposit_from": entry.paid_on if entry.method is PaymentMethod.CHEQUE else None,
                 "amount": entry.amount,
                 "method": entry.method,
                 "description": debt.description,

@@ -74,6 +74,8 @@ class BankLine(Record):
     # Of an instalment; ``reference`` is then the order's.
     payment_reference: Mapped[str] = mapped_column(default="", server_default="")
     fingerprint: Mapped[int] = mapped_column(BigInteger)
+    # For the refund of an online payment, the line of that payment.
+    refunded_line_id: Mapped[int | None] = mapped_column(ForeignKey("bank_line.id"), index=True, default=None)
 
     # Only HelloAsso's list of payments gives the following. The address is the payer's.
     # Of the tax receipt that HelloAsso issued.

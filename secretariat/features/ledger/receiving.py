@@ -18,25 +18,28 @@ from secretariat.features.ledger.queries.accounts import load_account_id_for, lo
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod, TransactionKind
 from secretariat.features.ledger.rules.numbering import format_payment_series, format_serial_number
+from secretariat.importing.payment_questions import is_cheque_deposited
 
 
 class MoneySource(enum.Enum):
     """List the ways in which the program learns of money."""
 
     FORM = enum.auto()
-    """Somebody typed it, perhaps twice. A cheque is in hand."""
-    FILE = enum.auto()
-    """An import read it, and recognises its own lines. A cheque is at the bank, unless it has ``deposit_from``."""
+    """Somebody typed it, perhaps twice."""
     STATEMENT = enum.auto()
     """A bank line shows it in its account, and the user matched the line with no existing transaction."""
 
 
 class IncomingMoney(NamedTuple):
-    """Hold the column values and the splits of a transaction from a file. Its ``kind`` is by default a payment."""
+    """Hold the column values and the splits of a transaction from a file. Its ``kind`` is by default a payment.
+
+    With ``is_deposited``, a cheque is known to have left the association's hands.
+    """
 
     values: Mapping[str, Any]
     splits: Sequence[SplitDraft]
     is_online: bool = False
+    is_deposited: bool = False
 
 
 def receive_money(
@@ -67,11 +70,11 @@ def receive_money(
         if is_new:
             name_payer(unit, money, money.payer_name or "")
 
+        is_on_statement = source is MoneySource.STATEMENT
         values = Transaction.column_values(money)
-        for column, value in _Routing(unit, source).complete(values, is_online=is_online).items():
+        for column, value in _Routing(unit).complete(values, is_online=is_online, is_deposited=is_on_statement).items():
             setattr(money, column, value)
 
-        is_on_statement = source is MoneySource.STATEMENT
         check_not_duplicate(
             unit,
             NewMoney(money, splits),
@@ -120,7 +123,7 @@ def convert_to_payment(unit: WriteUnit, income: Transaction) -> Payment:
 
 def _build_transaction_values(unit: WriteUnit, entries: Sequence[IncomingMoney]) -> list[dict[str, Any]]:
     """Build the column values of each entry, completed with its account, its dates and its payer."""
-    routing = _Routing(unit, MoneySource.FILE)
+    routing = _Routing(unit)
     party_ids = None  # all of them, unless there is a single entry
     if len(entries) == 1:
         party_id = entries[0].values.get("party_id")
@@ -130,7 +133,7 @@ def _build_transaction_values(unit: WriteUnit, entries: Sequence[IncomingMoney])
     rows = []
     for entry in entries:
         row = {"kind": TransactionKind.PAYMENT, "number": None, **entry.values}
-        row |= routing.complete(row, is_online=entry.is_online)
+        row |= routing.complete(row, is_online=entry.is_online, is_deposited=entry.is_deposited)
         row["booked_on"] = entry.values.get("booked_on", row["booked_on"])
         if not row.get("guardian_id"):
             payer = adults.identify_payer(row.get("party_id"), row["paid_on"], row.get("payer_name", ""))
@@ -177,16 +180,15 @@ def get_or_create_online_account_id(unit: WriteUnit, name: str = "HelloAsso") ->
 class _Routing:
     """Decide where money goes and from when it counts, looking each account up once."""
 
-    def __init__(self, unit: WriteUnit, source: MoneySource) -> None:
+    def __init__(self, unit: WriteUnit) -> None:
         self._unit = unit
-        self._source = source
         self._account_ids: dict[PaymentMethod | AccountKind, int] = {}
 
-    def complete(self, values: Mapping[str, Any], *, is_online: bool) -> dict[str, Any]:
+    def complete(self, values: Mapping[str, Any], *, is_online: bool, is_deposited: bool) -> dict[str, Any]:
         """Return the column values that the rules set for a transaction."""
         paid_on = values["paid_on"]
         deposit_from = None
-        if self._is_cheque_in_hand(values):
+        if self._is_cheque_in_hand(values, is_deposited=is_deposited):
             deposit_from = max(values.get("deposit_from") or paid_on, paid_on)
             account_id = self._resolve_account_id(AccountKind.CHEQUES)
         else:
@@ -200,11 +202,14 @@ class _Routing:
             "booked_on": paid_on if deposit_from in (None, paid_on) else None,
         }
 
-    def _is_cheque_in_hand(self, values: Mapping[str, Any]) -> bool:
+    def _is_cheque_in_hand(self, values: Mapping[str, Any], *, is_deposited: bool) -> bool:
+        """Return True for a cheque, unless a statement shows it or the user of an import says that it is deposited."""
         # Only a numbered payment can go on a deposit slip.
         if values["method"] != PaymentMethod.CHEQUE or values["kind"] != TransactionKind.PAYMENT:
             return False
-        return self._source is MoneySource.FORM or values.get("deposit_from") is not None
+        if values.get("deposit_from") is not None:
+            return True
+        return not (is_deposited or is_cheque_deposited(values["paid_on"], values["amount"]))
 
     def _resolve_account_id(self, destination: PaymentMethod | AccountKind) -> int:
         if destination not in self._account_ids:

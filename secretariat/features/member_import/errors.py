@@ -13,6 +13,10 @@ class NotMemberListError(UserError):
     """Raised when an imported file seems to list something other than members. The user may import it anyway."""
 
 
+class OnlinePaymentsListError(NotMemberListError):
+    """Raised when an imported file is HelloAsso's list of payments, whose payers need not be members."""
+
+
 class StatementListError(NotMemberListError):
     """Raised when an imported table looks like a bank statement."""
 

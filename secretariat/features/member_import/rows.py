@@ -20,6 +20,7 @@ from secretariat.features.member_import.column_questions import ActivityCandidat
 from secretariat.features.member_import.understanding.imported_line_draft import build_line_key
 from secretariat.formats.table_writer import write_table
 from secretariat.importing.left_out import LeftOutAmount, format_left_out
+from secretariat.importing.payment_questions import PaymentAnswers, PaymentQuestions
 from secretariat.importing.values import ValueAnswers, ValueQuestion
 
 
@@ -93,6 +94,8 @@ class ListedPaymentsSummary(Struct, frozen=True, kw_only=True):
     has_order_changes: bool = False
     """Whether online orders have something to record, such as a refund, even if no member changes."""
     columns: frozenset[int] = frozenset()
+    has_old_cheques: bool = False
+    """Whether the list brings the first cheques of a season long under way, without their dates."""
 
 
 class DepositQuestion(Struct, frozen=True, kw_only=True):
@@ -191,6 +194,7 @@ class ImportAnswers:
     """Whether a low amount is the price rather than a deposit, by the rate of the orders as the list writes it."""
     owing: frozenset[int] | None = None
     """For a list without payments, the keys of the lines that still owe; None if all do."""
+    payments: PaymentAnswers = field(default_factory=PaymentAnswers)
 
     def accepts(self, key: str, *, by_default: bool = False) -> bool:
         return self.proposals.get(key, self.accepts_all or by_default)
@@ -298,6 +302,7 @@ class ImportReport(Struct, frozen=True, kw_only=True):
     columns: Sequence[tuple[str, str]]
     notes: tuple[str, ...] = ()
     payments: ListedPaymentsSummary = msgspec.field(default_factory=ListedPaymentsSummary)
+    payment_questions: PaymentQuestions = msgspec.field(default_factory=PaymentQuestions)
     column_questions: tuple[ColumnRoleQuestion, ...] = ()
     activity_candidates: tuple[ActivityCandidate, ...] = ()
     rate_questions: tuple[RateQuestion, ...] = ()

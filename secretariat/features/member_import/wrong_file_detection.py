@@ -5,7 +5,12 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from secretariat.core.i18n import N_, _
-from secretariat.features.member_import.errors import NoNameColumnError, StatementListError, TicketListError
+from secretariat.features.member_import.errors import (
+    NoNameColumnError,
+    OnlinePaymentsListError,
+    StatementListError,
+    TicketListError,
+)
 from secretariat.features.member_import.hookspecs import TICKET_LIST_CHECKS
 from secretariat.features.members.fields.importable_fields import ADDRESS, BY_KEY, REACH
 from secretariat.formats.header_detection import split_header_words
@@ -28,6 +33,7 @@ _TICKET_HEADER_WORDS = _TICKETS | {
     "statut",
     "type",
 }
+_ONLINE_PAYMENT_TITLES = frozenset(("reference commande", "date du paiement", "statut du paiement", "email payeur"))
 _STATEMENT_HEADER_WORDS = frozenset(
     ("balance", "credit", "date", "debit", "montant", "nom", "reference", "solde", "valeur")
 )
@@ -38,6 +44,10 @@ def check_is_member_list(table: ParsedTable, keys: Collection[str], file_name: s
 
     Anybody can buy a ticket, which must not make them a voting member.
     """
+    titles = {" ".join(split_header_words(header)) for header in table.headers}
+    if titles >= _ONLINE_PAYMENT_TITLES and not any("adherent" in title for title in titles):
+        raise OnlinePaymentsListError(N_("This file is HelloAsso’s list of payments, not its list of members."))
+
     if any(are_tickets(table.headers) for are_tickets in TICKET_LIST_CHECKS.all()):
         raise TicketListError(N_("This file seems to hold tickets, not members."))
 

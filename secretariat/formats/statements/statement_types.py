@@ -168,6 +168,7 @@ class StatementLine(NamedTuple):
     payment_reference: str
     value_on: date | None
     details: OnlinePaymentDetails | None = None
+    refunded_line_id: int | None = None
 
 
 class StatementFile(Struct, frozen=True, kw_only=True):

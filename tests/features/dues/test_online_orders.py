@@ -23,6 +23,7 @@ from secretariat.features.members.models import Party
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
+from secretariat.importing.payment_questions import PaymentAnswers
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.online_club import Club
 from tests.helpers.services.online_orders import (
@@ -460,14 +461,14 @@ def test_an_export_for_next_season_does_not_renew_this_seasons_orders(club: Club
     assert club.app.dues.season_list(2026).totals.received == 160
 
 
-def test_refund_after_the_payout_is_dated_like_its_payment_and_leaves_the_account_below_zero(club: Club) -> None:
+def test_refund_after_the_payout_leaves_the_account_below_zero(club: Club) -> None:
     other = build_adult_order(2, "Hugo Blanc")
     club.import_members(FAMILY_ORDER, other)
     club.import_payments(FAMILY_ORDER, other)
     import_payout(club.app, OCTOBER, 290)
 
     refunded = other._replace(status="Remboursé")
-    assert "14/09/2026" in club.import_payments(FAMILY_ORDER, refunded)
+    assert "25/11/2026" in club.import_payments(FAMILY_ORDER, refunded)
 
     club.go_to(2026, 11, 28)
     assert club.import_payments(FAMILY_ORDER, refunded) == ""
@@ -492,7 +493,9 @@ def test_payment_matched_before_its_members_list_is_not_announced_again(club: Cl
 
 @pytest.mark.parametrize("is_locked", [False, True])
 @pytest.mark.parametrize("by_members", [False, True])
-def test_refund_imported_a_year_later_counts_with_its_payment(club: Club, by_members: bool, is_locked: bool) -> None:
+def test_refund_imported_a_year_later_counts_on_the_day_that_is_answered(
+    club: Club, by_members: bool, is_locked: bool
+) -> None:
     club.import_members(INSTALMENT_ORDER)
     club.import_payments(INSTALMENT_ORDER)
     if is_locked:
@@ -500,9 +503,12 @@ def test_refund_imported_a_year_later_counts_with_its_payment(club: Club, by_mem
     club.go_to(2027, 10, 1)
 
     refunded = INSTALMENT_ORDER._replace(status="Remboursé")
+    refund_dates = {"9001": date(2026, 12, 1)}
     if by_members:
-        club.import_members(refunded)
-    club.import_payments(refunded)
+        club.import_members(refunded, payments=PaymentAnswers(refund_dates=refund_dates))
+        club.import_payments(refunded)
+    else:
+        club.import_payments(refunded, refund_dates=refund_dates)
     assert club.figures(2026) == {}
     assert club.figures(2027) == {}
     assert club.bank.unmatched_lines() == ()

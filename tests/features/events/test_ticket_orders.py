@@ -10,6 +10,7 @@ from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.ledger.rows.book import ReceivableFilter
 from secretariat.features.ledger.rules.kinds import ReceivableKind
+from secretariat.importing.payment_questions import PaymentAnswers, RefundDateError
 from tests.helpers.services.event_tickets import refund
 from tests.helpers.services.online_club import Club
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_payments_list
@@ -150,11 +151,21 @@ def test_first_payments_list_does_not_name_an_erased_guest(dinner: Dinner) -> No
 
 
 @pytest.mark.parametrize("files", ["T", "P"])
-def test_refund_imported_a_year_later_counts_with_its_tickets(dinner: Dinner, files: str) -> None:
+def test_refund_imported_a_year_later_leaves_the_year_of_its_tickets_as_it_was(dinner: Dinner, files: str) -> None:
     dinner.import_files("tp", COUPLE)
     dinner.go_to(2027, 10, 1)
     dinner.import_files(files, COUPLE)
-    assert (dinner.figures(2026), dinner.figures(2027)) == ({}, {})
+    assert (dinner.figures(2026), dinner.figures(2027)) == ({"HelloAsso": 50, "Événements": 50}, {"Événements": -50})
+
+
+def test_refund_of_tickets_cannot_precede_the_last_list_that_showed_them(dinner: Dinner) -> None:
+    dinner.import_files("t", COUPLE)
+    dinner.go_to(2026, 12, 15)
+
+    lines = build_tickets(COUPLE._replace(status="Remboursé"))
+    answers = PaymentAnswers(refund_dates={"60": date(2026, 11, 1)})
+    with pytest.raises(RefundDateError, match="25/11/2026"):
+        dinner.app.tickets.import_participants(build_list_import(dinner.event_id, HELLOASSO, *lines, payments=answers))
 
 
 def test_instalments_first_seen_after_the_erasure_of_a_guest_are_counted_once(dinner: Dinner) -> None:

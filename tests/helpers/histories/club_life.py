@@ -318,7 +318,7 @@ class ClubLife:
     def _refund_order(self) -> None:
         """Learn from either list, or from both, that the latest order was refunded."""
         file = self._order_files.pop()
-        orders = tuple(order._replace(status=REFUNDED) for order in file.orders)
+        orders = tuple(order._replace(status=REFUNDED, refunded_on=self._day) for order in file.orders)
         lists = [replace(file, day=self._day, orders=orders), PaymentsFile(self._day, orders)]
         for fact in self._random.sample(lists, self._random.randint(1, 2)):
             self._enter(fact)

@@ -18,6 +18,7 @@ from tests.helpers.histories.treasurer import Treasurer, UnexpectedScreenError, 
 from tests.helpers.services.bank_sample import accept_first_proposals, statement
 from tests.helpers.services.online_orders import (
     SampleOrder,
+    answer_truthfully,
     build_members_list,
     build_payments_list,
 )
@@ -46,7 +47,12 @@ class MembersFile(Fact):
         imports = treasurer.app.imports
         source = imports.read_source(self._build_list())
         # The club sells no deposits, whatever its list of prices says that day.
-        answers = ImportAnswers(year=self.year, full_prices={"Adulte": True}, lowers_dues=True)
+        answers = ImportAnswers(
+            year=self.year,
+            full_prices={"Adulte": True},
+            lowers_dues=True,
+            payments=answer_truthfully(self.orders, self.day),
+        )
 
         # The club has no namesakes: a possible duplicate is the same member, with another payer's e-mail address.
         lines = imports.preview(source, answers=answers).lines
@@ -87,7 +93,9 @@ class TicketsFile(Fact):
                 )
                 lines.append(line)
 
-        treasurer.app.tickets.import_participants(build_list_import(treasurer.event_ids[self.title], HELLOASSO, *lines))
+        answers = answer_truthfully(self.orders, self.day)
+        command = build_list_import(treasurer.event_ids[self.title], HELLOASSO, *lines, payments=answers)
+        treasurer.app.tickets.import_participants(command)
 
 
 @dataclass(frozen=True)
@@ -106,7 +114,12 @@ class PaymentsFile(Fact):
                 content = content.replace("Inscriptions;Adhésion".encode(), b"Repas du club;Billetterie")
             lines += content.splitlines()[1:]
 
-        treasurer.bank.import_file(b"\n".join(lines), file_name="paiements.csv", answers={"days": "dmy"})
+        treasurer.bank.import_file(
+            b"\n".join(lines),
+            file_name="paiements.csv",
+            answers={"days": "dmy"},
+            payments=answer_truthfully(self.orders, self.day),
+        )
 
 
 @dataclass(frozen=True)

@@ -13,6 +13,7 @@ from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.member_import.rows import ImportReport, RateAnswer
 from secretariat.features.members.models import Party
+from secretariat.importing.payment_questions import PaymentAnswers
 from tests.helpers.club import create_club
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.online_orders import (
@@ -38,8 +39,8 @@ class Club:
         content = build_members_list(*orders, with_gifts=with_gifts)
         return import_members_list(self.app, content, activities=activities, **answers)
 
-    def import_payments(self, *orders: SampleOrder) -> str:
-        result = self.bank.import_file(build_payments_list(*orders))
+    def import_payments(self, *orders: SampleOrder, **answers: Any) -> str:
+        result = self.bank.import_file(build_payments_list(*orders), payments=PaymentAnswers(**answers))
         return " ".join((*result.order_notes, *result.order_advice))
 
     def accept_proposals(self) -> None:

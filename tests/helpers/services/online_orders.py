@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from secretariat.application import Application
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
+from secretariat.importing.payment_questions import PaymentAnswers
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 
 Amount = Decimal | int | str
@@ -40,6 +41,7 @@ class SampleOrder(NamedTuple):
     instalments: Sequence[tuple[date, Amount]] = ()
     method: str = CARD
     status: str = ""
+    refunded_on: date | None = None  # no list shows it
 
 
 def _format(amount: Amount) -> str:
@@ -105,6 +107,15 @@ def build_payments_list(*orders: SampleOrder) -> bytes:
                 f"{_format(amount)};{_format(gift)};{order.method}"
             )
     return "\n".join((*lines, "")).encode()
+
+
+def answer_truthfully(orders: Sequence[SampleOrder], exported_on: date) -> PaymentAnswers:
+    """Return what the treasurer knows of some orders, and their lists do not say."""
+    return PaymentAnswers(
+        refund_dates={str(order.reference): order.refunded_on for order in orders if order.refunded_on},
+        has_instalments=any(order.instalments for order in orders),
+        exported_on=exported_on,
+    )
 
 
 def import_members_list(app: Application, content: bytes, **answers: Any) -> ImportReport:

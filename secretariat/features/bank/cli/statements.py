@@ -10,6 +10,7 @@ from secretariat.cli.arguments import parse_financial_year_argument
 from secretariat.cli.column_option import add_map_option, parse_map_option
 from secretariat.cli.command_context import CommandContext, CommandFailedError, add_command, add_command_group
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
+from secretariat.cli.payment_options import add_payment_options, iter_payment_notes, parse_payment_options
 from secretariat.core.errors import NotFoundError, SecretariatError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_short_date
@@ -18,7 +19,12 @@ from secretariat.features.bank.cli.matching import add_matching_commands
 from secretariat.features.bank.cli.service_access import get_bank_service
 from secretariat.features.bank.text.amounts import format_bank_amount
 from secretariat.features.bank.text.checks import describe_balance_check, format_statement_issue
-from secretariat.features.bank.text.imports import QUESTIONS, format_bank_import_result, format_skipped_line_notices
+from secretariat.features.bank.text.imports import (
+    ONLINE_ANSWERS,
+    QUESTIONS,
+    format_bank_import_result,
+    format_skipped_line_notices,
+)
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
@@ -54,6 +60,7 @@ def add_commands(commands: Subparsers) -> None:
         import_parser.add_argument(f"--{name}", choices=choices, help=_(QUESTIONS[name]))
     state_help = _("whether to import lines with this status: yes or no")
     import_parser.add_argument("--state", nargs=2, action="append", metavar=(_("NAME"), "yes|no"), help=state_help)
+    add_payment_options(import_parser, has_cheques=False)
 
     list_parser = add_command(bank, "list", list_bank_lines, _("the lines of the statements"), has_json=True)
     list_parser.add_argument("--year", type=parse_financial_year_argument, metavar="Y")
@@ -77,6 +84,7 @@ def import_statements(context: CommandContext, arguments: Namespace) -> None:
     bank = get_bank_service(context.app)
     account_id = _find_account_id(context.app, arguments.account)
     answers = _collect_answers(arguments)
+    payments = parse_payment_options(arguments, context.app.today)
 
     results = []
     has_failed = False
@@ -92,6 +100,7 @@ def import_statements(context: CommandContext, arguments: Namespace) -> None:
                     answers=answers | columns,
                     account_id=account_id,
                     adds_account=arguments.new_account,
+                    payments=payments,
                     dry_run=arguments.dry_run,
                     progress=ConsoleProgress(),
                 )
@@ -108,12 +117,31 @@ def import_statements(context: CommandContext, arguments: Namespace) -> None:
                 echo_error(_("  To add it: --new-account; to choose one: --account NAME."))
         else:
             if not arguments.json:
-                _echo_import_result(results[-1])
+                _echo_import_result(results[-1], arguments)
 
     if arguments.json:
         echo_json(results)
     if has_failed:
         raise CommandFailedError
+
+
+def import_online_payments(app: Application, source: Path, arguments: Namespace) -> None:
+    """Import HelloAsso's list of payments for another import command, and print the result."""
+    result = get_bank_service(app).import_file(
+        source,
+        answers=ONLINE_ANSWERS,
+        payments=parse_payment_options(arguments, app.today),
+        is_online_only=True,
+        dry_run=arguments.dry_run,
+        progress=ConsoleProgress(),
+    )
+    if arguments.json:
+        echo_json(result)
+        return
+
+    _echo_import_result(result, arguments)
+    if arguments.dry_run:
+        echo(_("This was a dry run. Nothing was saved."))
 
 
 def _collect_answers(arguments: Namespace) -> dict[str, str]:
@@ -136,7 +164,7 @@ def _echo_question(file_name: str, error: UnansweredImportQuestionError) -> None
         echo_error(f"  --{error.question.about} {answer}   {meaning}")
 
 
-def _echo_import_result(result: BankImportResult) -> None:
+def _echo_import_result(result: BankImportResult, arguments: Namespace) -> None:
     echo(f"{result.file_name} : {format_bank_import_result(result)}")
     if result.is_doubled:
         echo(_("The file contains the same statement twice. The duplicate was skipped."))
@@ -144,6 +172,9 @@ def _echo_import_result(result: BankImportResult) -> None:
         _echo_statement(statement)
     for note in (*result.order_notes, *result.order_advice):
         echo(note)
+    if result.payment_questions:
+        for note in iter_payment_notes(result.payment_questions, arguments, result.statements[0].currency):
+            echo(note)
     for finding in result.findings:
         echo_error(f"{finding.account.name} : {format_statement_issue(finding)}")
 

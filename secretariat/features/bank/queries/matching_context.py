@@ -373,6 +373,7 @@ def _iter_payments(
             reference=payment.reference,
             is_from_order=payment.method is PaymentMethod.CARD and bool(payment.reference),
             is_held=is_held,
+            is_in_hand=payment.deposit_from is not None,
             slip_id=payment.slip_id,
             purposes=tuple(categories[part.category_id].key for part in parts),
         )

@@ -117,6 +117,5 @@ def _decode_line(values: list[Any]) -> StatementLine:
     if details is not None:
         *plain_details, paid_out_on = details
         details = OnlinePaymentDetails._make((*plain_details, parse_optional_iso_date(paid_out_on)))
-    return StatementLine._make(
-        (fingerprint, parse_optional_iso_date(booked_on), *plain_values, parse_optional_iso_date(value_on), details)
-    )
+    days = (parse_optional_iso_date(booked_on), parse_optional_iso_date(value_on))
+    return StatementLine._make((fingerprint, days[0], *plain_values, days[1], details, None))

@@ -160,6 +160,7 @@ class MatchablePayment(NamedTuple):
     purposes: tuple[CategoryKey | None, ...] = (CategoryKey.DUES,)
     is_from_order: bool = False  # so a website gave its date
     is_held: bool = False
+    is_in_hand: bool = False  # a cheque that nobody has said is deposited
     slip_id: int | None = None
 
 

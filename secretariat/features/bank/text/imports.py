@@ -32,6 +32,8 @@ QUESTIONS = {
 """Questions asked during an import, by topic."""
 PER_FILE_QUESTIONS = frozenset(("bare", "direction", "end", "twins"))
 """Topics of the questions whose answers are not remembered for later files."""
+ONLINE_ANSWERS = {"days": "dmy"}
+"""The answers for a file that is known to come from HelloAsso."""
 _MAX_DUPLICATES_SHOWN = 8
 
 

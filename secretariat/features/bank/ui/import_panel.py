@@ -19,6 +19,7 @@ from secretariat.features.bank.import_errors import (
     AmbiguousAccountError,
     NewAccountError,
     UnansweredImportQuestionError,
+    UndatedRefundsError,
 )
 from secretariat.features.bank.reading.statement_file import build_columns_answer
 from secretariat.features.bank.rows import (
@@ -27,12 +28,15 @@ from secretariat.features.bank.rows import (
 )
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text.imports import (
+    ONLINE_ANSWERS,
     PER_FILE_QUESTIONS,
     format_bank_import_result,
     format_skipped_line_notices,
 )
 from secretariat.features.bank.ui.key_hints import ENTER_KEYS
 from secretariat.formats.table_types import UnreadableFileError
+from secretariat.importing.payment_questions import PaymentAnswers
+from secretariat.importing.ui.payment_questions import PaymentQuestionsCard
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -62,21 +66,25 @@ class BankImportOptions(TypedDict, total=False):
     answers: dict[str, str]
     account_id: int
     adds_account: bool
+    payments: PaymentAnswers
 
 
 class BankImportPanel(Panel):
     """Run a bank import and show its questions, between the signals ``question_shown`` and ``ended``.
 
-    ``imported`` carries the import result.
+    ``imported`` carries the import result. With ``is_online_only``, only HelloAsso's list of payments is taken, and
+    ``refused`` carries the reason of a refusal instead of a notice.
     """
 
     question_shown = Signal()
     ended = Signal()
     imported = Signal(object)
+    refused = Signal(str)
 
-    def __init__(self, context: UiContext) -> None:
+    def __init__(self, context: UiContext, *, is_online_only: bool = False) -> None:
         super().__init__("window", margins=(0,))
         self._context = context
+        self._is_online_only = is_online_only
         self.files: dict[str, Path] = {}  # last imported file, by account name
         self.accounts: Sequence[BankAccountRow] = ()
 
@@ -85,13 +93,14 @@ class BankImportPanel(Panel):
         self._choices = column()
         self.choices: list[QPushButton] = []
         self._lines = label("", wrap=True)
+        self.refunds = PaymentQuestionsCard(context.today)
         # While this timer runs, input was meant for the previous screen and is ignored.
         self._input_guard = make_debounce_timer(self, 0, lambda: None)
 
         card = CardPanel(margins=(24, 20))
         card.setMaximumWidth(_WIDTH)
         leave = row(None, button(_("Do not import"), "quiet", on=self.ended.emit))
-        card.add(self._file, self.question, self._lines, self._choices, leave)
+        card.add(self._file, self.question, self.refunds, self._lines, self._choices, leave)
         self.add(ScrollColumn(wrap_layout(column(row(None, (card, 100), None), (QWidget(), 100), margins=(24,)))))
 
     @needs(Permission.MONEY)
@@ -146,10 +155,13 @@ class BankImportPanel(Panel):
     def import_file(self, file: Path, **options: Unpack[BankImportOptions]) -> None:
         """Import a file in the background; ``options`` carries the answers given so far."""
         bank = self._context.opened.service(BankService)
+        if self._is_online_only:
+            options.setdefault("answers", dict(ONLINE_ANSWERS))
+        run = partial(bank.import_file, file, asks_refund_dates=True, is_online_only=self._is_online_only, **options)
         self.ended.emit()
         act(
             self._context,
-            lambda progress: bank.import_file(file, progress=progress, **options),
+            lambda progress: run(progress=progress),
             on_done=partial(self._on_imported, file),
             owner=self,
             on_refused=partial(self._on_import_error, file, options),
@@ -191,8 +203,12 @@ class BankImportPanel(Panel):
     def _on_import_error(self, file: Path, options: BankImportOptions, error: UserError) -> None:
         if isinstance(error, UnansweredImportQuestionError):
             self._ask_import_question(file, options, error)
+        elif isinstance(error, UndatedRefundsError):
+            self._ask_refund_dates(file, options, error)
         elif isinstance(error, AmbiguousAccountError):
             self._ask_account(file, options, error)
+        elif self._is_online_only:
+            self.refused.emit(str(error))
         elif isinstance(error, UnreadableFileError):
             self._review_columns(file, error)
         else:
@@ -211,6 +227,17 @@ class BankImportPanel(Panel):
         if question.about not in PER_FILE_QUESTIONS:
             heading = _("Your answer for “{file}” will also apply to this bank’s next statements.", file=file.name)
         self._show_question(heading, str(error), choices, question.sample)
+
+    def _ask_refund_dates(self, file: Path, options: BankImportOptions, error: UndatedRefundsError) -> None:
+        def retry() -> None:
+            problem = self.refunds.focus_problem()
+            self._lines.setText(problem)
+            self._lines.setVisible(bool(problem))
+            if not problem:
+                self._build_retry(file, options | {"payments": self.refunds.answers()})()
+
+        self._show_question(file.name, str(error), [(_("Import"), retry)])
+        self.refunds.show_questions(error.questions, error.currency)
 
     def _ask_account(self, file: Path, options: BankImportOptions, error: AmbiguousAccountError) -> None:
         choices = [
@@ -236,6 +263,7 @@ class BankImportPanel(Panel):
     def _show_question(
         self, heading: str, question: str, choices: Sequence[tuple[str, Callable[[], None]]], examples: str = ""
     ) -> None:
+        self.refunds.forget()
         self._file.setText(heading)
         self._lines.setText(examples)
         self._lines.setVisible(bool(examples))

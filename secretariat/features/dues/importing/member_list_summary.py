@@ -11,11 +11,14 @@ from secretariat.features.association.queries import has_rolling_seasons
 from secretariat.features.dues.importing.member_list_claims import ListedClaim, build_payment_key
 from secretariat.features.dues.importing.member_list_context import ListImportContext
 from secretariat.features.dues.importing.member_list_findings import ListFindings
+from secretariat.features.dues.queries.deposits import has_cheques_since
 from secretariat.features.dues.queries.season_periods import load_season
-from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.member_import.member_refs import is_unsaved_ref
 from secretariat.features.member_import.rows import ListedPaymentsSummary
 from secretariat.features.members.queries.membership_history_completeness import precedes_member_list
+
+_LONG_UNDER_WAY = timedelta(days=60)
 
 
 def summarize_payments(
@@ -47,7 +50,17 @@ def summarize_payments(
         has_undated=any(claim.entry.received_on is None for claim in claims),
         ended_seasons=tuple(context.years[year].label for year in list_undated_past_years(context, findings)),
         columns=columns,
+        has_old_cheques=_has_old_cheques(context, claims),
     )
+
+
+def _has_old_cheques(context: ListImportContext, claims: Collection[ListedClaim]) -> bool:
+    """Return whether a list brings the first cheques of a season long under way, and dates few of them."""
+    starts_on = context.period.starts_on
+    days = [claim.entry.received_on for claim in claims if claim.entry.method is PaymentMethod.CHEQUE]
+    if context.today - starts_on < _LONG_UNDER_WAY or 2 * days.count(None) <= len(days):
+        return False
+    return not has_cheques_since(context.session, starts_on)
 
 
 def list_undated_past_years(context: ListImportContext, findings: ListFindings) -> list[int]:

@@ -11,12 +11,14 @@ from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.dues.importing.listed_card_payments import ListedCardPayments
 from secretariat.features.dues.importing.order_book import OrderBook, OrderPayment
 from secretariat.features.dues.importing.order_instalments import OrderInstalments
+from secretariat.features.dues.importing.order_lists import load_has_instalments
 from secretariat.features.dues.importing.order_money import (
-    get_refunded_line_id,
     is_imported_payment,
     is_of_campaign,
     sum_row_amounts,
@@ -28,11 +30,14 @@ from secretariat.features.dues.queries.online_orders import (
     load_orders,
 )
 from secretariat.features.ledger.bank_matches import acquire_bank_lock
+from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.commands import SplitDraft
-from secretariat.features.ledger.models import Payment
+from secretariat.features.ledger.models import Account, Payment, Transaction
 from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.reallocations import allocate_anew
+from secretariat.features.ledger.rules.kinds import AccountKind
+from secretariat.importing.payment_questions import get_payment_inquiry
 
 _MEMBERSHIP_CAMPAIGN = "adhesion"  # HelloAsso's type of campaign, normalised
 
@@ -64,14 +69,10 @@ class OrderRecorder:
     def payment_count(self) -> int:
         return self._book.payment_count
 
-    def note_refund_date(self) -> None:
-        """Say once how refunds are dated."""
-        self._book.note_refund_date()
-
-    def record_members_list(self, listed: Sequence[OnlineOrder], refunded_item_ids: Collection[int]) -> None:
+    def record_members_list(self, listed: Sequence[OnlineOrder], refunded_item_ids: Collection[int], year: int) -> None:
         """Record the unsaved items of some orders, whose members are enrolled already, and refund known items.
 
-        Raises ``UserError`` if another import has just recorded one of these items.
+        ``year`` is the list's season. Raises ``UserError`` if another import has just recorded one of these items.
         """
         orders = [self._orders.setdefault(new.reference, OnlineOrder(new.reference)) for new in listed]
         for order, new in zip(orders, listed, strict=True):
@@ -90,11 +91,16 @@ class OrderRecorder:
 
         # A payment that was matched by its payer's name may be on the due that another order pays.
         released = self._release_for_new_items(orders)
+        awaited = self._find_awaited_references(listed, year)
         unpaid: list[_UnpaidItems] = []
         for order, new, payments in zip(orders, listed, released, strict=True):
             items = [item for item in new.items if item.payment_id is None]
+            is_awaited = order.reference in awaited
             if len(items) == len(new.items) and not (order.lines or order.refunds or order.payments):
-                unpaid.append((order, items))
+                if is_awaited:
+                    self._instalments.await_instalments(order, is_unlisted=True)
+                else:
+                    unpaid.append((order, items))
                 continue
 
             self._assume_paid(unpaid)  # the earlier orders pay first
@@ -108,13 +114,31 @@ class OrderRecorder:
                 if item.payment_id and all(payment.id != item.payment_id for payment in order.payments):
                     order.payments.append(self._unit.get(Payment, item.payment_id))
             self._instalments.follow_payments_list(order)
-            self._assume_paid([(order, items)])
-            self._instalments.await_instalments(order)
+            if not is_awaited:
+                self._assume_paid([(order, items)])
+            self._instalments.await_instalments(order, is_unlisted=is_awaited)
         self._assume_paid(unpaid)
 
         # Saved last, the items already name their payments. What an item leaves unset takes its column's default.
         rows = (OrderItem.column_values(item).items() for item in new_items)
         self._unit.insert_rows(OrderItem, [{name: value for name, value in row if value is not None} for row in rows])
+
+    def _find_awaited_references(self, listed: Sequence[OnlineOrder], year: int) -> set[str]:
+        """Return the new orders whose money is left to the list of payments, since their campaign has instalments."""
+        unproven = set()
+        for new in listed:
+            order = self._orders[new.reference]
+            amount = sum_row_amounts(item for item in new.items if item.payment_id is None)
+            if order.is_online and amount > 0 and not _has_first_payment(order):
+                unproven.add(order.reference)
+
+        inquiry = get_payment_inquiry(self._book.today)
+        remembered = load_has_instalments(self._session, year)
+        inquiry.asks_instalments = bool(unproven) and remembered is None
+        if not inquiry.answers.expects_instalments(remembered):
+            return set()
+        inquiry.awaited_count = len(unproven)
+        return unproven
 
     def record_tickets_list(self, new_item_ids: Collection[int], refunded_item_ids: Collection[int]) -> None:
         """Pay some saved tickets with the money of their orders, and refund others."""
@@ -175,13 +199,44 @@ class OrderRecorder:
             elif not order.items:
                 self._instalments.refund_unlisted_tickets(order)
 
+    def date_refund_line(self, paid: BankLine) -> date:
+        """Return the date of the refund of a stored line: that of the refund in the book, or else the user's."""
+        order = self._orders.get(paid.reference) or OnlineOrder(paid.reference)
+        paid_ids = {match.transaction_id for match in order.matches if match.line_id == paid.id}
+        payments = [payment for payment in order.payments if not paid_ids or payment.id in paid_ids]
+        if self._book.sum_unrefunded(order, payments) <= 0:
+            noted = [
+                self._unit.get(Transaction, split.transaction_id) for split in self._book.load_place_refunds(order)
+            ]
+            if repayments := [*self._book.load_repayments(payments), *noted]:
+                return max(paid.booked_on, *(repayment.paid_on for repayment in repayments))
+        return self._book.refund_dates.ask(paid.reference, paid.payer, paid.amount, paid.booked_on)
+
     def note_unknown_members(self) -> None:
-        """Advise those who use the list of members to import it, if memberships are waiting for it."""
+        """Advise those who use the list of members to import it, if memberships are waiting for it.
+
+        Without « Banque », nothing else shows the lines that wait, so all are counted.
+        """
         orders = self._orders.values()
+        if "bank" not in load_enabled_features(self._session):
+            self._note_waiting_lines()
+            return
+
         has_members_list = any(order.items and not order.place_ids for order in orders)
         lines = (line for order in orders if not order.items for line in order.waiting_lines)
         if has_members_list and any(line.amount > 0 and is_of_campaign(line, _MEMBERSHIP_CAMPAIGN) for line in lines):
             self._book.advice.append(_("Import HelloAsso’s list of members too: it says whom the new orders are for."))
+
+    def _note_waiting_lines(self) -> None:
+        query = select(BankLine).join(Account).outerjoin(BankMatch)
+        lines = self._session.scalars(query.where(Account.kind == AccountKind.ONLINE, BankMatch.id.is_(None))).all()
+        if total := sum_row_amounts(lines):
+            note = _(
+                "Payments of {amount} are not in the accounts yet. Import the list of their members or tickets, or "
+                "switch on “Bank statements” to record them.",
+                amount=format_money(total, self._book.currency),
+            )
+            self._book.advice.append(note)
 
     def _assume_paid(self, unpaid: Sequence[_UnpaidItems]) -> None:
         """Record new items as paid on the day of their order, unless the list of payments covers that day."""
@@ -189,8 +244,7 @@ class OrderRecorder:
         rooms = book.load_rooms(item for _order, items in unpaid for item in items)
         planned: list[tuple[OrderPayment, list[OrderItem]]] = []
         for order, items in unpaid:
-            days = [*(line.booked_on for line in order.lines), *(refund.paid_on for refund in order.refunds)]
-            if order.is_online and min(days, default=date.max) <= order.ordered_on:
+            if order.is_online and _has_first_payment(order):
                 continue
 
             memberships = [item for item in items if not item.is_gift]
@@ -239,7 +293,7 @@ class OrderRecorder:
         """Turn into credit, gifts apart, the payments that an order's lines made before its items were known."""
         # Money that came and went back is left as the user recorded it.
         waiting = order.waiting_lines
-        refunded_ids = {get_refunded_line_id(line) for line in order.lines if line.amount < 0 and line not in waiting}
+        refunded_ids = {line.refunded_line_id for line in order.lines if line.amount < 0 and line not in waiting}
         matches = [match for match in order.matches if match.line_id not in refunded_ids]
         for match in matches:
             if match.is_recorded:
@@ -282,21 +336,28 @@ class OrderRecorder:
         for item in items:
             item.is_refunded = True
 
-        # No list dates a refund. The ledger moves this day up to that of each payment.
-        day = self._book.find_open_date(order.ordered_on)
         payments = [payment for payment in order.payments if payment.cancelled_on is None]
         if all(item.is_refunded for item in order.items) and all(is_imported_payment(order, paid) for paid in payments):
+            day = self._book.ask_refund_date(order, self._book.sum_unrefunded(order, payments))
             self._book.reverse(order, payments, day)
             return
 
         for item in items:
             target = (None, self._book.gifts_id) if item.is_gift else (self._book.find_due_id(item), None)
             rest = item.amount
+            day = self._book.today
             for payment in reversed(payments):
                 allocations = self._book.load_allocations(payment)
                 parts = take_parts(
                     [paid for paid in allocations if (paid.receivable_id, paid.category_id) == target], rest
                 )
                 if parts:
+                    day = self._book.ask_refund_date(order, sum_row_amounts(parts))
                     rest += self._book.refund(payment, parts, day).amount
             self._book.note_refund(order, item.amount - rest, day)
+
+
+def _has_first_payment(order: OnlineOrder) -> bool:
+    """Return whether a list of payments covers the day of an order."""
+    days = [*(line.booked_on for line in order.lines), *(refund.paid_on for refund in order.refunds)]
+    return min(days, default=date.max) <= order.ordered_on

@@ -16,6 +16,7 @@ from secretariat.db.id_chunks import chunk_ids, iter_id_filters
 from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
+from secretariat.features.dues.importing.order_lists import RefundDates
 from secretariat.features.dues.importing.order_money import (
     negate_splits,
     sum_row_amounts,
@@ -76,6 +77,7 @@ class OrderBook:
         self.notes: list[str] = []
         self.advice: list[str] = []  # about the whole list, whereas each note is about one change
         self.payment_count = 0
+        self.refund_dates = RefundDates(unit)
         self._parties: list[Party] = []  # the session forgets the records that nothing holds
         self._enrolments: dict[tuple[int, int], Enrolment] = {}  # by (party id, year)
 
@@ -279,6 +281,19 @@ class OrderBook:
             self.notes.append(note.format(order=order.reference, amount=format_money(amount, self.currency)))
         return splits
 
+    def ask_refund_date(self, order: OnlineOrder, amount: Decimal) -> date:
+        """Return the open day on which an amount of an order was refunded, which no list gives."""
+        if amount <= 0:
+            return self.today
+        party_id = self._find_debtor_id(order)
+        name = order.payer or (self._unit.get(Party, party_id).name if party_id else "")
+        return self.find_open_date(self.refund_dates.ask(order.reference, name, amount, order.ordered_on))
+
+    def sum_unrefunded(self, order: OnlineOrder, payments: Sequence[Payment]) -> Decimal:
+        """Return what is left to refund of some payments of an order."""
+        standing = [payment for payment in payments if payment.cancelled_on is None]
+        return sum_row_amounts([*standing, *self.load_repayments(standing), *self.load_place_refunds(order)])
+
     def reverse(self, order: OnlineOrder, payments: Sequence[Payment], day: date) -> None:
         """Refund all that is left of some payments of an order, and note it."""
         day = self.find_open_date(day)
@@ -332,7 +347,6 @@ class OrderBook:
             )
         amount_text = format_money(amount, self.currency)
         self.notes.append(note.format(amount=amount_text, day=format_short_date(day), order=order.reference))
-        self.note_refund_date()
 
     def _find_enrolment(self, item: OrderItem) -> Enrolment | None:
         if item.party_id is None or item.year is None:
@@ -440,9 +454,3 @@ class OrderBook:
         offset.description = description
         offset.is_cleared = True
         add_transaction(self._unit, offset, negate_splits(splits))
-
-    def note_refund_date(self) -> None:
-        """Say once how refunds are dated."""
-        note = _("The list does not date refunds: they get the day of their payment.")
-        if note not in self.advice:
-            self.advice.append(note)

@@ -13,7 +13,6 @@ from secretariat.db.statement_cache import find_record_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.importing.order_book import CORRECTION_PREFIX, OrderBook
 from secretariat.features.dues.importing.order_money import (
-    get_refunded_line_id,
     is_imported_payment,
     is_of_campaign,
     negate_splits,
@@ -65,7 +64,8 @@ class OrderInstalments:
         for refund in order.refunds:
             if not refund.is_recorded and all(line.booked_on != refund.paid_on for line in order.lines):
                 payments = self._record_instalment(order, refund.paid_on, refund.amount, ZERO)
-                self._book.reverse(order, payments, refund.paid_on)
+                day = self._book.ask_refund_date(order, self._book.sum_unrefunded(order, payments))
+                self._book.reverse(order, payments, day)
             refund.is_recorded = True
 
         for line in order.waiting_lines:
@@ -86,9 +86,12 @@ class OrderInstalments:
         """Return whether a statement by ticket has a second line for one, on which the user must decide."""
         return bool(order.matches and parse_ticket_number(order.lines[0].text))
 
-    def await_instalments(self, order: OnlineOrder) -> None:
-        """Note until when the rest of an order is left to HelloAsso to collect, so that nobody is late for it."""
-        if not (order.is_online and order.lines):
+    def await_instalments(self, order: OnlineOrder, *, is_unlisted: bool = False) -> None:
+        """Note until when the rest of an order is left to HelloAsso to collect, so that nobody is late for it.
+
+        With ``is_unlisted``, even its first instalment is awaited from the list of payments.
+        """
+        if not (order.is_online and (order.lines or is_unlisted)):
             return
 
         memberships = [item for item in order.items if not (item.is_gift or item.is_refunded)]
@@ -97,7 +100,7 @@ class OrderInstalments:
         )
         until = None
         if received < sum_row_amounts(memberships) and not order.refunds:
-            until = compute_awaited_until(order.lines[-1].booked_on)
+            until = compute_awaited_until(order.lines[-1].booked_on if order.lines else order.ordered_on)
         elif len(order.lines) > 1 and not order.refunds:
             until = order.lines[-1].booked_on  # she was not late on the days before either
         for item in memberships:
@@ -179,7 +182,7 @@ class OrderInstalments:
                 replace_splits(self._unit, payment, [*splits, *negate_splits(parts)])
 
     def _record_refund_line(self, order: OnlineOrder, line: BankLine) -> None:
-        paid_ids = {match.transaction_id for match in order.matches if match.line_id == get_refunded_line_id(line)}
+        paid_ids = {match.transaction_id for match in order.matches if match.line_id == line.refunded_line_id}
         payments = [payment for payment in order.payments if payment.id in paid_ids]
         noted = self._book.load_place_refunds(order)
         self._book.reverse(order, payments, line.booked_on)
@@ -192,10 +195,10 @@ class OrderInstalments:
         """Take back what the user accepted for an order that was refunded before its tickets were imported."""
         sold_ids = {line.id for line in order.lines if is_of_campaign(line, _TICKET_CAMPAIGN)}
         for line in order.waiting_lines:
-            if line.amount >= 0 or get_refunded_line_id(line) not in sold_ids:
+            if line.amount >= 0 or line.refunded_line_id not in sold_ids:
                 continue
             for match in order.matches:
-                if match.line_id == get_refunded_line_id(line) and match.is_recorded:
+                if match.line_id == line.refunded_line_id and match.is_recorded:
                     self._book.replace_other_income(order, match)
             self._record_refund_line(order, line)
 

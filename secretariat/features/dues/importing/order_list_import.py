@@ -28,6 +28,7 @@ from secretariat.features.dues.importing.online_orders import OrderRecorder
 from secretariat.features.dues.importing.order_enrolments import OrderedEnrolments, OrderedSeason
 from secretariat.features.dues.importing.order_list_lines import OrderListLines, is_couple_partner, is_same_money
 from secretariat.features.dues.importing.order_list_purchases import OrderPurchaseReader
+from secretariat.features.dues.importing.order_lists import load_has_instalments, save_order_list
 from secretariat.features.dues.importing.order_seasons import list_late_seasons, move_to_season, pass_on_rates
 from secretariat.features.dues.importing.promotion_codes import withdraw_promotion_codes
 from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, ParsedDuesEntry
@@ -37,7 +38,7 @@ from secretariat.features.dues.queries.online_orders import OnlineOrder, Unlinke
 from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.purchases import PurchaseKind
-from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.member_import.hookspecs import ListedDuesSource, ListedMember, ListedOrders
 from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.order_columns import OrderColumns
@@ -247,13 +248,22 @@ class OrderListImporter(DuesPaymentImporter):
 
         if not (is_new_money or self._order_lines.stored[reference].waiting_lines):
             self.findings.known_count += 1
-        elif entry.amount:
+        elif entry.amount and not self._awaits_payments_list(reference, entry):
             label = pgettext("column", "Dues {year}", year=self.context.years[entry.year].label)
             dues = self.context.ledger.list_dues([member.ref], entry.year)
             self.findings.new_payments.append((ListedClaim(member, entry), entry.amount))
             self.findings.differences[member.position].append(
                 describe_payment(self.context, label, entry, entry.amount, dues)
             )
+
+    def _awaits_payments_list(self, reference: str, entry: ParsedDuesEntry) -> bool:
+        is_unlisted = entry.method is PaymentMethod.CARD and not self._order_lines.stored[reference].lines
+        return is_unlisted and bool(self.context.source.records_payments) and self._has_instalments
+
+    @cached_property
+    def _has_instalments(self) -> bool:
+        remembered = load_has_instalments(self.context.session, self.context.year)
+        return self.context.answers.payments.expects_instalments(remembered)
 
     def _plan_move(self, member: ListedMember, entry: ParsedDuesEntry) -> None:
         reference = self._order_lines.get_reference(member)
@@ -441,7 +451,8 @@ class OrderListImporter(DuesPaymentImporter):
             item.has_enrolled = has_enrolled
 
         orders = sorted(self._new_orders.values(), key=lambda order: order.ordered_on)
-        recorder.record_members_list(orders, self._refunded_item_ids)
+        recorder.record_members_list(orders, self._refunded_item_ids, self.context.year)
+        save_order_list(unit, filter(self._order_lines.count_valid_lines, self._order_lines.rows), self.context.year)
         withdraw_promotion_codes(unit)
         if self._ordered_enrolments:
             older_ids = {ref for ref in self._reader.purchases.later_refs if self._reader.find_earlier_joining(ref)}

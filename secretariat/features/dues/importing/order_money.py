@@ -30,11 +30,6 @@ def is_of_campaign(line: BankLine, wanted_type: str) -> bool:
     return normalize(campaign_type) == wanted_type
 
 
-def get_refunded_line_id(refund_line: BankLine) -> int:
-    """Return the id of the line that a refund takes back, whose opposite is stored as the refund's fingerprint."""
-    return -refund_line.fingerprint
-
-
 def sum_row_amounts(rows: Iterable[OrderItem | BankLine | Transaction | Split | SplitDraft]) -> Decimal:
     return sum((row.amount for row in rows), ZERO)
 

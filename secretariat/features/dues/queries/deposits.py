@@ -25,7 +25,7 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules.kinds import LATEST, ZERO, ReceivableKind, TransactionKind
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentMethod, ReceivableKind, TransactionKind
 from secretariat.features.members.models import Party
 
 
@@ -47,6 +47,12 @@ def is_undeposited() -> ColumnElement[bool]:
 def is_awaiting_deposit(on: date) -> ColumnElement[bool]:
     """Build the SQL condition that a payment is a cheque that can be deposited on a date."""
     return (Payment.deposit_from <= on) & is_undeposited()
+
+
+def has_cheques_since(session: Session, day: date) -> bool:
+    """Return whether a cheque was received on a day or later."""
+    query = select(Payment.id).where(Payment.method == PaymentMethod.CHEQUE, Payment.paid_on >= day)
+    return session.scalar(query.limit(1)) is not None
 
 
 def load_deposit_slip_rows(

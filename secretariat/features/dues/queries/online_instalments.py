@@ -45,7 +45,7 @@ def load_online_instalments(session: Session, on: date) -> dict[int, OnlineInsta
 
     instalments: dict[int, OnlineInstalments] = {}
     for order in orders.values():
-        if not order.lines:
+        if not order.lines and on < order.ordered_on:
             continue
 
         to_come = order.sum_to_come(on)
@@ -70,11 +70,13 @@ class _Order:
     def __init__(self) -> None:
         self.total = ZERO  # without its gift
         self.gift = ZERO
+        self.ordered_on = date.min
         self.amounts_by_due: dict[int, Decimal] = defaultdict(Decimal)
         self.lines: list[BankLine] = []
         self.refusals: list[RefusedPayment] = []
 
     def add_item(self, item: OrderItem, due_id: int | None) -> None:
+        self.ordered_on = item.ordered_on
         if item.is_gift:
             self.gift += item.amount
         else:
@@ -84,7 +86,7 @@ class _Order:
 
     @property
     def awaited_until(self) -> date:
-        return compute_awaited_until(max(line.booked_on for line in self.lines))
+        return compute_awaited_until(max((line.booked_on for line in self.lines), default=self.ordered_on))
 
     def sum_to_come(self, on: date) -> Decimal:
         """Return what HelloAsso has not tried to collect yet, as long as it is expected to."""
@@ -92,6 +94,6 @@ class _Order:
             return ZERO
 
         gift = sum((parse_campaign_type(line.text)[1] for line in self.lines), ZERO) or self.gift
-        received = sum((line.amount for line in self.lines), ZERO) - gift
+        received = sum((line.amount for line in self.lines), ZERO) - gift if self.lines else ZERO
         refused = sum((refusal.amount for refusal in self.refusals), ZERO)
         return max(self.total - received - refused, ZERO)

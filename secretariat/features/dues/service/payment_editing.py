@@ -353,7 +353,7 @@ class _PaymentEditor:
         if self._paid_on == locked.paid_on:  # only the entry moves, so papers keep the locked payment's date
             values["operation"] = f"{REPLACEMENT_OPERATION_PREFIX}{reversal.id}"
             values["season_year"] = locked.season_year or max(paid_years, default=None)
-        (copy_id,) = receive_money_in_bulk(unit, [IncomingMoney(values, splits)])
+        (copy_id,) = receive_money_in_bulk(unit, [IncomingMoney(values, splits, is_deposited=True)])
         copy = unit.get(Payment, copy_id)
 
         # A locked slip goes on listing the locked cheque.

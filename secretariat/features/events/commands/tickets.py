@@ -20,6 +20,7 @@ from secretariat.features.events.rules.participant_import.plan_types import Part
 from secretariat.features.events.rules.tickets import TicketChoice
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.formats.table_types import ParsedTable
+from secretariat.importing.payment_questions import NONE_DEPOSITED, PaymentAnswers
 from secretariat.importing.values import ValueAnswers
 
 _NEGATIVE_PRICE_ERROR = N_("A price cannot be negative.")
@@ -53,6 +54,7 @@ class ImportParticipants(Struct, frozen=True, kw_only=True):
     values: ValueAnswers = msgspec.field(default_factory=dict)
     pasted_roles: Mapping[tuple[str, ...], tuple[ParticipantColumn, ...]] = msgspec.field(default_factory=dict)
     records_payments: bool = True
+    payments: PaymentAnswers = msgspec.field(default_factory=lambda: PaymentAnswers(deposited_until=NONE_DEPOSITED))
 
 
 class RenameReason(enum.StrEnum):

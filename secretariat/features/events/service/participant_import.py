@@ -44,6 +44,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
 from secretariat.features.events.rules.participant_import.table_parser import InvalidParticipantListError
 from secretariat.features.events.service.imported_registrations import write_planned_registrations
 from secretariat.features.events.service.registrations import RegistrationsClosedError, lock_event, promote_waiting
+from secretariat.importing.payment_questions import PaymentInquiry
 
 _YEAR = timedelta(days=365)
 _PAST_DAY_WEIGHT = 4  # tickets are usually imported before their event, so past events rank lower
@@ -140,7 +141,8 @@ class ParticipantImportActions(BaseService):
                 # Imported here, because every screen of events loads this module.
                 from secretariat.features.events.service.ticket_orders import TicketListRecorder
 
-                TicketListRecorder(unit, event.id, context, ids).record(planned.ticked)
+                with PaymentInquiry(command.payments, context.today).gathering():
+                    TicketListRecorder(unit, event.id, context, ids).record(planned.ticked)
             _set_journal_label(unit, event, planned)
 
             promoted: tuple[PromotedParticipant, ...] = ()

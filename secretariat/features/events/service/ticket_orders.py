@@ -4,16 +4,17 @@ See docs/design/imports.md#online-orders.
 """
 
 from collections.abc import Mapping, Sequence
-from datetime import date
 from typing import Any
 
 from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.importing.online_orders import OrderRecorder
+from secretariat.features.dues.importing.order_lists import RefundDates, save_order_list
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import load_paid_references
 from secretariat.features.events.models import Registration
+from secretariat.features.events.rules.participant_import.participant_line import TicketOrderState
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportContext,
     ParticipantImportStep,
@@ -36,6 +37,7 @@ class TicketListRecorder:
         self._context = context
         self._ids = ids
         self._ledger = TicketLedger(unit)
+        self._refund_dates = RefundDates(unit)
         self._payment_ids: dict[str, int] = {}  # by step id
 
     def record(self, steps: Sequence[ParticipantImportStep]) -> None:
@@ -65,6 +67,10 @@ class TicketListRecorder:
             recorder.record_tickets_list({item_ids[step_id] for step_id in paid_step_ids}, refunded_item_ids)
             self._unit.notices.extend(recorder.notes + recorder.advice)
 
+        if sold or refunded_item_ids:
+            lines = (match.line for match in self._context.lines)
+            save_order_list(self._unit, (line.reference for line in lines if line.order is TicketOrderState.STANDS))
+
         # A list may be imported long after its orders, and no commit step sees payments that are inserted in bulk.
         if any(step.sold_for for step in steps):
             places = self._unit.session.scalars(select(Registration.receivable_id).filter_by(event_id=self._event_id))
@@ -79,7 +85,8 @@ class TicketListRecorder:
         line = step.line
         day = self._context.get_order_date(line)
         if step.money < 0 and not step.registration.get_refund_day(line):
-            day = max(line.ordered_on or date.min, step.registration.first_paid_on or day)
+            paid_on = step.registration.first_paid_on or line.ordered_on or day
+            day = self._refund_dates.ask(line.reference, step.name, -step.money, paid_on)
 
         return TicketMoney(
             registration_id=self._get_registration_id(step),

@@ -40,6 +40,7 @@ from secretariat.features.member_import.ui.review_table import (
 )
 from secretariat.features.member_import.ui.season_questions import ImportSeasonQuestions
 from secretariat.importing.left_out import format_left_out
+from secretariat.importing.ui.payment_questions import PaymentQuestionsCard
 from secretariat.importing.ui.value_questions import ValueQuestionList
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
@@ -127,6 +128,8 @@ class ImportReviewStep(QWidget):
         self.values.answers_changed.connect(self.answers_changed)
         self.rates.changed.connect(self.answers_changed)
         self.proposals.changed.connect(self.answers_changed)
+        self.payments = PaymentQuestionsCard(context.today)
+        self.payments.changed.connect(self.answers_changed)
         self.owing = ImportOwingQuestion()
         self.owing.changed.connect(self.answers_changed)
 
@@ -154,6 +157,7 @@ class ImportReviewStep(QWidget):
             self.deposits,
             self.form_questions,
             self.question,
+            self.payments,
             self.owing,
         )
         self._questions = wrap_layout(column(*self._panels, spacing=8))
@@ -252,6 +256,7 @@ class ImportReviewStep(QWidget):
             self.rates,
             self.form_questions,
             self.question,
+            self.payments,
             self.owing,
         ):
             if problem := panel.focus_problem():
@@ -284,6 +289,7 @@ class ImportReviewStep(QWidget):
 
         self._show_sheets(source)
         self.question.show_question(report.payments, answer)
+        self.payments.show_questions(report.payment_questions, source.currency)
         self.values.set_questions(report.value_questions)
         self.proposals.show_proposals(report.proposals)
         self.columns.show_questions(report)
@@ -373,6 +379,7 @@ class ImportReviewStep(QWidget):
             activities=self.rates.answers(of_activities=True),
             year=self.season.year,
             owing=self.owing.answer(),
+            payments=self.payments.answers(),
             full_prices=self.deposits.answers(),
             takes_family_discount=self.season.family.answer.value(),
             lowers_dues=self.season.lowered.answer.value(),
@@ -384,6 +391,7 @@ class ImportReviewStep(QWidget):
         """Forget the answers about the previous file."""
         self.values.set_questions(())
         self.rates.forget()
+        self.payments.forget()
         self.season.forget()
         self.deposits.show_questions(())
         self.form_questions.show_questions(())

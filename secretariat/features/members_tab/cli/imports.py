@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from secretariat.cli.arguments import parse_year_argument
 from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
+from secretariat.cli.payment_options import add_payment_options, iter_payment_notes, parse_payment_options
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_number, format_short_date
@@ -19,11 +20,12 @@ from secretariat.core.text_normalization import normalize
 from secretariat.features.member_import.errors import (
     NoNameColumnError,
     NotMemberListError,
+    OnlinePaymentsListError,
     TicketListError,
     UndatedPaymentsError,
     UnpricedSeasonError,
 )
-from secretariat.hookspecs.cli import Subparsers
+from secretariat.hookspecs.cli import ONLINE_PAYMENT_COMMANDS, Subparsers
 
 if TYPE_CHECKING:
     from datetime import date
@@ -79,6 +81,7 @@ def add_import_command(members: Subparsers) -> None:
         "--value", action="append", default=[], metavar="N:VALUE=…", dest="values", help=value_help
     )
     import_parser.add_argument("--paid-on", metavar=_("DATE"), help=_("the date of the payments that have none"))
+    add_payment_options(import_parser, has_campaign=True)
     import_parser.add_argument("--no-dues", action="store_false", dest="dues", help=_("do not import the payments"))
     import_parser.add_argument("--dues", action="store_true", default=True, help=SUPPRESS)  # now the default
 
@@ -146,6 +149,8 @@ def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAn
     except TicketListError as error:
         message = N_("{refusal} Use “secretariat events import”, or add --anyway to import it as members.")
         raise TicketListError(message, refusal=error) from error
+    except OnlinePaymentsListError:
+        raise
     except NotMemberListError as error:
         message = N_("{refusal} Add --anyway to import it as members.")
         raise NotMemberListError(message, refusal=error) from error
@@ -163,7 +168,12 @@ def import_members(context: CommandContext, arguments: Namespace) -> None:
     from secretariat.features.member_import.rows import get_default_payment_date
 
     answers = _parse_import_answers(context.app, arguments)
-    report = _run_import(context, arguments, answers)
+    try:
+        report = _run_import(context, arguments, answers)
+    except OnlinePaymentsListError:
+        for import_payments in ONLINE_PAYMENT_COMMANDS.all():
+            import_payments(context.app, Path(arguments.source), arguments)
+        return
 
     _echo_import_counts(report, arguments)
     _echo_import_problems(report, answers)
@@ -292,6 +302,7 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
         full_prices=dict.fromkeys(arguments.full_prices, True),
         takes_family_discount=arguments.family_discount,
         paid_on=paid_on,
+        payments=parse_payment_options(arguments, app.today),
         values=values,
     )
 
@@ -339,6 +350,7 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
             yield _("The rate “{name}” does not exist yet. Use --rate to say what it is.", name=question.name)
 
     yield from _iter_record_notes(report, arguments, paid_on)
+    yield from iter_payment_notes(report.payment_questions, arguments, report.currency)
 
 
 def _iter_record_notes(report: ImportReport, arguments: Namespace, paid_on: date) -> Iterator[str]:

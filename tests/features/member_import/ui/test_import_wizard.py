@@ -925,6 +925,7 @@ def test_a_low_order_becomes_the_price_when_the_user_says_so(
         wizard = _open_wizard(qtbot, window, context, file)
         context.runner.wait_idle()
         wizard.review_step.deposits.fields["Normal"].setCurrentIndex(1)
+        wizard.review_step.payments.instalments.set_value(False)
         context.runner.wait_idle()
         wizard.next.click()
         context.runner.wait_idle()

@@ -188,14 +188,16 @@ class DepositMatcher:
                 proposals.setdefault(shares, proposal)
         yield from proposals.values()
 
-    def _list_possible_cheques(self, line: BankMovement) -> tuple[list[MatchablePayment], list[MatchablePayment]]:
+    def _list_possible_cheques(self, line: BankMovement) -> list[list[MatchablePayment]]:
         """List the cheques on no slip that a deposit may hold: without those that were reversed since, then with them.
 
-        A cheque that bounced was deposited first, but one that was handed back to its payer was not.
+        A cheque that bounced was deposited first, but one that was handed back to its payer was not. Those in hand
+        are also listed alone, since the older cheques of an imported list may precede the first statement.
         """
         unreserved = [cheque for cheque in self._loose_cheques if cheque.id not in self._reserved_ids]
         with_reversed = [cheque for cheque in unreserved if may_be_deposited(cheque, line)]
-        return [cheque for cheque in with_reversed if cheque.ended_on is None], with_reversed
+        standing = [cheque for cheque in with_reversed if cheque.ended_on is None]
+        return [standing, with_reversed, [cheque for cheque in standing if cheque.is_in_hand]]
 
 
 def _names_slip(parsed: ParsedBankLine, slip: UnmatchedDeposit) -> bool:

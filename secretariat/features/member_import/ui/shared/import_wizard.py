@@ -17,7 +17,7 @@ from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import BankLinesRoute, MembersRoute, Route
 from secretariat.features.member_import.commands import ImportMembers, MemberImportSource
-from secretariat.features.member_import.errors import NotMemberListError, TicketListError
+from secretariat.features.member_import.errors import NotMemberListError, OnlinePaymentsListError, TicketListError
 from secretariat.features.member_import.rows import ImportReport, MemberImportAction
 from secretariat.features.member_import.ui.choices_draft import ImportChoicesDraft
 from secretariat.features.member_import.ui.import_columns_step import ImportColumnsStep, ListReadOptions
@@ -25,7 +25,7 @@ from secretariat.features.member_import.ui.import_file_step import MemberImportF
 from secretariat.features.member_import.ui.import_review import ImportReviewStep
 from secretariat.formats.pasted_list_to_tsv import convert_pasted_list
 from secretariat.formats.table_types import StatementNotListError
-from secretariat.hookspecs.window import TICKET_FILE_DIALOGS
+from secretariat.hookspecs.window import ONLINE_PAYMENT_DIALOGS, TICKET_FILE_DIALOGS
 from secretariat.importing.left_out import format_left_out
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
@@ -340,6 +340,13 @@ class MemberImportWizard(ModalDialog):
             # This notification replaces the one that offers Undo, so it offers Undo too.
             self.context.notify(" ".join(notes), kind="warning", undo=True)
         self.context.go_to(self.next_route)
+        if report.payment_questions.awaited_count:
+            self._open_online_payments(None)
+
+    def _open_online_payments(self, file: Path | None) -> None:
+        if window := self.parentWidget():
+            for open_dialog in ONLINE_PAYMENT_DIALOGS.all():
+                open_dialog(window, self.context, file)
 
     def _format_undecided_warning(self) -> str:
         """Return the warning that undecided lines are not imported, or "" if there are none."""
@@ -392,7 +399,11 @@ class MemberImportWizard(ModalDialog):
 
     def _on_error(self, error: UserError) -> None:
         """Show why a job was refused, or deal with a file that belongs to another screen."""
-        if isinstance(error, NotMemberListError):
+        if isinstance(error, OnlinePaymentsListError) and isinstance(self._file_or_cells, Path):
+            self._release_job()
+            self.reject()
+            self._open_online_payments(self._file_or_cells)
+        elif isinstance(error, NotMemberListError):
             self._on_other_list(error)
         elif isinstance(error, StatementNotListError) and self._can_hand_over(_OtherScreen.BANK):
             self._hand_over(_OtherScreen.BANK)
