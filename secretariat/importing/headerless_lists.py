@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from secretariat.core.name_recognition import is_organisation_name
 from secretariat.importing import cells
 from secretariat.importing.cells import are_mostly, are_people, compute_share
 from secretariat.importing.columns import ImportColumn, find_own_columns, list_neighbour_keys
@@ -20,6 +21,8 @@ _HEADERLESS_TESTS = {
 }
 
 _MIN_HEADERLESS_SHARE = 4 / 5  # of the cells that must fit a field when no header names it
+_is_licence = cells.build_cell_test(r"[a-z]{0,3}\W?\d{4,}\W?[a-z]{0,3}")
+_MAX_RELATIVES = 8  # more people who share a word are in one club, not in one family
 
 
 def list_free_texts(columns: Sequence[ImportColumn]) -> list[ImportColumn]:
@@ -48,7 +51,7 @@ def guess_without_headers(columns: Sequence[ImportColumn]) -> None:
                 if other.index == column.index + offset and not find_own_columns(columns, key):
                     other.key = key
 
-    if texts := list_free_texts(columns):
+    if texts := [column for column in list_free_texts(columns) if not are_mostly(_is_licence, column.cells)]:
         _guess_names(columns, texts)
     for column in list_free_texts(columns):
         if compute_share(cells.is_town, column.cells) >= _MIN_HEADERLESS_SHARE:
@@ -66,8 +69,11 @@ def _guess_names(columns: Sequence[ImportColumn], texts: Sequence[ImportColumn])
     third = next((column for column in texts if column.index == name.index + 2), None)
 
     if beside_first_name:
-        beside_first_name[0].key = "last_name"
-        if name.index < beside_first_name[0].index:  # a firm, followed by its representative
+        not_towns = (column for column in texts if not are_mostly(cells.is_town, column.cells))
+        candidates = (column for column in (*beside_first_name, *not_towns) if _may_hold_family_names(column))
+        last_name = next(candidates, beside_first_name[0])
+        last_name.key = "last_name"
+        if name.index < last_name.index and _is_varied(name):  # a firm, followed by its representative
             name.key = "name"
     elif following and third and _holds_first_names(third) and not _holds_first_names(following):
         # one line proves nothing alone
@@ -79,6 +85,24 @@ def _guess_names(columns: Sequence[ImportColumn], texts: Sequence[ImportColumn])
         following.key = "first_name"
     else:
         name.key = "full_name" if are_people(name.cells, are_expected=True) else "name"
+
+
+def _may_hold_family_names(column: ImportColumn) -> bool:
+    """Return whether a column has short names, other than that of a club on most lines."""
+    is_shared = not _is_varied(column) and (len(column.cells) > _MAX_RELATIVES or are_mostly(_has_space, column.cells))
+    return are_mostly(_may_be_family_name, column.cells) and not is_shared
+
+
+def _may_be_family_name(cell: str) -> bool:
+    return len(cell.split()) <= 2 and not any(map(str.isdigit, cell)) and not is_organisation_name(cell)
+
+
+def _has_space(cell: str) -> bool:
+    return " " in cell
+
+
+def _is_varied(column: ImportColumn) -> bool:
+    return len(set(column.cells)) * 2 > len(column.cells)
 
 
 def _holds_first_names(column: ImportColumn) -> bool:

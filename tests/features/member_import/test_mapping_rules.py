@@ -151,6 +151,18 @@ def test_a_file_without_headers_is_mapped_from_its_cells() -> None:
     assert detect_column_mapping(table).keys == ("last_name", "first_name", "email", "postcode", "city", "phone")
 
 
+@pytest.mark.parametrize("club", ["BILLARD DU LOIRET", "US SARAN"])
+@pytest.mark.parametrize(
+    "layout", ["{licence};{club};{first};{last};R2", "{club};{first};{licence};{last}", "{last};{first};{club}"]
+)
+def test_a_club_named_on_every_line_of_a_file_without_headers_is_nobodys_name(layout: str, club: str) -> None:
+    people = (("013951 Z", "HELENE", "LEFEVRE"), ("152871 Y", "JEAN NOEL", "GARNIER"), ("113701 R", "LOIC", "MORVAN"))
+    lines = (layout.format(licence=licence, club=club, first=first, last=last) for licence, first, last in people)
+    keys = dict(zip(layout.split(";"), detect_column_mapping(_parse_table(*lines, has_header=False)).keys, strict=True))
+    assert (keys["{first}"], keys["{last}"]) == ("first_name", "last_name")
+    assert "name" not in keys.values()
+
+
 def test_choosing_a_single_column_field_for_another_column_clears_the_first() -> None:
     mapping = MemberColumnMapping(keys=("siret", "", "street")).with_column(1, "siret")
     assert mapping.keys == ("", "siret", "street")
