@@ -35,6 +35,7 @@ class RateMatcher:
     """Resolve cells to the existing ``names`` of rates, or of activities.
 
     ``answers`` holds the user's answers, by the unknown name as it is written. Layouts keep them under ``saved_key``.
+    An answer may name another unknown spelling, whose answer it then shares.
     """
 
     def __init__(
@@ -63,12 +64,23 @@ class RateMatcher:
         names = [name for key, name in self._by_exact_key.items() if key.startswith(group_key(text))]
         return names[0] if len(names) == 1 else None
 
+    def _follow_answer(self, key: str) -> RateAnswer | None:
+        """Return the existing or new rate to which an unknown name's answer leads; None if it leads to neither."""
+        seen = set()
+        while key in self._answers and key not in seen:
+            seen.add(key)
+            answer = self._answers[key]
+            if name := self._find(answer.name):
+                return RateAnswer(name=name)
+            if answer.amount is not None:
+                return answer
+            key = build_rate_key(answer.name)
+        return None
+
     def find_name(self, cell: str) -> str | None:
         """Return the name that a cell stands for, if it exists or an answer gives it. This raises no question."""
-        answer = self._answers.get(build_rate_key(cell))
-        if answer is None:
-            return self._find(cell)
-        return self._find(cell) or self._find(answer.name) or answer.name
+        answer = self._follow_answer(build_rate_key(cell))
+        return self._find(cell) or (answer.name if answer else None)
 
     def propose(self, cell: str, amount: Decimal) -> None:
         """Let an unknown name be created with an amount, unless the user answers otherwise."""
@@ -89,35 +101,30 @@ class RateMatcher:
         if price:
             self._prices[key][price] += 1
 
-        answer = self._answers.get(key)
-        return written if answer is None else self._find(answer.name) or answer.name
+        return self.find_name(cell) or written
 
     def list_questions(self) -> tuple[RateQuestion, ...]:
         """Return one question for each unknown rate met so far, with its answer if there is one."""
         questions = []
         for key, written in self._unknown.items():
-            answer = self._answers.get(key)
-            is_valid = answer is not None and (answer.amount is not None or self._find(answer.name) is not None)
+            answer = self._answers[key] if self._follow_answer(key) else None
 
             # Of two amounts that are as common, the lower one is a discount.
             prices = self._prices[key]
             proposed = max(prices, key=lambda price: (prices[price], price), default=None)
             questions.append(
-                RateQuestion(
-                    name=written, count=self._counts[key], answer=answer if is_valid else None, proposed_amount=proposed
-                )
+                RateQuestion(name=written, count=self._counts[key], answer=answer, proposed_amount=proposed)
             )
         return tuple(questions)
 
     def list_new_rates(self) -> list[RateAnswer]:
         """Return the rates that the answers create."""
-        answers = (question.answer for question in self.list_questions())
-        return [answer for answer in answers if answer is not None and self._find(answer.name) is None]
+        answers = filter(None, map(self._follow_answer, self._unknown))
+        return list({group_key(answer.name): answer for answer in answers if answer.amount is not None}.values())
 
     def list_choices(self) -> dict[str, str]:
-        """Return the existing rate chosen for each unknown name, by rate key, to be remembered."""
-        chosen = ((key, self._find(self._answers[key].name)) for key in self._unknown if key in self._answers)
-        return {key: name for key, name in chosen if name}
+        """Return the rate chosen for each unknown name, by rate key, to be remembered."""
+        return {key: answer.name for key in self._unknown if (answer := self._follow_answer(key))}
 
 
 def check_prices_answered(report: ImportReport) -> None:

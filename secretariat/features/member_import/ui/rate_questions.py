@@ -30,7 +30,7 @@ _NEW_RATE = ""  # the choice « Nouveau tarif », among the names of the existin
 
 
 class ImportRateRow(QWidget):
-    """Ask whether one unknown rate or activity is an existing one or a new one."""
+    """Ask whether one unknown rate or activity is new, or is one of ``names``: the existing ones and the list's."""
 
     changed = Signal()
 
@@ -41,7 +41,7 @@ class ImportRateRow(QWidget):
         self.is_edited = False
 
         new_text = _("New activity") if is_activity else _("New rate")
-        self.rate = ComboField([(_NEW_RATE, new_text), *((name, name) for name in names)])
+        self.rate = ComboField([(_NEW_RATE, new_text), *((name, name) for name in names if name != self.name)])
         self.rate.setAccessibleName(_("Rate for “{name}”", name=self.name))
         self.amount = MoneyEdit(currency=get_currency(currency))
         self.amount.setAccessibleName(_("Amount"))
@@ -111,10 +111,14 @@ class ImportRateQuestions(QuestionRowsPanel):
         answered_before = self.answers() or self.answers(of_activities=True)
         edited = {(rate_row.name, rate_row.is_activity): rate_row for rate_row in self.rows if rate_row.is_edited}
         self.rows = []
-        for question in report.rate_questions:
-            self.rows.append(ImportRateRow(question, source.rate_names, source.currency, is_activity=False))
-        for question in report.activity_questions:
-            self.rows.append(ImportRateRow(question, report.activity_names, source.currency, is_activity=True))
+        for names, asked, is_activity in (
+            (source.rate_names, report.rate_questions, False),
+            (report.activity_names, report.activity_questions, True),
+        ):
+            choices = (*names, *(question.name for question in asked))
+            self.rows += [
+                ImportRateRow(question, choices, source.currency, is_activity=is_activity) for question in asked
+            ]
 
         for rate_row in self.rows:
             if former := edited.get((rate_row.name, rate_row.is_activity)):
@@ -161,8 +165,11 @@ class ImportRateQuestions(QuestionRowsPanel):
 
     def focus_problem(self) -> str:
         """Focus the first unanswered question and return what to do; empty if all are answered."""
+        rows = {(rate_row.name, rate_row.is_activity): rate_row for rate_row in self.rows}
         for rate_row in self.rows:
-            if rate_row.answer() is None:
+            other = rows.get((rate_row.rate.value(), rate_row.is_activity))
+            is_circular = other is not None and other.rate.value() == rate_row.name
+            if rate_row.answer() is None or is_circular:
                 rate_row.amount.setFocus()
                 if rate_row.is_activity:
                     return _(

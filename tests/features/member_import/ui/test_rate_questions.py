@@ -1,0 +1,32 @@
+"""Test the questions about the rates and activities that a list brings."""
+
+from pytestqt.qtbot import QtBot
+
+from secretariat.application import Application
+from secretariat.features.member_import.commands import ImportMembers
+from secretariat.features.member_import.rows import ImportAnswers
+from secretariat.features.member_import.ui.rate_questions import ImportRateQuestions
+from secretariat.ui.theme import Theme
+from tests.helpers.family_club import FamilyClub
+
+LIST = "Nom;Prénom;Tarif;Activités\nRoux;Léo;Jeune;Karaté kids\nPetit;Emma;Jeune;Karaté enfants\n"
+
+
+def test_a_new_activity_can_be_chosen_for_another_spelling(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+    FamilyClub(app)
+    source = app.imports.read_source(LIST.encode())
+    panel = ImportRateQuestions()
+    qtbot.addWidget(panel)
+    panel.show_questions(app.imports.preview(source), source)
+    kids, children = panel.rows
+
+    kids.rate.set_value("Karaté enfants")
+    children.rate.set_value("Karaté kids")
+    assert "Karaté kids" in panel.focus_problem()
+
+    children.rate.setCurrentIndex(0)
+    qtbot.keyClicks(children.amount, "50")
+    assert not panel.focus_problem()
+    answers = ImportAnswers(activities=panel.answers(of_activities=True))
+    app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=answers))
+    assert [activity.name for activity in app.dues.activities()][2:] == ["Karaté enfants"]
