@@ -60,8 +60,7 @@ ALLOWED = {
     ),
     "storing, editing, importing and merging the record": (
         "member_import/dues_options.py",
-        "member_import/understanding/family_links.py",
-        "member_import/importer.py",
+        "member_import/queries.py",
         "members/fields/existing_member_values.py",
         "members/models.py",
         "members/mutations/bulk_insert.py",

@@ -1,4 +1,4 @@
-"""Save a member import in the caller's write unit: new members in bulk, changes one by one."""
+"""Save the persons and families of a list in the caller's write unit, by the same functions as the forms."""
 
 from __future__ import annotations
 
@@ -13,13 +13,18 @@ from secretariat.core.text_normalization import group_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.import_groups import ImportGroupIds
+from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.understanding.contact_builder import has_email_of_contact, list_contacts
 from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.understanding.member_update import MemberImportUpdate
-from secretariat.features.members.commands import EditMember, NewAddress, NewContact
-from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.member_import.understanding.plain_lines import FamilyLines, PersonLines
+from secretariat.features.members.commands import EditMember, NewAddress, NewConsent, NewContact
+from secretariat.features.members.models import Consent, Contact, Membership, Party
 from secretariat.features.members.mutations.bulk_insert import DEFAULTS, insert_member_columns
+from secretariat.features.members.mutations.company_groups import set_parents_by_name
+from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
 from secretariat.features.members.mutations.contacts import set_roles
+from secretariat.features.members.mutations.custom_fields import declare_custom_fields
 from secretariat.features.members.mutations.edit_member import edit_party, load_latest_membership, set_headcount
 from secretariat.features.members.mutations.find_or_create_persons import (
     build_contact_values,
@@ -27,6 +32,8 @@ from secretariat.features.members.mutations.find_or_create_persons import (
     build_person_key,
     find_existing_persons,
 )
+from secretariat.features.members.mutations.guardians import set_guardians
+from secretariat.features.members.mutations.households import group_into_households, load_persons, remove_from_household
 from secretariat.features.members.mutations.member_numbers import assign_member_numbers
 from secretariat.features.members.mutations.membership_states import change_membership_state
 from secretariat.features.members.mutations.party_names import update_party_names
@@ -37,7 +44,76 @@ _MEMBERS_PER_STEP = 5_000  # inserted between two updates of the progress
 _EDITABLE_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains"))
 
 
-def insert_imported_members(
+def save_person_lines(
+    unit: WriteUnit, lines: PersonLines, territory: Territory, today: date, progress: Progress
+) -> dict[int, int]:
+    """Save the members, their consents and their families, and return the party ids of the new members by reference.
+
+    Raises ``OperationCancelledError`` if the user cancels.
+    """
+    for name, kind in lines.new_fields.items():
+        declare_custom_fields(unit, [name], kind)
+
+    drafts = list(lines.new_members.values())
+    values = [*(draft.values for draft in drafts), *(update.values for update in lines.updates)]
+    groups = ImportGroupIds.get_or_create(unit, values)
+    joining_ids = lines.families.joining_ids if lines.families else {}
+    ids = _insert_members(unit, drafts, list(map(joining_ids.get, lines.new_members)), groups, today, progress)
+    new_ids = dict(zip(lines.new_members, ids, strict=True))
+
+    for done, update in enumerate(lines.updates):
+        progress.update(done, len(lines.updates), _("Updating the members"))
+        _apply_member_change(unit, update, groups, territory, today)
+    ids += [update.member.party_id for update in lines.updates]
+    set_parents_by_name(unit, ((id_, written.get("parent", "")) for id_, written in zip(ids, values, strict=True)))
+
+    _save_consents(unit, [(resolve_ref(ref, new_ids), consent) for ref, consent in lines.consents])
+    if lines.families:
+        _save_families(unit, lines.families, new_ids)
+    return new_ids
+
+
+def _save_consents(unit: WriteUnit, consents: Sequence[tuple[int, NewConsent]]) -> None:
+    given = [(party_id, consent) for party_id, consent in consents if consent.withdrawn_on is None]
+    unit.add_all([Consent(party_id=party_id, **Consent.column_values(consent)) for party_id, consent in given])
+    for party_id, consent in consents:
+        if consent.withdrawn_on:
+            withdraw_party_consent(unit, party_id, consent.purpose, consent.withdrawn_on, consent.wording)
+
+
+def _save_families(unit: WriteUnit, families: FamilyLines, member_ids: Mapping[int, int]) -> None:
+    """Save the households and the guardians. ``member_ids`` gives the party ids of the new members."""
+    new_guardians = {ref: build_person(contact) for ref, contact in families.new_guardians.items()}
+    known_refs = {
+        *families.guardian_details,
+        *(line.guardian_ref for line in families.guardians),
+    } - new_guardians.keys()
+    records = load_persons(unit, {resolve_ref(ref, member_ids) for ref in known_refs})
+    guardians = new_guardians | {ref: records[resolve_ref(ref, member_ids)] for ref in known_refs}
+
+    for party_id, details in families.guardian_details.items():
+        for key, value in details.items():
+            setattr(guardians[party_id], key, value)
+    for line in families.guardians:
+        guardian = guardians[line.guardian_ref]
+        guardian.email = guardian.email or line.email
+        if not guardian.mobile and guardian.phone != line.mobile:
+            guardian.mobile = line.mobile
+
+    unit.add_all(list(new_guardians.values()))
+    ids = {**member_ids, **{ref: guardian.id for ref, guardian in new_guardians.items()}}
+
+    for party_id in sorted(families.leaving_ids):
+        remove_from_household(unit, party_id)
+    # A guardian who joins is in her household twice, as a record and as a line.
+    households = ({resolve_ref(ref, ids) for ref in household} for household in families.households)
+    group_into_households(unit, [household for household in households if len(household) > 1])
+    set_guardians(
+        unit, {resolve_ref(line.child_ref, ids): resolve_ref(line.guardian_ref, ids) for line in families.guardians}
+    )
+
+
+def _insert_members(
     unit: WriteUnit,
     drafts: Sequence[MemberImportDraft],
     known_ids: Sequence[int | None],
@@ -47,8 +123,7 @@ def insert_imported_members(
 ) -> list[int]:
     """Insert the drafted members and return their ids in the same order.
 
-    ``known_ids`` gives the party id of each one who has a record already. Raises ``OperationCancelledError`` if the
-    user cancels.
+    ``known_ids`` gives the party id of each one who has a record already.
     """
     ids: list[int] = []
     numbers = assign_member_numbers(unit, [draft.values.get("number", "") for draft in drafts])
@@ -97,7 +172,7 @@ def _build_column_values(drafts: Sequence[MemberImportDraft], groups: ImportGrou
     return columns
 
 
-def apply_member_change(
+def _apply_member_change(
     unit: WriteUnit, change: MemberImportUpdate, groups: ImportGroupIds, territory: Territory, today: date
 ) -> None:
     """Apply an imported change to one existing member and its contacts.

@@ -1,8 +1,8 @@
 """Read, preview and save the activities and the lasting discounts of an imported list."""
 
-from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from functools import cached_property
 
 from sqlalchemy.orm import Session
 
@@ -12,11 +12,12 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.member_import.discount_cells import parse_discount
 from secretariat.features.member_import.hookspecs import OrderedChoice, UnchangedChoices
-from secretariat.features.member_import.imported_value_hashes import hash_imported_value
+from secretariat.features.member_import.imported_value_hashes import ImportedValues
 from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.rows import Difference
-from secretariat.features.members.mutations.dues_options import set_activities, set_discount
+from secretariat.features.members.mutations.dues_options import set_activities, set_discount, set_first_activities
 from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts, load_taken_activities
+from secretariat.features.members.queries.season_members import load_season_members
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.text import format_discount
 
@@ -24,11 +25,14 @@ from secretariat.features.members.text import format_discount
 class ListedOptions:
     """Hold by reference the ``activities`` and the ``discounts`` that a list changes; an empty cell changes nothing.
 
-    A value that was imported before and differs from the record was changed by hand since, and is not imported again.
+    A value that was imported before for the season that starts in ``year``, and differs from the record, was changed
+    by hand since. It is not imported again.
     """
 
-    def __init__(self, session: Session, imported_hashes: Mapping[int, str]) -> None:
-        self._imported_hashes = imported_hashes
+    def __init__(self, session: Session, imported: ImportedValues, year: int) -> None:
+        self._session = session
+        self._imported = imported
+        self._year = year
         self._currency = load_currency(session)
         self._stored_activities = load_taken_activities(session)
         self._stored_discounts = load_discounts(session)
@@ -37,13 +41,16 @@ class ListedOptions:
         self.discounted_refs: set[int] = set()
         self._unchanged_activities: dict[int, tuple[str, ...]] = {}
         self._unchanged_discounts: dict[int, Discount] = {}
-        self.hashes: dict[int, list[str]] = defaultdict(list)
 
-    def record_value(self, ref: int, *fact: object) -> bool:
-        """Keep the hash of a line's value for the next import, and return whether the last one did not have it."""
-        value_hash = hash_imported_value(*fact)
-        self.hashes[ref].append(value_hash)
-        return value_hash not in self._imported_hashes.get(ref, "")
+    def _record_value(self, ref: int, *fact: object) -> bool:
+        """Keep a line's value for the next import, and return whether it is new for the season."""
+        is_new = self._imported.record(ref, self._year, *fact)
+        # Version 2.0 stored no season with a value, so it counts for a season in which the member is enrolled.
+        return is_new and not (self._imported.has(ref, *fact) and ref in self._enrolled_ids)
+
+    @cached_property
+    def _enrolled_ids(self) -> set[int]:
+        return {id_ for id_, member in load_season_members(self._session, self._year).items() if member.is_enrolled}
 
     def read_activities(self, ref: int, listed: Collection[str], offered: Collection[str] | None) -> None:
         """Read a member's activities. She keeps her others if the list only has columns for those ``offered``."""
@@ -51,7 +58,7 @@ class ListedOptions:
         not_offered = set() if offered is None else set(stored).difference(offered)
         names = sorted({*listed, *not_offered})
 
-        is_new_value = self.record_value(ref, "activities", *sorted(listed))
+        is_new_value = self._record_value(ref, "activities", *sorted(listed))
         if names == sorted(stored):
             self._unchanged_activities[ref] = tuple(names)
         elif is_new_value:
@@ -66,7 +73,7 @@ class ListedOptions:
 
         stored = set(self.activities.get(ref, self._stored_activities.get(ref, {}).values()))
         names = taken | (stored - declined)
-        is_new_value = self.record_value(ref, "options", *sorted(taken))
+        is_new_value = self._record_value(ref, "options", *sorted(taken))
         if is_new_value and names != stored:
             self.activities[ref] = tuple(sorted(names))
 
@@ -78,7 +85,7 @@ class ListedOptions:
 
         self.discounted_refs.add(ref)
         stored = self._stored_discounts.get(ref)
-        is_new_value = self.record_value(ref, "discount", cell)
+        is_new_value = self._record_value(ref, "discount", cell)
         if stored is not None and replace(stored, reason=discount.reason) == discount:
             self._unchanged_discounts[ref] = stored
         elif is_new_value:
@@ -103,7 +110,9 @@ class ListedOptions:
     def write(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
         """Save the changes on the records. ``new_ids`` gives the party ids of the new members."""
         ids = {normalize(name): id_ for id_, name in load_activity_names(unit.session).items()}
-        for ref, names in self.activities.items():
-            set_activities(unit, resolve_ref(ref, new_ids), {ids[normalize(name)] for name in names})
+        taken = {ref: {ids[normalize(name)] for name in names} for ref, names in self.activities.items()}
+        set_first_activities(unit, {new_ids[ref]: taken[ref] for ref in taken if ref in new_ids})
+        for party_id in sorted(taken.keys() - new_ids.keys()):
+            set_activities(unit, party_id, taken[party_id])
         for ref, discount in self.discounts.items():
             set_discount(unit, resolve_ref(ref, new_ids), discount)

@@ -37,6 +37,9 @@ if TYPE_CHECKING:
 TICKET_LIST_CHECKS: Hook[Callable[[Sequence[str]], bool]] = Hook()
 """Return whether a file with these column headers holds tickets, and must not be imported as members."""
 
+ACTION_SEASONS: Hook[Callable[[Session, Collection[int]], Mapping[int, int]]] = Hook()
+"""Load by journal entry id the starting year of the season that an action was about, if it wrote an enrolment."""
+
 
 class UnchangedChoices(NamedTuple):
     """Hold the rate, the activities and the discount that a line gives and that the member's record already has."""

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from secretariat.core.locale_formatting import format_first_few_names
 from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import normalize
 from secretariat.features.member_import.club_columns import ColumnRole
@@ -68,3 +69,6 @@ class ImportedLines(Struct, frozen=True, kw_only=True):
         if is_split and first in self.refs and second in self.refs:
             return self.refs[first], self.refs[second]
         return None
+
+    def format_names(self, indexes: Iterable[int]) -> str:
+        return format_first_few_names(list(dict.fromkeys(self.drafts[index].name for index in indexes)))

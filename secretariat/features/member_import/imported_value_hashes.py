@@ -6,6 +6,7 @@ hashes are stored, never names.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import Any
 from zlib import crc32
@@ -27,6 +28,23 @@ _HASHED_KEYS = frozenset(("state", "domains", "addresses"))
 def hash_imported_value(*fact: object) -> str:
     """Return a short hash of the normalized parts, to recognize the same value in a later import."""
     return f"{crc32(normalize(' '.join(map(str, fact))).encode()):08x}"
+
+
+class ImportedValues:
+    """The hashes of what the ``last`` imports gave for each member, and of what the ``new`` one does, by reference."""
+
+    def __init__(self, last: Mapping[int, str]) -> None:
+        self.last = last
+        self.new: dict[int, list[str]] = defaultdict(list)
+
+    def has(self, ref: int, *fact: object) -> bool:
+        """Return whether an earlier import gave this value."""
+        return hash_imported_value(*fact) in self.last.get(ref, "")
+
+    def record(self, ref: int, *fact: object) -> bool:
+        """Keep the hash of a line's value for the next import, and return whether the last ones did not have it."""
+        self.new[ref].append(hash_imported_value(*fact))
+        return not self.has(ref, *fact)
 
 
 def hash_draft_values(draft: MemberImportDraft) -> str:

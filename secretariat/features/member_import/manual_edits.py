@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple
+from collections.abc import Iterator, Sequence
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
 from sqlalchemy.orm import Session
 
-from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
+from secretariat.db.change_journal import from_journal_value, journal_change, journal_entry, unpack_row_values
+from secretariat.db.model_base import Record
+from secretariat.features.member_import.hookspecs import ACTION_SEASONS
+from secretariat.features.member_import.understanding.known_records import ManualEdits, ManualEditsByParty
+from secretariat.features.member_import.understanding.member_changes import ListSeason
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import (
     Category,
@@ -23,16 +27,6 @@ from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PR
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.name_parsing import FullName
 
-
-class ManualEdits(NamedTuple):
-    """Hold the manual edits of one field, oldest first: the values replaced and the values typed."""
-
-    replaced: list[Any]
-    typed: list[Any]
-
-
-ManualEditsByParty = Mapping[int, Mapping[str, ManualEdits]]
-
 _GROUP_MODELS: dict[str, type[Category | College | Party]] = {
     "category_id": Category,
     "college_id": College,
@@ -40,8 +34,11 @@ _GROUP_MODELS: dict[str, type[Category | College | Party]] = {
 }
 
 
-def load_manual_edits(session: Session) -> ManualEditsByParty:
-    """Load from the journal the edits made by hand rather than by imports, by party id and field."""
+def load_manual_edits(session: Session, season: ListSeason) -> ManualEditsByParty:
+    """Load from the journal the edits made by hand rather than by imports, by party id and field.
+
+    A rate belongs to a season, so its edits for other seasons than the list's are left out.
+    """
     edits: dict[int, dict[str, ManualEdits]] = defaultdict(lambda: defaultdict(lambda: ManualEdits([], [])))
     entry = journal_entry.c
     change = journal_change.c
@@ -56,16 +53,19 @@ def load_manual_edits(session: Session) -> ManualEditsByParty:
     ):
         operations = ("update", "insert") if kind is Headcount else ("update",)  # a new count replaces the last
         query = (
-            select(owner, change.before, change.after)
+            select(owner.label("party_id"), change.before, change.after, change.entry_id, entry.at)
             .join(journal_change, (change.table_name == kind.__tablename__) & (change.first_id == kind.id))
             .join(journal_entry, entry.id == change.entry_id)
             .where(change.operation.in_(operations), is_typed)
             .order_by(entry.id)
         )
-        for party_id, before, after in session.execute(query).all():
-            for name, value in _iter_field_values(session, before):
+        rows = session.execute(query).all()
+        past_rates = _find_rates_of_other_seasons(session, rows, season) if kind is Membership else set()
+        for party_id, before, after, entry_id, _at in rows:
+            skipped = "category" if (entry_id, party_id) in past_rates else ""
+            for name, value in _iter_field_values(session, kind, before, skipped):
                 edits[party_id][name].replaced.append(value)
-            for name, value in _iter_field_values(session, after):
+            for name, value in _iter_field_values(session, kind, after, skipped):
                 edits[party_id][name].typed.append(value)
 
     for party_id, name, value in _iter_form_entered_values(session):
@@ -73,12 +73,38 @@ def load_manual_edits(session: Session) -> ManualEditsByParty:
     return edits
 
 
-def _iter_field_values(session: Session, snapshot: bytes | None) -> Iterator[tuple[str, Any]]:
+def _find_rates_of_other_seasons(
+    session: Session, rows: Sequence[Row[*tuple[Any, ...]]], season: ListSeason
+) -> set[tuple[int, int]]:
+    """Return ``(journal entry id, party id)`` for the edits of a rate that say nothing of the list's season."""
+    rows = [row for row in rows if "category_id" in (unpack_row_values(row.after) or {})]
+    years: dict[int, int] = {}
+    for load in ACTION_SEASONS.all():
+        years.update(load(session, {row.entry_id for row in rows}))
+
+    others = set()
+    for row in rows:
+        # An edit that changed no enrolment is for the season in which it was made.
+        year = years.get(row.entry_id, row.at.year - (row.at.month < season.starts_on.month))
+        # The list would also replace the record's rate, unless a later enrolment holds that.
+        is_kept = row.party_id in season.later_enrolled_ids
+        if year < season.starts_on.year or (year > season.starts_on.year and is_kept):
+            others.add((row.entry_id, row.party_id))
+    return others
+
+
+def _iter_field_values(
+    session: Session, kind: type[Record], snapshot: bytes | None, skipped: str
+) -> Iterator[tuple[str, Any]]:
     """Yield ``(field, value)`` for a packed row of the journal, with a group's name in place of its id."""
     for name, value in (unpack_row_values(snapshot) or {}).items():
+        key = "headcount" if name == Headcount.count.key else name.removesuffix("_id")
         if name in _GROUP_MODELS and value:
             value = getattr(session.get(_GROUP_MODELS[name], value), "name", value)
-        yield name.removesuffix("_id"), value
+        elif name in kind.__table__.c:
+            value = from_journal_value(kind.__table__.c[name], value)
+        if key != skipped:
+            yield key, value
 
 
 def _iter_form_entered_values(session: Session) -> Iterator[tuple[int, str, Any]]:
@@ -110,4 +136,4 @@ def _iter_form_entered_values(session: Session) -> Iterator[tuple[int, str, Any]
     headcount_ids = created_ids.where(change.table_name == Headcount.__tablename__)
     counted = Headcount.id.in_(headcount_ids) & (Headcount.version == 1)  # never edited
     for id_, count in session.execute(select(Headcount.party_id, Headcount.count).where(counted)):
-        yield id_, Headcount.count.key, count
+        yield id_, "headcount", count

@@ -77,7 +77,7 @@ def save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporte
     saved = row.fields if row else {}
 
     mapping = command.mapping
-    undecided = saved.get(UNDECIDED_LINES_KEY, {}) | {source.digest: importer.list_undecided_lines()}
+    undecided = saved.get(UNDECIDED_LINES_KEY, {}) | {source.digest: importer.matched.list_undecided_lines()}
     fields: dict[str, Any] = {
         "keys": list(mapping.keys),
         "told": list(detected.keys),  # what was detected, to tell the user's changes from it
@@ -95,7 +95,9 @@ def save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporte
         "digests": [row.source_digest, *saved.get("digests", ())][:_MAX_SAVED_DIGESTS] if row else [],
     }
 
-    digest = "" if importer.deciding.has_held_lines else source.digest  # the file will come again, with the answers
+    digest = (
+        "" if importer.parsed.deciding.has_held_lines else source.digest
+    )  # the file will come again, with the answers
     if row is None:
         unit.add(ImportMapping(signature=signature, fields=fields, source_digest=digest))
     else:

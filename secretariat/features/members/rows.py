@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any, NamedTuple
+
+import msgspec
 
 from secretariat.core.i18n import Reason, _
 from secretariat.core.postal_addresses import PostalAddress
@@ -378,3 +380,32 @@ class PayerRow(Struct, frozen=True, kw_only=True):
     people: tuple[str, ...] = ()
     has_left: bool = False
     details: str = ""  # the search key of the rest of the record
+
+
+class ExistingMember(Struct, kw_only=True):
+    """Hold a stored member: ``values`` by field key, contacts, and headcounts by date."""
+
+    party_id: int
+    version: int
+    membership_version: int
+    values: dict[str, Any]
+    parent_id: int | None = None
+    is_departement_manual: bool = False
+    former_names: tuple[str, ...] = ()
+    contacts: list[ContactRow] = msgspec.field(default_factory=list)
+    headcounts: dict[date, int] = msgspec.field(default_factory=dict)
+
+
+TextsByParty = Mapping[int, tuple[str, ...]]
+
+
+class FormerIdentities(Struct, frozen=True, kw_only=True):
+    """Hold former values as they were written, by the id of the current party; a party with none has no key.
+
+    A value that is now on any party's record is left out, since it identifies that party. Only the former names shown
+    on a record are always listed. Two parties may have had the same value. ``emails`` includes second addresses.
+    """
+
+    names: TextsByParty
+    emails: TextsByParty
+    numbers: TextsByParty

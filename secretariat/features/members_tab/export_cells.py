@@ -6,8 +6,8 @@ from enum import Enum
 from typing import Any
 
 from secretariat.core import locale_formatting
-from secretariat.features.members.fields.existing_member_values import ExistingMember
 from secretariat.features.members.fields.value_text import format_field_value
+from secretariat.features.members.rows import ExistingMember
 from secretariat.formats.table_writer import Value
 
 

@@ -20,8 +20,8 @@ from secretariat.features.dues.queries.season_list import load_season_list
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.mail.text.merge_fields import format_civility_call
 from secretariat.features.member_import.exported_prices import format_exported_price
-from secretariat.features.members.fields.consent_cells import format_consent_cells
-from secretariat.features.members.fields.existing_member_values import ExistingMember, load_existing_members
+from secretariat.features.members.fields.consent_cells import format_consent
+from secretariat.features.members.fields.existing_member_values import load_existing_members
 from secretariat.features.members.fields.export_headers import (
     format_extra_header,
     get_dues_headers,
@@ -32,12 +32,14 @@ from secretariat.features.members.fields.export_headers import (
 )
 from secretariat.features.members.fields.importable_fields import FIELDS, MAX_CONTACTS
 from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.consents import load_consents
 from secretariat.features.members.queries.dues_options import (
     load_activity_names,
     load_rate_names,
 )
 from secretariat.features.members.queries.family_directory import load_family_contacts
 from secretariat.features.members.queries.season_members import load_members_on
+from secretariat.features.members.rows import ExistingMember
 from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, format_extra_value, get_extra_title
 from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT, FamilyContact
 from secretariat.features.members.rules.field_definitions import OrganisationField
@@ -156,7 +158,7 @@ def _complete_member_values(
     """Write into each member's values her rate and membership as of ``day``, her consents and her former names."""
     dated_cells = {} if day == today else load_membership_cells(session, in_season, day, is_past=day < today)
     rate_names = load_rate_names(session)
-    consents = format_consent_cells(session)
+    consents = {id_: "\n".join(map(format_consent, rows)) for id_, rows in load_consents(session).items()}
 
     for member in members:
         member.values["category"] = rate_names[in_season[member.party_id].category_id]

@@ -12,8 +12,7 @@ from secretariat.features.member_import.vcard_to_table import (
     RELATIVE_PHONE_KEY,
     extract_vcard_cells,
 )
-from secretariat.features.members.fields.existing_member_values import ExistingMember
-from secretariat.features.members.rows import ContactRow
+from secretariat.features.members.rows import ContactRow, ExistingMember
 from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, get_extra_title
 from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT, FamilyContact
 from secretariat.features.members.rules.members import PartyKind

@@ -14,10 +14,11 @@ from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, LineStatus, MemberImportAction
 from secretariat.features.members.commands import ChangeState, Readmit
-from secretariat.features.members.fields.existing_member_values import ExistingMember, load_existing_members
+from secretariat.features.members.fields.existing_member_values import load_existing_members
 from secretariat.features.members.models import Consent, Party
 from secretariat.features.members.queries.consents import load_consent_states
 from secretariat.features.members.queries.households import load_guardian_ids
+from secretariat.features.members.rows import ExistingMember
 from secretariat.features.members.rules.members import Purpose, State
 from tests.helpers.club import create_club
 

@@ -40,10 +40,14 @@ def _club(app: Application) -> None:
     create_club(app, (Rate(name="Adulte", amount=Decimal(120)), Rate(name="Enfant", amount=Decimal(80))))
 
 
-def import_list(app: Application, folder: Path, text: str, *, accepts_all: bool = False) -> ImportReport:
+def import_list(
+    app: Application, folder: Path, text: str, *, accepts_all: bool = False, ticks: dict[str, bool] | None = None
+) -> ImportReport:
     path = folder / "liste.csv"
     path.write_text(text, encoding="utf-8")
-    return app.imports.import_file(path, answers=ImportAnswers(accepts_all=accepts_all))
+    return app.imports.import_file(
+        path, answers=ImportAnswers(accepts_all=accepts_all, proposals=ticks or {}, lowers_dues=True)
+    )
 
 
 def load_guardians(app: Application) -> dict[str, tuple[str, str, str]]:
@@ -160,9 +164,9 @@ def test_a_payer_with_another_email_is_a_known_guardian_only_if_she_pays_for_her
 
 
 def test_payer_of_children_becomes_their_guardian(app: Application, tmp_path: Path) -> None:
-    report = import_list(app, tmp_path, ORDERS)
-    assert [proposal.line for proposal in report.proposals if proposal.is_guardian] == [2]
-    assert report.proposals[1].text.endswith("Chloé Petit et David Petit")
+    report = import_list(app, tmp_path, ORDERS, ticks={"guardian:4": False})
+    boxes = [(proposal.line, proposal.is_accepted) for proposal in report.proposals if proposal.is_guardian]
+    assert boxes == [(2, True), (3, True), (4, False)]
     assert not any("payeur" in note for note in report.notes)
     assert load_guardians(app) == dict.fromkeys(("Chloé", "David"), ("Sophie Roux", "sophie@example.org", ""))
     assert [payment.paid_by for payment in app.dues.payments()] == [
@@ -172,6 +176,40 @@ def test_payer_of_children_becomes_their_guardian(app: Application, tmp_path: Pa
     ]
 
     assert not import_list(app, tmp_path, ORDERS).proposals
+
+
+def build_order(*members: tuple[str, str, str]) -> str:
+    """Return Claire Faure's order for members given by first name, rate and date of birth."""
+    line = "7;08/09/2026 18:22;Validé;Faure;{};Faure;Claire;claire@example.org;Carte bancaire;{};80,00;{}\n"
+    return ORDERS.splitlines(keepends=True)[0] + "".join(line.format(*member) for member in members)
+
+
+def test_a_payer_is_proposed_for_each_member_of_unknown_age_whatever_the_rate(app: Application, tmp_path: Path) -> None:
+    order = build_order(("Emma", "Enfant", ""), ("Jules", "Adulte", ""))
+    emma, jules = (proposal for proposal in import_list(app, tmp_path, order).proposals if proposal.is_guardian)
+    assert "Emma Faure" in emma.text
+    assert "Jules Faure" in jules.text
+    assert load_guardians(app) == dict.fromkeys(("Emma", "Jules"), ("Claire Faure", "claire@example.org", ""))
+
+
+def test_a_member_who_pays_for_somebody_of_unknown_age_is_a_guardian_only_once_ticked(
+    app: Application, tmp_path: Path
+) -> None:
+    order = build_order(("Claire", "Adulte", ""), ("Marc", "Enfant", ""))
+    report = import_list(app, tmp_path, order)
+    assert [proposal.is_accepted for proposal in report.proposals if proposal.is_guardian] == [False]
+    assert not load_guardians(app)
+
+    import_list(app, tmp_path, order, ticks={"guardian:3": True})
+    assert load_guardians(app).keys() == {"Marc"}
+
+
+def test_a_payer_is_never_proposed_for_a_known_adult(app: Application, tmp_path: Path) -> None:
+    import_list(app, tmp_path, "Nom;Prénom;Date de naissance\nFaure;Marc;01/02/1980\n")
+    order = build_order(("Claire", "Enfant", ""), ("Marc", "Enfant", ""), ("Léa", "Enfant", "01/02/2005"))
+    report = import_list(app, tmp_path, order, accepts_all=True)
+    assert not any(proposal.is_guardian for proposal in report.proposals)
+    assert not load_guardians(app)
 
 
 @pytest.mark.parametrize(

@@ -8,8 +8,9 @@ from secretariat.application import Application
 from secretariat.features.bank.queries.matching_context import load_matching_context
 from secretariat.features.evoting.rules.voter_lookup import VoterLookup
 from secretariat.features.members.commands import AddMember, EditMember
-from secretariat.features.members.queries.former_identities import FormerIdentities, load_former_identities
+from secretariat.features.members.queries.former_identities import load_former_identities
 from secretariat.features.members.queries.membership_cards import load_card_holders
+from secretariat.features.members.rows import FormerIdentities
 from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.club import create_club
 from tests.helpers.departures import record_departure

@@ -12,14 +12,13 @@ from secretariat.core.i18n import _
 from secretariat.core.name_recognition import LEGAL_FORMS, is_first_name
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key, normalize, town_key
-from secretariat.features.member_import.manual_edits import ManualEditsByParty
 from secretariat.features.member_import.understanding.exact_matching import (
     LIKELY_DUPLICATE_SCORE,
-    MemberIdentity,
     build_member_candidate,
     match_existing_members,
 )
 from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.known_records import ManualEditsByParty, MemberIdentity
 from secretariat.features.member_import.understanding.matches import (
     MemberImportMatches,
     SuspectedDuplicate,

@@ -4,19 +4,15 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from datetime import date
 from itertools import islice, product
-from typing import Any, NamedTuple
-
-from sqlalchemy import select
-from sqlalchemy.orm import Session
+from typing import Any
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key
-from secretariat.features.member_import.manual_edits import ManualEditsByParty
 from secretariat.features.member_import.rows import ImportDuplicateCandidate
 from secretariat.features.member_import.understanding.earlier_choices import SKIPPED_LINE, hash_draft
 from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.known_records import ManualEditsByParty, MemberIdentity
 from secretariat.features.member_import.understanding.matches import MemberImportMatches, SuspectedDuplicate
 from secretariat.features.member_import.understanding.phone_cells import MOBILE_PREFIXES
 from secretariat.features.member_import.understanding.value_comparison import (
@@ -25,15 +21,9 @@ from secretariat.features.member_import.understanding.value_comparison import (
     has_conflicting_values,
     strip_leading_zeros,
 )
-from secretariat.features.members.models import Contact, Membership, Party
-from secretariat.features.members.queries.family_directory import load_family_contacts
-from secretariat.features.members.queries.former_identities import FormerIdentities
-from secretariat.features.members.queries.member_numbers import load_former_numbers
-from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.field_definitions import CONTACT_FACTS, REGISTRY_ID, list_fields_tagged
 from secretariat.features.members.rules.members import PartyKind
 
-_ROWS_PER_FETCH = 1_000
 _SIREN_LENGTH = 9
 
 LIKELY_DUPLICATE_SCORE = 95
@@ -44,61 +34,9 @@ _MatchKey = tuple[Any, ...]
 """``(type, value, name)`` for a detail together with the name, or ``(type, value)`` for a value alone."""
 
 
-class MemberIdentity(NamedTuple):
-    """Hold the fields that distinguish one member from the others."""
-
-    id: int
-    kind: PartyKind
-    name: str
-    folded_name: str
-    siret: str
-    ridet: str
-    email: str
-    phone: str
-    mobile: str
-    street: str
-    postcode: str
-    city: str
-    born_on: date | None
-    number: str
-    former_names: Sequence[str]
-    former_emails: Sequence[str]
-    former_numbers: Sequence[str]
-    family_emails: Sequence[str] = ()  # the relative's address that her mail uses, which a list may give her
-    contact_emails: Sequence[str] = ()  # those of an organisation's contacts
-
-
-_PARTY_COLUMNS = MemberIdentity._fields[: MemberIdentity._fields.index("number")]
-_DETAIL_COLUMNS = frozenset(_PARTY_COLUMNS[_PARTY_COLUMNS.index("folded_name") :])
-
-
-def load_member_identities(session: Session, former: FormerIdentities, on: date) -> list[MemberIdentity]:
-    """Load the identifying fields of every member."""
-    columns = (getattr(Party, name) for name in _PARTY_COLUMNS)
-    query = select_current_memberships(*columns, Membership.number).join(Party, Party.id == Membership.party_id)
-    family_emails = {
-        id_: [contact.email] for id_, contact in load_family_contacts(session, on).items() if contact.email
-    }
-
-    contact_emails = defaultdict(list)
-    for party_id, email in session.execute(select(Contact.organisation_id, Contact.email).where(Contact.email != "")):
-        contact_emails[party_id].append(email)
-
-    # In the order of the last fields of ``MemberIdentity``.
-    other_identities = (former.names, former.emails, former.numbers, family_emails, contact_emails)
-    rows = session.execute(query.order_by(Party.id)).yield_per(_ROWS_PER_FETCH)
-    return [MemberIdentity._make((*row, *[texts.get(row.id, ()) for texts in other_identities])) for row in rows]
-
-
-def redirect_merged_numbers(session: Session, drafts: Sequence[MemberImportDraft]) -> None:
-    """Replace the member number of a merged record with the surviving record's number in the drafts."""
-    numbers = {strip_leading_zeros(old): now for old, now in load_former_numbers(session).items()}
-    if not numbers:
-        return
-
-    for draft in drafts:
-        if number := draft.values.get("number"):
-            draft.values["number"] = numbers.get(strip_leading_zeros(number), number)
+_DETAIL_COLUMNS = MemberIdentity._fields[
+    MemberIdentity._fields.index("folded_name") : MemberIdentity._fields.index("number")
+]
 
 
 def match_existing_members(
@@ -207,10 +145,7 @@ def _iter_identity_versions(member: MemberIdentity, manual_edits: ManualEditsByP
     if not replaced:
         return
     for index in (0, -1):  # the first and the last value that each field has lost
-        before = {key: values[index] for key, values in replaced.items() if values[index]}
-        if "born_on" in before:
-            before["born_on"] = date.fromisoformat(before["born_on"])
-        yield member._replace(**before)
+        yield member._replace(**{key: values[index] for key, values in replaced.items() if values[index]})
 
 
 def _build_match_keys(name: str, values: Mapping[str, Any]) -> tuple[_MatchKey | None, ...]:

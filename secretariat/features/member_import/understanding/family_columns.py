@@ -10,9 +10,9 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import normalize
 from secretariat.features.member_import.amount_cells import is_blank
 from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, ColumnRole
-from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.exported_columns import is_record_export
 from secretariat.features.member_import.imported_lines import ImportedLines
+from secretariat.features.member_import.imported_value_hashes import ImportedValues
 from secretariat.features.member_import.member_refs import is_saved_ref
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.understanding.family_links import FamilyLinks
@@ -21,12 +21,18 @@ from secretariat.features.members.fields.export_headers import get_mail_merge_he
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.formats.table_types import get_column_title
 
+_PAYER_KEYS = {
+    ColumnRole.GUARDIAN: "payer_last_name",
+    ColumnRole.GUARDIAN_FIRST_NAME: "payer_first_name",
+    ColumnRole.GUARDIAN_EMAIL: "payer_email",
+}
+
 
 class FamilyColumnReader:
     """Hand the guardians and households that a list states to ``FamilyLinks``, and use up their cells."""
 
     def __init__(
-        self, lines: ImportedLines, member_kind: MemberKind, orders: OrderColumns, options: ListedOptions
+        self, lines: ImportedLines, member_kind: MemberKind, orders: OrderColumns, imported: ImportedValues
     ) -> None:
         self._lines = lines
         self._table = lines.table
@@ -35,7 +41,7 @@ class FamilyColumnReader:
         self._refs = lines.refs
         self._member_kind = member_kind
         self._orders = orders
-        self._options = options
+        self._imported = imported
 
     def plan_links(
         self,
@@ -62,7 +68,7 @@ class FamilyColumnReader:
                 links.read_stored_guardian(ref, self._parents.get_guardian_cells(index))
         self._read_heads(links)
         if "payer_last_name" in self._orders.positions:
-            links.propose_payers({ref: self._lines.get_cells(index) for ref, index in indexes.items()}, self._orders)
+            links.propose_payers({ref: self._read_payer(index) for ref, index in indexes.items()}, self._imported)
 
         # A couple that was split by an earlier import, and has parted since, is only proposed again.
         couples = []
@@ -71,6 +77,10 @@ class FamilyColumnReader:
                 couples.append(couple)
 
         links.propose_families([*couples, *self._read_households(links)], self._exported_refs)
+
+    def _read_payer(self, index: int) -> dict[ColumnRole, str]:
+        cells = self._lines.get_cells(index)
+        return {role: self._orders.get_cell(cells, key) for role, key in _PAYER_KEYS.items()}
 
     @cached_property
     def _exported_refs(self) -> set[int]:
@@ -94,7 +104,7 @@ class FamilyColumnReader:
                 links.plan_housemates(self._refs[index], cell)
 
         for name, refs in households.items():
-            are_new = [self._options.record_value(ref, "household", name) for ref in refs]
+            are_new = [self._imported.record(ref, "household", name) for ref in refs]
             if any(are_new) and not all(map(self._keeps_family, refs)):
                 yield refs
 
@@ -136,7 +146,7 @@ class FamilyColumnReader:
 
     def _plan_guardian(self, links: FamilyLinks, ref: int, cells: Mapping[ColumnRole, str]) -> bool:
         """Plan the guardian whom ``cells`` name unless the user has removed her; return whether they are used up."""
-        is_new_value = self._options.record_value(ref, "guardian", cells.get(ColumnRole.GUARDIAN))
+        is_new_value = self._imported.record(ref, "guardian", cells.get(ColumnRole.GUARDIAN))
         if not is_new_value and not links.has_guardian(ref):
             return True
         return links.plan_listed_guardian(ref, cells)
@@ -151,7 +161,7 @@ class FamilyColumnReader:
                 draft.add_note(get_column_title(self._table, position), cell)
                 continue
 
-            is_new_value = self._options.record_value(ref, "head", normalize(cell))
+            is_new_value = self._imported.record(ref, "head", normalize(cell))
             if is_new_value:
                 links.attach(ref, head_ref)
 

@@ -1,29 +1,23 @@
-"""Plan and save the guardians of an imported list, and propose its families."""
+"""Plan the guardians of an imported list, and propose its families."""
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import fields, replace
-from datetime import date
 from typing import Any
-
-from sqlalchemy import select
-from sqlalchemy.orm import Session
 
 from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.name_comparison import is_named_in
-from secretariat.core.text_normalization import group_key, name_key, normalize
-from secretariat.db.unit_of_work import WriteUnit
+from secretariat.core.text_normalization import group_key, name_key
 from secretariat.features.member_import.club_columns import ColumnRole
-from secretariat.features.member_import.member_refs import build_unsaved_ref, is_saved_ref, is_unsaved_ref, resolve_ref
-from secretariat.features.member_import.order_columns import OrderColumns
-from secretariat.features.member_import.rows import Difference, ImportAnswers, ImportProposal
+from secretariat.features.member_import.imported_value_hashes import ImportedValues
+from secretariat.features.member_import.member_refs import build_unsaved_ref, is_saved_ref, is_unsaved_ref
+from secretariat.features.member_import.rows import Difference, ImportProposal
 from secretariat.features.member_import.understanding.guardian_cells import (
     is_same_guardian,
     is_surely_guardian,
@@ -32,69 +26,51 @@ from secretariat.features.member_import.understanding.guardian_cells import (
 from secretariat.features.member_import.understanding.guardian_namesakes import GuardianFamily, find_family
 from secretariat.features.member_import.understanding.guardian_updates import GuardianUpdates
 from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft, format_person_name
+from secretariat.features.member_import.understanding.known_records import KnownFamilies, KnownPerson
+from secretariat.features.member_import.understanding.list_parsing import ParsedMemberList
 from secretariat.features.member_import.understanding.parent_emails import KnownParentEmails, get_mailbox_words
+from secretariat.features.member_import.understanding.plain_lines import FamilyLines, GuardianLine
 from secretariat.features.member_import.understanding.planned_families import PlannedFamilies
 from secretariat.features.members.commands import NewContact
-from secretariat.features.members.models import Category, Membership, Party
-from secretariat.features.members.mutations.find_or_create_persons import build_person
-from secretariat.features.members.mutations.guardians import set_guardian
-from secretariat.features.members.queries.households import load_guardian_ids
-from secretariat.features.members.queries.members import select_current_memberships
-from secretariat.features.members.queries.merges import select_absorbed_ids
-from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_minor, is_younger_than
-from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
+from secretariat.features.members.rules.age import is_adult, is_minor
 from secretariat.features.members.rules.families import Resident, find_guardian, iter_family_links
 from secretariat.features.members.rules.family_mail import FamilyContact
 from secretariat.features.members.rules.field_definitions import CONTACT_FACTS, PARTY_FACTS
-from secretariat.features.members.rules.members import ENDED, PartyKind
+from secretariat.features.members.rules.members import ENDED
 
 _RESIDENT_KEYS = tuple(spec.name for spec in fields(Resident) if spec.name in PARTY_FACTS and spec.name != "name")
-_CHILD_RATE = re.compile(
-    r"\b(?:ado|adolescent|baby|enfant|eveil|jeune|junior|mineur|u ?1?\d)e?s?\b|(?:moins de|-) ?1[0-8] ans"
-)
 _CHILD_KEYS = {"email": ("email",), "mobile": ("mobile", "phone")}  # where a list may give each detail of a parent
-_PAYER_KEYS = {
-    ColumnRole.GUARDIAN: "payer_last_name",
-    ColumnRole.GUARDIAN_FIRST_NAME: "payer_first_name",
-    ColumnRole.GUARDIAN_EMAIL: "payer_email",
-}
 
 
 class FamilyLinks:
     """Propose households and guardians for the persons of a list, among themselves and with existing members.
 
     ``drafts`` holds the imported persons by reference; see ``member_refs``. The guardians to create get the references
-    that follow those of the list's ``draft_count`` drafts.
+    that follow those of the list's drafts.
     """
 
     def __init__(
-        self,
-        session: Session,
-        drafts: Mapping[int, MemberImportDraft],
-        draft_count: int,
-        default_rate: str,
-        answers: ImportAnswers,
-        today: date,
+        self, parsed: ParsedMemberList, drafts: Mapping[int, MemberImportDraft], known: KnownFamilies, default_rate: str
     ) -> None:
-        self._session = session
         self._drafts = drafts
-        self._draft_count = draft_count
-        self._answers = answers
-        self._today = today
+        self._draft_count = len(parsed.drafts)
+        self._answers = parsed.command.answers
+        self._territory = parsed.known.territory
+        self._today = parsed.today
+        self._stored = known.persons
 
-        rates = session.scalars(select(Category.name).where(Category.is_per_household))
-        new_rates = (rate.name for rate in answers.rates.values() if rate.is_per_household)
-        self._household_rates = set(map(group_key, (*rates, *new_rates)))
+        new_rates = (rate.name for rate in self._answers.rates.values() if rate.is_per_household)
+        self._household_rates = set(map(group_key, (*known.household_rates, *new_rates)))
+        self._member_ids = {row.id for row in parsed.known.identities}  # with the former members
+        rates = {row.id: row.rate for row in parsed.known.identities if row.state not in ENDED}
+        self._persons = self._build_persons(rates, default_rate)
+        joining = (ref for ref in filter(is_unsaved_ref, drafts) if drafts[ref].values.get("state") not in ENDED)
+        self._member_refs = [ref for ref in (*rates, *joining) if ref in self._persons]
 
-        self._persons: dict[int, Resident] = {}
-        self._member_refs: list[int] = []
-        self._member_ids: set[int] = set()  # with the former members
-        self._load_persons(default_rate)
-
-        self.families = PlannedFamilies(session, self._persons, drafts)
+        self.families = PlannedFamilies(known.households, self._persons, drafts)
         self._exported_refs: Collection[int] = ()  # the lines that our own export wrote
 
-        self._stored_guardian_ids = load_guardian_ids(session)
+        self._stored_guardian_ids = dict(known.guardian_ids)
         self._guardians: dict[int, int] = {}  # by child, those whom the import names
         self._new_guardians: dict[int, NewContact] = {}  # by their own reference
         self._listed_guardians: dict[int, NewContact] = {}  # as written on each child's line
@@ -143,34 +119,19 @@ class FamilyLinks:
         if guardian_id in self._persons:  # she may be archived
             self._get_family(guardian_id).listed.append(listed)
 
-    def _load_persons(self, default_rate: str) -> None:
-        """Load the stored persons, members or not, then lay the imported values over them."""
-        query = select_current_memberships(Membership.party_id, Category.name, Membership.state)
-        members = self._session.execute(query.join(Category, Category.id == Membership.category_id)).all()
-        rates = {party_id: rate for party_id, rate, state in members if state not in ENDED}
-        self._member_ids = {party_id for party_id, _rate, _state in members}
-
-        persons = select(Party.id, Party.name, *(getattr(Party, key) for key in _RESIDENT_KEYS)).where(
-            Party.kind == PartyKind.PERSON, Party.is_archived.is_(False), Party.id.not_in(select_absorbed_ids())
-        )
-        for party_id, name, *values in self._session.execute(persons):
-            self._persons[party_id] = Resident(
-                ref=party_id,
-                name=name,
-                household_rate=self._get_household_rate(rates.get(party_id, "")),
-                **dict(zip(_RESIDENT_KEYS, values, strict=True)),
-            )
-
+    def _build_persons(self, rates: Mapping[int, str], default_rate: str) -> dict[int, Resident]:
+        """Return the stored persons, members or not, with the imported values laid over them."""
+        persons: dict[int, Resident] = {
+            party_id: replace(person, household_rate=self._get_household_rate(rates.get(party_id, "")))
+            for party_id, person in self._stored.items()
+            if person.is_current
+        }
         for ref, draft in self._drafts.items():
             changes: dict[str, Any] = {key: draft.values[key] for key in _RESIDENT_KEYS if draft.values.get(key)}
             rate = draft.values.get("category") or rates.get(ref) or default_rate
             changes |= {"name": format_person_name(draft), "household_rate": self._get_household_rate(rate)}
-            self._persons[ref] = replace(self._persons.get(ref) or Resident(ref=ref, name=""), **changes)
-
-        joining = (
-            ref for ref, draft in self._drafts.items() if is_unsaved_ref(ref) and draft.values.get("state") not in ENDED
-        )
-        self._member_refs = [ref for ref in (*rates, *joining) if ref in self._persons]
+            persons[ref] = replace(persons.get(ref) or Resident(ref=ref, name=""), **changes)
+        return persons
 
     def _get_household_rate(self, name: str) -> str:
         """Return the key of a rate if it is owed once by a household, else an empty string."""
@@ -182,8 +143,8 @@ class FamilyLinks:
     def plan_listed_guardian(self, ref: int, cells: Mapping[ColumnRole, str]) -> bool:
         """Plan the guardian named on a line, and return whether its cells are thereby used up."""
         child = self._persons[ref]
-        guardian, is_complete = parse_guardian(self._session, cells, child)
-        if child.born_on and not is_younger_than(AGE_OF_MAJORITY, child.born_on, self._today):
+        guardian, is_complete = parse_guardian(cells, child, self._territory)
+        if is_adult(child.born_on, self._today):
             return guardian is None and self._plan_adult_email(child, cells)
 
         if guardian is not None and ref not in self._stored_guardian_ids:
@@ -213,17 +174,16 @@ class FamilyLinks:
         It starts accepted if the line changes her address, where the former guardian's letters would otherwise go.
         """
         child = self._persons[ref]
-        is_adult = child.born_on and not is_younger_than(AGE_OF_MAJORITY, child.born_on, self._today)
-        if is_adult or ref not in self._stored_guardian_ids:
+        if is_adult(child.born_on, self._today) or ref not in self._stored_guardian_ids:
             return
 
-        stored = self._session.get_one(Party, self._stored_guardian_ids[ref])
+        stored = self._stored[self._stored_guardian_ids[ref]]
         others = []
         for cells in parents:
-            parent, _is_complete = parse_guardian(self._session, cells, child)
+            parent, _is_complete = parse_guardian(cells, child, self._territory)
             if parent is None:
                 continue
-            self._add_listing(stored.id, parent)
+            self._add_listing(stored.ref, parent)
             if is_same_guardian(stored, parent, cells):
                 return
             others.append(parent)
@@ -255,23 +215,23 @@ class FamilyLinks:
     def parse_parent(self, ref: int, cells: Mapping[ColumnRole, str]) -> NewContact | None:
         """Return the parent whom ``cells`` name, or None if they name nobody or the member is an adult."""
         child = self._persons[ref]
-        if child.born_on and not is_younger_than(AGE_OF_MAJORITY, child.born_on, self._today):
+        if is_adult(child.born_on, self._today):
             return None
-        parent, _is_complete = parse_guardian(self._session, cells, child)
+        parent, _is_complete = parse_guardian(cells, child, self._territory)
         return parent
 
-    def find_stored_guardian(self, ref: int, cells: Mapping[ColumnRole, str]) -> Party | None:
+    def find_stored_guardian(self, ref: int, cells: Mapping[ColumnRole, str]) -> KnownPerson | None:
         """Return a minor's recorded guardian if ``cells`` name her, else None."""
         if ref not in self._stored_guardian_ids or (parent := self.parse_parent(ref, cells)) is None:
             return None
-        stored = self._session.get_one(Party, self._stored_guardian_ids[ref])
+        stored = self._stored[self._stored_guardian_ids[ref]]
         return stored if is_same_guardian(stored, parent, cells) else None
 
-    def load_parent_emails(self, ref: int, cells: Mapping[ColumnRole, str]) -> KnownParentEmails:
-        """Load the addresses that are known for the guardian whom ``cells`` name, and for the other parent."""
+    def find_parent_emails(self, ref: int, cells: Mapping[ColumnRole, str]) -> KnownParentEmails:
+        """Return the addresses that are known for the guardian whom ``cells`` name, and for the other parent."""
         if stored := self.find_stored_guardian(ref, cells):
             own = stored.email.lower()
-            second = str(self._session.get_one(Party, ref).extra.get(SECOND_EMAIL.name) or "").lower()
+            second = self._stored[ref].second_email.lower()
             return KnownParentEmails(guardian=own, other="" if second == own else second)
 
         # She may be known through another child, or as a member.
@@ -304,7 +264,7 @@ class FamilyLinks:
             drop_relative_details(self._drafts[ref], FamilyContact(email=listed.email, phone=listed.mobile))
             if is_saved_ref(guardian_refs[ref]):
                 # Where only her name links her to the child so far, she may be a namesake.
-                guardian = self._session.get_one(Party, guardian_refs[ref])
+                guardian = self._stored[guardian_refs[ref]]
                 may_replace = ref not in self._guardians and is_surely_guardian(guardian, listed)
                 self.guardian_updates.add(ref, guardian, listed, may_replace=may_replace)
         self.guardian_updates.warn_about_unused_values()
@@ -337,7 +297,7 @@ class FamilyLinks:
         values = self._drafts[ref].values
         if is_named_in(self._persons[ref].first_name, get_mailbox_words(values.get("email", ""))):
             return ""
-        if is_saved_ref(ref) and any(getattr(self._session.get_one(Party, ref), own) for own in _CHILD_KEYS[key]):
+        if ref in self._stored and any(getattr(self._stored[ref], own) for own in _CHILD_KEYS[key]):
             return ""
         return next((values[own] for own in _CHILD_KEYS[key] if values.get(own)), "")
 
@@ -408,57 +368,55 @@ class FamilyLinks:
         )
         return self._persons[ref]
 
-    def propose_payers(self, lines: Mapping[int, Sequence[str]], columns: OrderColumns) -> None:
-        """Propose each payer as the guardian of the children who have none. ``lines`` holds cells by reference."""
-        children = [
-            self._persons[ref] for ref, cells in lines.items() if self._is_child(ref, columns.get_cell(cells, "rate"))
-        ]
-        self._ordered_children = {child.ref for child in children}
+    def propose_payers(self, lines: Mapping[int, Mapping[ColumnRole, str]], imported: ImportedValues) -> None:
+        """Propose her payer as the guardian of each member who may be a minor. ``lines`` has the payer's cells."""
+        payers = {ref: payer for ref, cells in lines.items() if (payer := self.parse_parent(ref, cells))}
+        payer_names = {name_key(payer.name) for payer in payers.values()}
+        adult_refs = {*self._stored_guardian_ids.values(), *self.joining_ids}
 
-        # Parents often type a child's name as the payer's.
-        child_names = {name_key(child.first_name + child.last_name) for child in children}
-        child_names |= {name_key(child.last_name + child.first_name) for child in children}
+        minor_names = set()  # parents often type a child's name as the payer's
+        for person in (self._persons[ref] for ref in lines):
+            names = {name_key(person.first_name + person.last_name), name_key(person.last_name + person.first_name)}
+            if is_minor(person.born_on, self._today):
+                minor_names |= names
+            elif names & payer_names:
+                adult_refs.add(person.ref)
+        self._ordered_children = payers.keys() - adult_refs
 
-        families: dict[tuple[str, str], tuple[NewContact, list[Resident]]] = {}
-        for child in children:
-            cells = {role: columns.get_cell(lines[child.ref], key) for role, key in _PAYER_KEYS.items()}
-            payer, _is_complete = parse_guardian(self._session, cells, child)
-            if payer and child.ref in self._stored_guardian_ids:
-                self._add_listing(self._stored_guardian_ids[child.ref], payer)
-                if child.ref not in self._listed_guardians:
-                    self.read_stored_guardian(child.ref, cells)
-            if self.has_guardian(child.ref):
-                continue
-            if payer and name_key(payer.name) not in child_names:
-                _payer, paid_for = families.setdefault((name_key(payer.name), payer.email.lower()), (payer, []))
-                paid_for.append(child)
+        for ref, payer in payers.items():
+            if ref in self._stored_guardian_ids:
+                self._add_listing(self._stored_guardian_ids[ref], payer)
+                if ref not in self._listed_guardians:
+                    self.read_stored_guardian(ref, lines[ref])
 
-        for payer, paid_for in families.values():
-            self._propose_payer(payer, paid_for)
+        for ref, payer in payers.items():
+            if not (self.has_guardian(ref) or ref in adult_refs or name_key(payer.name) in minor_names):
+                self._propose_payer(payer, self._persons[ref], is_new=imported.record(ref, "payer", payer.name))
 
-    def _is_child(self, ref: int, rate: str) -> bool:
-        """Return whether a person is a minor or, without a date of birth, has a child's rate."""
-        if born_on := self._persons[ref].born_on:
-            return is_minor(born_on, self._today)
-        return bool(_CHILD_RATE.search(normalize(rate)))
+    def _propose_payer(self, payer: NewContact, child: Resident, *, is_new: bool) -> None:
+        """Offer a payer as a guardian, unless the user has declined her at an earlier import."""
+        # A member who pays for somebody of unknown age is as likely a spouse as a parent.
+        namesakes = (person.ref for person in self._list_namesakes(payer, child))
+        may_be_spouse = child.born_on is None and any(
+            ref in self._drafts or ref in self._member_ids for ref in namesakes
+        )
 
-    def _propose_payer(self, payer: NewContact, children: Sequence[Resident]) -> None:
-        line = min(self._drafts[child.ref].line for child in children)
-        names = format_list([child.name for child in children])
-        text = _("{payer} (payer): legal guardian of {names}", payer=payer.name, names=names)
-
-        key = f"guardian:{line}"
-        is_accepted = self._answers.accepts(key, by_default=all(is_unsaved_ref(child.ref) for child in children))
-        self.proposals.append(ImportProposal(key=key, line=line, text=text, is_accepted=is_accepted, is_guardian=True))
+        draft = self._drafts[child.ref]
+        key = f"guardian:{draft.key}"
+        is_accepted = self._answers.accepts(key, by_default=is_unsaved_ref(child.ref) and not may_be_spouse)
         if is_accepted:
-            for child in children:
-                self._plan_guardian(child, payer)
+            self._plan_guardian(child, payer)
+        if is_accepted or is_new:
+            text = _("{payer} (payer): legal guardian of {names}", payer=payer.name, names=child.name)
+            self.proposals.append(
+                ImportProposal(key=key, line=draft.line, text=text, is_accepted=is_accepted, is_guardian=True)
+            )
 
     def _list_namesakes(self, guardian: NewContact, child: Resident) -> list[Resident]:
         """List the known adults who have a guardian's name."""
         if not self._persons_by_name:
             for ref, person in self._persons.items():
-                if ref not in self._new_guardians and not is_younger_than(AGE_OF_MAJORITY, person.born_on, self._today):
+                if ref not in self._new_guardians and not is_minor(person.born_on, self._today):
                     self._persons_by_name[name_key(person.first_name + person.last_name)].append(person)
 
         first = guardian.first_name
@@ -533,7 +491,7 @@ class FamilyLinks:
         return guardians
 
     def _needs_guardian(self, person: Resident) -> bool:
-        return is_younger_than(AGE_OF_MAJORITY, person.born_on, self._today) and not self.has_guardian(person.ref)
+        return is_minor(person.born_on, self._today) and not self.has_guardian(person.ref)
 
     def list_minors_without_guardian(self) -> list[str]:
         """Return the names of the imported minors who will have no guardian."""
@@ -547,22 +505,22 @@ class FamilyLinks:
             differences.append(Difference(label=_("Legal guardian"), before=before, after=self._persons[guardian].name))
         return differences
 
-    def write(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
-        """Save the accepted households and the guardians. ``new_ids`` gives the party ids of the new members."""
-        new_ids = {**new_ids, **{ref: unit.add(build_person(new)).id for ref, new in self._new_guardians.items()}}
-        self.families.write(unit, new_ids)
-
-        self.guardian_updates.write(unit)
+    def build_lines(self) -> FamilyLines:
+        """Return the accepted households and the guardians, to be saved."""
+        guardians = []
         for ref, guardian_ref in self._guardians.items():
-            guardian = unit.get(Party, resolve_ref(guardian_ref, new_ids))
-            if listed := self._listed_guardians.get(ref):
-                guardian.email = guardian.email or listed.email
-                if not guardian.mobile and guardian.phone != listed.mobile:
-                    guardian.mobile = listed.mobile
+            listed = self._listed_guardians.get(ref)
+            details = {"email": listed.email, "mobile": listed.mobile} if listed else {}
+            guardians.append(GuardianLine(child_ref=ref, guardian_ref=guardian_ref, **details))
 
-            # A replaced guardian may be about to become that of another child.
-            keeps_former = ref in self._replaced_names and self._stored_guardian_ids[ref] in self._guardians.values()
-            set_guardian(unit, resolve_ref(ref, new_ids), guardian.id, joins_family=False, keeps_former=keeps_former)
+        return FamilyLines(
+            new_guardians=self._new_guardians,
+            joining_ids=self.joining_ids,
+            leaving_ids=self.families.leaving_ids,
+            households=self.families.list_changed(),
+            guardians=guardians,
+            guardian_details=self.guardian_updates.new_values,
+        )
 
 
 def drop_relative_details(draft: MemberImportDraft, contact: FamilyContact) -> None:

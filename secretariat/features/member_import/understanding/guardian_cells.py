@@ -7,18 +7,16 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
-from sqlalchemy.orm import Session
-
 from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.name_comparison import is_named_in
 from secretariat.core.phone_validation import check_phone
 from secretariat.core.text_normalization import name_key, normalize, split_words
-from secretariat.features.association.queries import load_territory
+from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.understanding.couples import split_couple_line
+from secretariat.features.member_import.understanding.known_records import KnownPerson
 from secretariat.features.members.commands import NewContact
-from secretariat.features.members.models import Party
 from secretariat.features.members.rules.families import Resident
 from secretariat.features.members.rules.name_parsing import UNKNOWN_ORDER, NameOrder, split_full_name
 
@@ -34,7 +32,7 @@ _NO_NAME = frozenset(("", "non", "oui", "x", "majeur", "majeure", "adulte", "auc
 
 
 def parse_guardian(
-    session: Session, cells: Mapping[ColumnRole, str], child: Resident
+    cells: Mapping[ColumnRole, str], child: Resident, territory: Territory
 ) -> tuple[NewContact | None, bool]:
     """Return the person in cells such as « Marc LOUVEL (père) 06 12… », and whether nothing else is in them."""
     text = cells.get(ColumnRole.GUARDIAN, "")
@@ -53,7 +51,7 @@ def parse_guardian(
     with suppress(UserError):
         details["email"] = check_email(email) if email else ""
     with suppress(UserError):
-        details["mobile"] = check_phone(phone, load_territory(session).value, child.postcode) if phone else ""
+        details["mobile"] = check_phone(phone, territory.value, child.postcode) if phone else ""
 
     guardian = NewContact(civility=parts.civility, first_name=parts.first_name, last_name=parts.last_name, **details)
     are_details_valid = "email" in details and "mobile" in details
@@ -69,7 +67,7 @@ def split_parent_emails(cell: str) -> tuple[str, str]:
     return cell, ""
 
 
-def is_same_guardian(stored: Party, listed: NewContact, cells: Mapping[ColumnRole, str]) -> bool:
+def is_same_guardian(stored: KnownPerson, listed: NewContact, cells: Mapping[ColumnRole, str]) -> bool:
     """Return whether the cells that gave ``listed`` name a stored guardian: in full, in short or as one of a couple."""
     stored_name = f"{stored.first_name} {stored.last_name}"
     listed_name = f"{listed.first_name} {listed.last_name}"
@@ -82,7 +80,7 @@ def is_same_guardian(stored: Party, listed: NewContact, cells: Mapping[ColumnRol
     return has_same_email and name_key(listed.first_name) == name_key(stored.first_name)
 
 
-def is_surely_guardian(stored: Party, listed: NewContact) -> bool:
+def is_surely_guardian(stored: KnownPerson, listed: NewContact) -> bool:
     """Return whether a name that fits a stored guardian cannot be the other parent's, as « M. Durand » could."""
     if stored.first_name:
         return is_named_in(stored.first_name, f"{listed.first_name} {listed.last_name}")

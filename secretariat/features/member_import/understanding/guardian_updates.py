@@ -8,26 +8,25 @@ from dataclasses import replace
 
 from secretariat.core.i18n import _
 from secretariat.core.structs import Struct
-from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.known_records import KnownPerson
 from secretariat.features.member_import.understanding.member_update import MemberImportUpdate
 from secretariat.features.member_import.understanding.phone_cells import MOBILE_PREFIXES
 from secretariat.features.members.commands import NewContact
-from secretariat.features.members.fields.existing_member_values import ExistingMember
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.fields.value_text import format_field_value
-from secretariat.features.members.models import Party
+from secretariat.features.members.rows import ExistingMember
 
 
 class _Listing(Struct, frozen=True):
     """Hold what one child's line gives for a guardian, by field key."""
 
-    guardian: Party
+    guardian: KnownPerson
     values: dict[str, str]
 
 
 class GuardianUpdates:
-    """Collect, compare and save the details that a list gives for the guardians who have a record.
+    """Collect and compare the details that a list gives for the guardians who have a record.
 
     ``drafts`` holds the imported persons by reference.
     """
@@ -36,9 +35,9 @@ class GuardianUpdates:
         self._drafts = drafts
         self._listings: dict[int, _Listing] = {}  # by child
         self._listed_values: defaultdict[tuple[int, str], set[str]] = defaultdict(set)  # by guardian id and field key
-        self._new_values: defaultdict[int, dict[str, str]] = defaultdict(dict)  # by guardian id
+        self.new_values: defaultdict[int, dict[str, str]] = defaultdict(dict)  # by guardian id
 
-    def add(self, child_ref: int, guardian: Party, listed: NewContact, *, may_replace: bool) -> None:
+    def add(self, child_ref: int, guardian: KnownPerson, listed: NewContact, *, may_replace: bool) -> None:
         """Take the details on a child's line. Without ``may_replace``, they can only fill empty fields."""
         values = {}
         if listed.email:
@@ -49,7 +48,7 @@ class GuardianUpdates:
         self._listings[child_ref] = _Listing(guardian, values)
         for key, value in values.items():
             if may_replace or not getattr(guardian, key):
-                self._listed_values[guardian.id, key].add(value.lower())
+                self._listed_values[guardian.ref, key].add(value.lower())
 
     def warn_about_unused_values(self) -> None:
         """Warn on each line that gives a detail which its guardian will not have. Call it once all lines are added."""
@@ -67,14 +66,14 @@ class GuardianUpdates:
                 )
                 self._drafts[ref].add_warning(warning)
 
-    def _get_own_value(self, guardian: Party, key: str) -> str:
+    def _get_own_value(self, guardian: KnownPerson, key: str) -> str:
         """Return what the guardian's own line gives, if she is a member on the list."""
-        draft = self._drafts.get(guardian.id)
+        draft = self._drafts.get(guardian.ref)
         return str(draft.values.get(key) or "") if draft else ""
 
-    def _is_agreed(self, guardian: Party, key: str, value: str) -> bool:
+    def _is_agreed(self, guardian: KnownPerson, key: str, value: str) -> bool:
         """Return whether all the children's lines give ``value``, and the guardian's own line gives none."""
-        return not self._get_own_value(guardian, key) and self._listed_values[guardian.id, key] == {value.lower()}
+        return not self._get_own_value(guardian, key) and self._listed_values[guardian.ref, key] == {value.lower()}
 
     def compare(self, child_change: MemberImportUpdate, outdated_ids: Collection[int]) -> None:
         """Plan the changes to a known child's guardian, and show them among the child's.
@@ -87,29 +86,23 @@ class GuardianUpdates:
 
         # The guardian's record has the same protections as the child's.
         guardian = listing.guardian
-        record = ExistingMember(party_id=guardian.id, version=guardian.version, membership_version=0, values={})
+        record = ExistingMember(party_id=guardian.ref, version=0, membership_version=0, values={})
         change = replace(child_change, member=record, values={}, differences=[], warnings=[])
-        change.is_outdated = guardian.id in outdated_ids
+        change.is_outdated = guardian.ref in outdated_ids
         for key, value in listing.values.items():
             before = getattr(guardian, key)
             if value.lower() != before.lower() and self._is_agreed(guardian, key, value):
                 change.set_value(key, before, value)
 
-        self._new_values[guardian.id] |= change.values
+        self.new_values[guardian.ref] |= change.values
         child_change.is_held |= change.is_held
         child_change.replaces_contact_details |= change.replaces_contact_details
         child_change.warnings += [_format_label(guardian, warning) for warning in change.warnings]
         for difference in change.differences:
             child_change.differences.append(replace(difference, label=_format_label(guardian, difference.label)))
 
-    def write(self, unit: WriteUnit) -> None:
-        """Save the changes that ``compare`` has planned."""
-        for guardian_id, values in self._new_values.items():
-            for key, value in values.items():
-                setattr(unit.get(Party, guardian_id), key, value)
 
-
-def _choose_phone_key(guardian: Party, number: str) -> str:
+def _choose_phone_key(guardian: KnownPerson, number: str) -> str:
     """Return the field that a listed number is for. A landline does not replace a mobile number."""
     if number == guardian.phone:
         return "phone"
@@ -118,5 +111,5 @@ def _choose_phone_key(guardian: Party, number: str) -> str:
     return "mobile"
 
 
-def _format_label(guardian: Party, text: str) -> str:
+def _format_label(guardian: KnownPerson, text: str) -> str:
     return f"{guardian.name} – {text}"

@@ -2,19 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
-
-from sqlalchemy import func, select
-from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, for_document
 from secretariat.core.structs import Struct
-from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.member_import.rows import Difference
-from secretariat.features.members.models import Consent
-from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
-from secretariat.features.members.queries.consents import load_consent_states
+from secretariat.features.members.commands import NewConsent
 from secretariat.features.members.rules.members import Purpose
 from secretariat.features.members.text import format_image_answer
 
@@ -43,20 +37,25 @@ class ImageAnswer(Struct, frozen=True, kw_only=True):
 
 
 class StoredImageConsents:
-    """Tell whether an imported answer changes anything, and record it. A ``party_id`` of None is a new member.
+    """Tell whether an imported answer changes the ``consents``, given by party id. None stands for a new member.
 
     The members of ``outdated_ids`` keep their answer, since they are enrolled for a later season than the list's.
     """
 
-    def __init__(self, session: Session, outdated_ids: Collection[int], *, was_imported: bool) -> None:
+    def __init__(
+        self, consents: Mapping[int, Sequence[NewConsent]], outdated_ids: Collection[int], *, was_imported: bool
+    ) -> None:
         self._outdated_ids = outdated_ids
         self._was_imported = was_imported
-        self._accepts = load_consent_states(session, Purpose.IMAGE)
         self._implied_wording = for_document(_("Box not ticked in an imported list"))
 
-        refusals = select(Consent.party_id, func.max(Consent.withdrawn_on)).where(Consent.purpose == Purpose.IMAGE)
-        refusals = refusals.where(Consent.wording != self._implied_wording)
-        self._refused_on = dict(session.execute(refusals.group_by(Consent.party_id)).all())
+        self._accepts: dict[int, bool] = {}
+        self._refused_on: dict[int, date] = {}
+        for party_id, rows in consents.items():
+            for row in (row for row in rows if row.purpose == Purpose.IMAGE):
+                self._accepts[party_id] = self._accepts.get(party_id, False) or row.withdrawn_on is None
+                if row.withdrawn_on and row.wording != self._implied_wording:
+                    self._refused_on[party_id] = max(row.withdrawn_on, self._refused_on.get(party_id, date.min))
 
     def describe(self, party_id: int | None, answer: ImageAnswer | None) -> list[Difference]:
         """List the change that an answer makes, if it makes one."""
@@ -72,27 +71,22 @@ class StoredImageConsents:
         kept = format_image_answer(not answer.accepts)
         return [_("The record keeps “{answer}”, although the list says the opposite. Edit it if needed.", answer=kept)]
 
-    def record(self, unit: WriteUnit, party_id: int, answer: ImageAnswer | None, file_name: str, today: date) -> None:
-        """Record an answer that changes something, with the list's name and question as its proof."""
-        if answer is None or not self._changes_record(party_id, answer):
-            return
+    def list_new_consents(
+        self, ref: int, answer: ImageAnswer, file_name: str, today: date
+    ) -> list[tuple[int, NewConsent]]:
+        """Return an answer that changes something, with the list's name and question as its proof."""
+        if not self._changes_record(ref, answer):
+            return []
 
         wording = _("{field}: {value}", field=_("From the list “{file}”", file=file_name), value=answer.question)
-        if answer.is_implied:
-            wording = self._implied_wording
-
-        if answer.accepts:
-            unit.add(
-                Consent(
-                    party_id=party_id,
-                    purpose=Purpose.IMAGE,
-                    wording=wording,
-                    given_on=answer.on or today,
-                    is_undated=answer.on is None,
-                )
-            )
-        else:
-            withdraw_party_consent(unit, party_id, Purpose.IMAGE, today, wording)
+        consent = NewConsent(
+            purpose=Purpose.IMAGE,
+            wording=self._implied_wording if answer.is_implied else wording,
+            given_on=answer.on or today if answer.accepts else today,
+            withdrawn_on=None if answer.accepts else today,
+            is_undated=answer.accepts and answer.on is None,
+        )
+        return [(ref, consent)]
 
     def _changes_record(self, party_id: int, answer: ImageAnswer) -> bool:
         if self._accepts.get(party_id) == answer.accepts:

@@ -5,12 +5,20 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from secretariat.core.i18n import _
-from secretariat.features.member_import.understanding.exact_matching import MemberIdentity
 from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.known_records import MemberIdentity
 from secretariat.features.member_import.understanding.matches import MemberImportMatches
 from secretariat.features.member_import.understanding.value_comparison import strip_leading_zeros
 
 _MIN_SHIFTED_NUMBERS = 3  # two members may simply have swapped numbers
+
+
+def redirect_merged_numbers(merged_numbers: Mapping[str, str], drafts: Sequence[MemberImportDraft]) -> None:
+    """Replace the member number of a merged record with the surviving record's number in the drafts."""
+    numbers = {strip_leading_zeros(old): now for old, now in merged_numbers.items()}
+    for draft in drafts if numbers else ():
+        if number := draft.values.get("number"):
+            draft.values["number"] = numbers.get(strip_leading_zeros(number), number)
 
 
 def drop_line_numbers(drafts: Sequence[MemberImportDraft], existing: Sequence[MemberIdentity]) -> str:

@@ -10,7 +10,6 @@ from typing import Any
 from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import find_communes, matches_any_town
 from secretariat.core.text_normalization import name_key, normalize
-from secretariat.features.member_import.manual_edits import ManualEdits, ManualEditsByParty
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.member_import.understanding.address_parsing import FRENCH_COUNTRY_CODES
 from secretariat.features.member_import.understanding.contact_builder import has_email_of_contact, list_contacts
@@ -19,6 +18,7 @@ from secretariat.features.member_import.understanding.contact_comparison import 
     move_details_to_contact,
 )
 from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.known_records import ManualEdits
 from secretariat.features.member_import.understanding.member_update import (
     APPEND_ONLY_KEYS,
     GROUP_KEYS,
@@ -27,12 +27,11 @@ from secretariat.features.member_import.understanding.member_update import (
     list_field_versions,
 )
 from secretariat.features.member_import.understanding.payer_details import drop_payer_details
+from secretariat.features.members.commands import NewConsent
 from secretariat.features.members.fields.consent_cells import format_consent
-from secretariat.features.members.fields.existing_member_values import MEMBERSHIP_FIELDS, ExistingMember
 from secretariat.features.members.fields.importable_fields import ADDRESS, BY_KEY
 from secretariat.features.members.fields.value_text import format_field_value
-from secretariat.features.members.models import Headcount
-from secretariat.features.members.queries.former_identities import FormerIdentities
+from secretariat.features.members.rows import ExistingMember
 from secretariat.features.members.rules.extra_fields import (
     SECOND_EMAIL,
     count_seasons_between,
@@ -60,7 +59,7 @@ _PLAIN_KEYS = tuple(
     for key in BY_KEY
     if key in (*PARTY_FACTS, *MEMBERSHIP_FACTS, *GROUP_KEYS, "parent") and key not in APPEND_ONLY_KEYS
 )
-_LIFECYCLE_KEYS = frozenset(MEMBERSHIP_FIELDS) - {*MEMBERSHIP_FACTS}
+_LIFECYCLE_KEYS = frozenset(("state", "state_since", "left_on"))
 # Dates of one-time events: an import may fill them in but never changes them.
 _WRITE_ONCE_KEYS = frozenset(("joined_on", "admitted_on"))
 _NAME_KEYS = frozenset(("name", *FullName._fields))
@@ -96,38 +95,23 @@ def _change_field(change: MemberImportUpdate, key: str, before: Any, after: Any,
 
 def compare_with_member(
     draft: MemberImportDraft,
-    member: ExistingMember,
+    change: MemberImportUpdate,
     today: date,
     *,
     with_roles: bool,
-    only_fills: bool = False,
-    is_outdated: bool = False,
     keeps_name: bool = False,
     reaches_contacts: bool = True,
-    manual_edits: ManualEditsByParty | None = None,
-    imported_hashes: str = "",
-    prefers_file: bool = False,
-    former: FormerIdentities | None = None,
     recounted_on: date | None = None,
-) -> MemberImportUpdate:
-    """Compute the changes that an imported line makes to a member. An empty cell never erases a value.
+) -> None:
+    """Add to ``change`` what an imported line changes on its member. An empty cell never erases a value.
 
     Args:
         with_roles: The file has contact roles; otherwise a line's roles apply only to new members.
-        only_fills: Fill only empty fields, because a file imported again predates later corrections.
-        is_outdated: The member is enrolled for a later season than the list's, so her record knows better.
         keeps_name: Keep the stored name, for a line whose name is only similar.
         reaches_contacts: Contacts have their own e-mail and phone columns; otherwise the line's may be theirs.
-        manual_edits: Edits made by hand, which the import does not undo.
-        imported_hashes: Hashes of the values given by earlier imports, which are not applied again.
-        former: Former names, addresses and numbers, which an old list does not bring back.
-        prefers_file: The user chose the file's values over those protections.
         recounted_on: The date of a new headcount that has none, instead of today.
     """
-    change = MemberImportUpdate(
-        member, only_fills, manual_edits or {}, imported_hashes, prefers_file, former=former, is_outdated=is_outdated
-    )
-    stored = member.values
+    stored = change.member.values
     values = drop_payer_details(draft.values, draft.payer_keys, stored) if draft.payer_keys else draft.values
     if not reaches_contacts and values.get("contacts"):
         values = move_details_to_contact(values, change)
@@ -150,7 +134,6 @@ def compare_with_member(
     _warn_ignored_state_dates(change, values)
     _compare_addresses(change, values)
     compare_contacts(change, list_contacts(values), with_roles)
-    return change
 
 
 def _compare_plain_fields(
@@ -188,7 +171,8 @@ def describe_new_member(draft: MemberImportDraft, today: date) -> list[Differenc
         membership_version=0,
         values={"kind": draft.kind, "state": None, **lifecycle},
     )
-    change = compare_with_member(draft, empty_member, today, with_roles=True)
+    change = MemberImportUpdate(empty_member)
+    compare_with_member(draft, change, today, with_roles=True)
     for key, value in lifecycle.items():
         change.set_value(key, None, value)
 
@@ -198,13 +182,12 @@ def describe_new_member(draft: MemberImportDraft, today: date) -> list[Differenc
     return change.differences
 
 
-def warn_about_ignored_history(change: MemberImportUpdate, values: Mapping[str, Any], stored_consents: str) -> None:
-    """Warn about the former names and consents that a known member lacks, since only new members get them.
-
-    ``stored_consents`` is the member's cell from ``format_consent_cells``.
-    """
+def warn_about_ignored_history(
+    change: MemberImportUpdate, values: Mapping[str, Any], stored_consents: Sequence[NewConsent]
+) -> None:
+    """Warn about the former names and consents that a known member lacks, since only new members get them."""
     names = (change.member.values["name"], *change.member.former_names)
-    consents = stored_consents.splitlines()
+    consents = list(map(format_consent, stored_consents)) if "consents" in values else []
     missing = {
         "former_names": [name for name in values.get("former_names", ()) if name not in names],
         "consents": [text for text in map(format_consent, values.get("consents", ())) if text not in consents],
@@ -342,7 +325,7 @@ def _compare_headcount(change: MemberImportUpdate, values: dict[str, Any], defau
     if before == count:
         return
 
-    manual_edits = change.get_manual_edits(change.member.party_id, Headcount.count.key)
+    manual_edits = change.get_manual_edits(change.member.party_id, "headcount")
     if manual_edits is not None:
         # For a count without a date, the member's earlier counts are replaced values too.
         counted = change.member.headcounts

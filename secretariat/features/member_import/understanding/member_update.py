@@ -10,17 +10,14 @@ import msgspec
 from secretariat.core.i18n import _
 from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import group_key, name_key, normalize, split_words
-from secretariat.db.change_journal import to_journal_value
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
-from secretariat.features.member_import.manual_edits import ManualEdits, ManualEditsByParty
 from secretariat.features.member_import.rows import Difference
+from secretariat.features.member_import.understanding.known_records import ManualEdits, ManualEditsByParty
 from secretariat.features.member_import.understanding.value_comparison import is_same_value, is_shortened_name
 from secretariat.features.members.commands import NewContact
-from secretariat.features.members.fields.existing_member_values import ExistingMember
 from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.features.members.fields.value_text import format_field_value
-from secretariat.features.members.queries.former_identities import FormerIdentities
-from secretariat.features.members.rows import ContactRow
+from secretariat.features.members.rows import ContactRow, ExistingMember, FormerIdentities
 from secretariat.features.members.rules.field_definitions import (
     CONTACT_FACTS,
     MEMBERSHIP_FACTS,
@@ -39,10 +36,12 @@ class MemberImportUpdate(Struct):
 
     member: ExistingMember
     only_fills: bool = False
+    """Whether only empty fields are filled, because a file imported again predates later corrections."""
     manual_edits: ManualEditsByParty = msgspec.field(default_factory=dict)
     imported_hashes: str = ""
     """Hashes of the values that earlier imports gave for this member."""
     prefers_file: bool = False
+    """Whether the user chose the file's values over those protections."""
     is_held: bool = False
     """Whether a new value in the line was held back in favour of a manual edit."""
     former: FormerIdentities | None = None
@@ -120,8 +119,8 @@ class MemberImportUpdate(Struct):
             return False
 
         olds = (old for old in edits.replaced if old not in (None, ""))
-        is_older = any(old == to_journal_value(after) or is_equivalent_value(key, old, after) for old in olds)
-        if not is_older and (self.prefers_file or not before or to_journal_value(before) != edits.typed[-1]):
+        is_older = any(old == after or is_equivalent_value(key, old, after) for old in olds)
+        if not is_older and (self.prefers_file or not before or before != edits.typed[-1]):
             return False
 
         message_values = {

@@ -2,18 +2,13 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
-
-from sqlalchemy import select
-from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.structs import Struct
-from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.members.models import Consent
-from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
+from secretariat.features.member_import.rows import Difference
+from secretariat.features.members.commands import NewConsent
 from secretariat.features.members.rules.members import Purpose
 
 NEWSLETTER_KEY = "newsletter"
@@ -50,40 +45,44 @@ class NewsletterAnswer(Struct, frozen=True, kw_only=True):
 
 
 class StoredNewsletterConsents:
-    """Tell whether an imported answer changes anything, and record it.
+    """Tell whether an imported answer changes anything, given the ``consents`` by party id.
 
     The members of ``outdated_ids`` are enrolled for a later season than the list's.
     """
 
-    def __init__(self, session: Session, outdated_ids: Collection[int]) -> None:
+    def __init__(self, consents: Mapping[int, Sequence[NewConsent]], outdated_ids: Collection[int]) -> None:
+        self._consents = consents
         self._outdated_ids = outdated_ids
-
-        # By party, (given on, withdrawn on). A consent that still holds has no end.
-        self._periods: defaultdict[int, list[tuple[date, date | None]]] = defaultdict(list)
-        query = select(Consent.party_id, Consent.given_on, Consent.withdrawn_on)
-        for party_id, given_on, withdrawn_on in session.execute(query.where(Consent.purpose == Purpose.NEWSLETTER)):
-            self._periods[party_id].append((given_on, withdrawn_on))
 
     def list_changed_parties(self, party_id: int, answer: NewsletterAnswer) -> list[int]:
         """Return the ids of the parties for whom an answer is new and later than their own."""
         return [id_ for id_ in (party_id, *answer.other_party_ids) if self._is_new(id_, answer)]
 
-    def has_later_consent(self, party_id: int, answer: NewsletterAnswer) -> bool:
-        """Return whether a refusal is set aside because the party has agreed since."""
-        periods = self._periods[party_id]
-        return answer.refuses and any(end is None for _start, end in periods) and not self._is_new(party_id, answer)
+    def describe(self, party_id: int | None, answer: NewsletterAnswer | None) -> list[Difference]:
+        """List the change that an answer makes, if it makes one. A ``party_id`` of None is a new member."""
+        if answer is None or (party_id is not None and not self.list_changed_parties(party_id, answer)):
+            return []
+        return [Difference(label=_("Consents"), before="", after=answer.label)]
 
-    def has_later_refusal(self, party_id: int, answer: NewsletterAnswer) -> bool:
-        """Return whether a consent is set aside because it is not known to be later than the party's refusal."""
-        periods = self._periods[party_id]
-        has_refused = bool(periods) and all(end is not None for _start, end in periods)
-        return not answer.refuses and has_refused and not self._is_new(party_id, answer)
+    def list_warnings(self, party_id: int, answer: NewsletterAnswer | None) -> list[str]:
+        """List a warning if an answer is set aside because it is not known to be later than the party's own."""
+        if answer is None or self.list_changed_parties(party_id, answer):
+            return []
+        agreed_on, refused_on = self._find_dates(party_id)
+        if answer.refuses and agreed_on:
+            return [_("The list says that the newsletter is refused, but it was accepted since.")]
+        if not answer.refuses and refused_on and not agreed_on:
+            return [_("The list says that the newsletter is accepted. The refusal on the record is kept.")]
+        return []
+
+    def _find_dates(self, party_id: int) -> tuple[date | None, date | None]:
+        """Return the dates of a party's consent that still holds and of her last refusal, or None for each."""
+        consents = [row for row in self._consents.get(party_id, ()) if row.purpose == Purpose.NEWSLETTER]
+        agreed_on = max((row.given_on for row in consents if row.withdrawn_on is None), default=None)
+        return agreed_on, max((row.withdrawn_on for row in consents if row.withdrawn_on), default=None)
 
     def _is_new(self, party_id: int, answer: NewsletterAnswer) -> bool:
-        periods = self._periods[party_id]
-        agreed_on = max((start for start, end in periods if end is None), default=None)
-        refused_on = max((end for _start, end in periods if end is not None), default=None)
-
+        agreed_on, refused_on = self._find_dates(party_id)
         if not answer.refuses:
             return agreed_on is None and (answer.on or date.min) > (refused_on or date.min)
         if agreed_on is None:
@@ -93,12 +92,15 @@ class StoredNewsletterConsents:
         # Somebody who subscribed again after a refusal is still marked in the old list.
         return answer.on >= agreed_on if answer.on else refused_on is None
 
-    def record(self, unit: WriteUnit, party_id: int, answer: NewsletterAnswer, file_name: str, today: date) -> None:
-        """Record an answer for the parties that it changes, with the name of the list as its proof."""
-        wording = _("From the list “{file}”", file=file_name)
+    def list_new_consents(
+        self, ref: int, answer: NewsletterAnswer, file_name: str, today: date
+    ) -> list[tuple[int, NewConsent]]:
+        """Return an answer with each party that it changes, and with the name of the list as its proof."""
         on = answer.on or today
-        for changed_id in self.list_changed_parties(party_id, answer):
-            if answer.refuses:
-                withdraw_party_consent(unit, changed_id, Purpose.NEWSLETTER, on, wording)
-            else:
-                unit.add(Consent(party_id=changed_id, purpose=Purpose.NEWSLETTER, wording=wording, given_on=on))
+        consent = NewConsent(
+            purpose=Purpose.NEWSLETTER,
+            wording=_("From the list “{file}”", file=file_name),
+            given_on=on,
+            withdrawn_on=on if answer.refuses else None,
+        )
+        return [(changed_ref, consent) for changed_ref in self.list_changed_parties(ref, answer)]

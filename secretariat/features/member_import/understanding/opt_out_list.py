@@ -6,35 +6,25 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
-from sqlalchemy import select
-from sqlalchemy.orm import Session
-
 from secretariat.core.i18n import _
-from secretariat.features.member_import.understanding.exact_matching import MemberIdentity
 from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.known_records import KnownMembers, MemberIdentity
 from secretariat.features.member_import.understanding.matches import MemberImportMatches
 from secretariat.features.member_import.understanding.newsletter_answers import NEWSLETTER_KEY, NewsletterAnswer
-from secretariat.features.members.models import Contact, Party
-from secretariat.features.members.queries.former_identities import FormerIdentities
 from secretariat.formats.table_reader import ParsedTable
 
 
 def match_opt_out_lines(
-    session: Session,
-    table: ParsedTable,
-    drafts: Sequence[MemberImportDraft],
-    existing: Sequence[MemberIdentity],
-    former: FormerIdentities,
-    wanted_lines: Collection[int],
+    table: ParsedTable, drafts: Sequence[MemberImportDraft], known: KnownMembers, wanted_lines: Collection[int]
 ) -> MemberImportMatches:
     """Reduce each line to the refusal of the member who has, or had, its address or else its name.
 
     Other readers of the newsletter are not members, so their lines are rejected unless they are in ``wanted_lines``.
     """
-    members = {member.id: member for member in existing}
-    ids_by_email = _load_ids_by_email(session, members, former)
+    members = {member.id: member for member in known.identities}
+    ids_by_email = _group_ids_by_email(members, known)
     ids_by_name: defaultdict[str, list[int]] = defaultdict(list)
-    for member in existing:
+    for member in known.identities:
         ids_by_name[member.folded_name].append(member.id)
 
     matches = MemberImportMatches()
@@ -63,9 +53,7 @@ def match_opt_out_lines(
     return matches
 
 
-def _load_ids_by_email(
-    session: Session, members: Mapping[int, MemberIdentity], former: FormerIdentities
-) -> dict[str, list[int]]:
+def _group_ids_by_email(members: Mapping[int, MemberIdentity], known: KnownMembers) -> dict[str, list[int]]:
     """Return by lower-case address the members and contacts who have or had it, each once.
 
     The first id is always a member's: a contact comes after its organisation.
@@ -75,13 +63,10 @@ def _load_ids_by_email(
         for email in (member.email, *member.former_emails):
             ids_by_email[email.lower()].append(member.id)
 
-    contacts = select(Contact.organisation_id, Contact.person_id, Contact.email, Party.email)
-    contacts = contacts.join(Party, Party.id == Contact.person_id).where(Contact.until.is_(None))
-    for organisation_id, person_id, *emails in session.execute(contacts):
-        if organisation_id not in members:
-            continue
-        for email in (*emails, *former.emails.get(person_id, ())):
-            ids_by_email[email.lower()] += (organisation_id, person_id)
+    for contact in known.contacts:
+        if contact.until is None and contact.organisation_id in members:
+            for email in (contact.email, contact.own_email, *known.former.emails.get(contact.person_id, ())):
+                ids_by_email[email.lower()] += (contact.organisation_id, contact.person_id)
     return {email: list(dict.fromkeys(ids)) for email, ids in ids_by_email.items()}
 
 

@@ -78,7 +78,7 @@ class ParentColumns:
             other_email = self._sort_details(links, ref, index)
 
         own_cells = self.get_guardian_cells(index)
-        known = links.load_parent_emails(ref, own_cells) if self._has_second_email(index) else KnownParentEmails()
+        known = links.find_parent_emails(ref, own_cells) if self._has_second_email(index) else KnownParentEmails()
         self._set_second_email(index, own_cells.get(ColumnRole.GUARDIAN_EMAIL, ""), other_email, known)
 
     def _sort_details(self, links: FamilyLinks, ref: int, index: int) -> str:
@@ -96,7 +96,7 @@ class ParentColumns:
             self._sort_phones(index, None, is_recorded=is_recorded)
             return ""
 
-        known = links.load_parent_emails(ref, cells)
+        known = links.find_parent_emails(ref, cells)
         own = find_guardian_email(emails, guardian, known)
         is_column_known = has_unsure_columns and emails[0].lower() != emails[1].lower()
         self._sort_phones(index, own if is_column_known else None, is_recorded=is_recorded)

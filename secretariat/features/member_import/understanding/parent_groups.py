@@ -4,23 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from sqlalchemy.orm import Session
-
 from secretariat.core.i18n import _, for_document
 from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
-from secretariat.features.members.queries.company_groups import load_group_names
-from secretariat.features.members.rules.company_groups import may_name_company, means_no_group
+from secretariat.features.members.rules.company_groups import GroupNameIndex, may_name_company, means_no_group
 from secretariat.features.members.rules.members import PartyKind
 
 
-def resolve_parent_groups(session: Session, drafts: Sequence[MemberImportDraft]) -> set[str]:
+def resolve_parent_groups(index: GroupNameIndex, drafts: Sequence[MemberImportDraft]) -> set[str]:
     """Replace each draft's group with the name that will be recorded, and return the names of the unknown groups.
 
     A text that names no company, such as « Bureau », moves to a custom field. That field has a title of its own, so
     that the preview does not show the text as a group of companies.
     """
-    index, _ids = load_group_names(session)
     for draft in drafts:
         if draft.name:
             index.add_company(draft.name)

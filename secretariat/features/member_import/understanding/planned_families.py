@@ -1,22 +1,16 @@
-"""Work out and save the families that an import makes (docs/design/imports.md#members)."""
+"""Work out the families that an import makes (docs/design/imports.md#members)."""
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from itertools import pairwise
-
-from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import name_key
-from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.member_import.member_refs import is_saved_ref, resolve_ref
+from secretariat.features.member_import.member_refs import is_saved_ref
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
-from secretariat.features.members.mutations.households import group_into_household, remove_from_household
-from secretariat.features.members.queries.households import load_household_ids
 from secretariat.features.members.rules.families import PersonGroups, Resident
 
 
@@ -24,25 +18,24 @@ class PlannedFamilies:
     """Hold the families before and after an import. ``persons`` and the list's ``drafts`` are by reference."""
 
     def __init__(
-        self, session: Session, persons: Mapping[int, Resident], drafts: Mapping[int, MemberImportDraft]
+        self,
+        households: Iterable[Sequence[int]],
+        persons: Mapping[int, Resident],
+        drafts: Mapping[int, MemberImportDraft],
     ) -> None:
         self._persons = persons
         self._drafts = drafts
-
-        by_household: dict[int, list[int]] = defaultdict(list)
-        for party_id, household_id in load_household_ids(session).items():
-            by_household[household_id].append(party_id)
-        self._existing = PersonGroups(by_household.values())
+        self._existing = PersonGroups(households)
 
         self.stated: list[Sequence[int]] = []  # the families that the list gives
-        self._leaving_ids: set[int] = set()
+        self.leaving_ids: set[int] = set()
         self.accepted = PersonGroups()  # the families as they will be saved
         self._probable = PersonGroups()  # with those that the user keeps apart, whose money the list may still mix
 
     def move_out(self, child_id: int, former_guardian_id: int) -> None:
         """Take a child out of her family if her former guardian is in it."""
         if former_guardian_id in self._existing.get(child_id):
-            self._leaving_ids.add(child_id)
+            self.leaving_ids.add(child_id)
 
     def guess(
         self, links: Iterable[Sequence[int]], new_wards: Collection[int], exported_refs: Collection[int]
@@ -56,12 +49,12 @@ class PlannedFamilies:
             new_wards: The children whom the list gives a guardian. One without a family counts as a newcomer.
             exported_refs: The persons of our own export, which states their families.
         """
-        groups = [*(group - self._leaving_ids for group in self._existing.list_groups()), *self.stated]
+        groups = [*(group - self.leaving_ids for group in self._existing.list_groups()), *self.stated]
         self.accepted = PersonGroups(groups)
         self._probable = PersonGroups(groups)
         guessed = PersonGroups(groups)
 
-        settled_refs = set(filter(is_saved_ref, self._persons)) - self._leaving_ids
+        settled_refs = set(filter(is_saved_ref, self._persons)) - self.leaving_ids
         settled_refs -= {ref for ref in new_wards if len(self._existing.get(ref)) == 1}
         settled_refs.update(exported_refs, *self.stated)
 
@@ -112,12 +105,6 @@ class PlannedFamilies:
         names = {self._persons[other].name for other in others}
         return format_list(sorted(names)) if names else ""
 
-    def write(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
-        """Save the accepted families. ``new_ids`` gives the party ids of the new persons."""
-        for party_id in sorted(self._leaving_ids):
-            remove_from_household(unit, party_id)
-
-        for group in self.accepted.list_groups():
-            party_ids = {resolve_ref(ref, new_ids) for ref in group}
-            if len(party_ids) > 1 and group != self._existing.get(min(group)):
-                group_into_household(unit, party_ids)
+    def list_changed(self) -> list[frozenset[int]]:
+        """Return the accepted families that differ from the stored ones."""
+        return [group for group in self.accepted.list_groups() if group != self._existing.get(min(group))]

@@ -3,18 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections import defaultdict
 from dataclasses import replace
 from datetime import date
-
-from sqlalchemy import select
-from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.members.commands import NewConsent
 from secretariat.features.members.fields.cell_parsers import InvalidMemberCellError
-from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.consents import format_consent_answer
 from secretariat.features.members.rules.members import Purpose
 
@@ -25,7 +20,7 @@ _DATE = re.compile(r"\d\d/\d\d/\d{4}")
 _CONSENT_LINE = re.compile(rf"(.{{1,80}}?) : ([^:]*{_DATE.pattern})(?: : (.*))?")
 
 
-def format_consent(consent: Consent | NewConsent) -> str:
+def format_consent(consent: NewConsent) -> str:
     """Return a consent's purpose, answer and wording as one line of an export cell."""
     labels = {str(purpose): _(purpose.label) for purpose in Purpose}
     answer = format_consent_answer(consent.given_on, consent.withdrawn_on, consent.is_undated)
@@ -33,16 +28,8 @@ def format_consent(consent: Consent | NewConsent) -> str:
     return " : ".join(filter(None, parts))
 
 
-def format_consent_cells(session: Session) -> dict[int, str]:
-    """Return the consents of each party that has any as the text of one export cell, by party id."""
-    lines: dict[int, list[str]] = defaultdict(list)
-    for consent in session.scalars(select(Consent).order_by(Consent.id)):
-        lines[consent.party_id].append(format_consent(consent))
-    return {party_id: "\n".join(party_lines) for party_id, party_lines in lines.items()}
-
-
 def parse_consent_cell(cell: str) -> tuple[NewConsent, ...]:
-    """Parse the consents in a cell written by :func:`format_consent_cells`. Raises ``InvalidMemberCellError``."""
+    """Parse the consents in a cell of :func:`format_consent` lines. Raises ``InvalidMemberCellError``."""
     purposes = {_(choice.label): str(choice) for choice in Purpose}
 
     consents = []

@@ -7,11 +7,9 @@ from collections.abc import Collection, Iterable
 from datetime import date
 from typing import Any
 
-import msgspec
 from sqlalchemy import Select, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from secretariat.core.structs import Struct
 from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import (
@@ -27,25 +25,11 @@ from secretariat.features.members.models import (
 from secretariat.features.members.queries.contacts import load_contacts
 from secretariat.features.members.queries.former_identities import load_former_names
 from secretariat.features.members.queries.members import select_current_memberships
-from secretariat.features.members.rows import ContactRow
+from secretariat.features.members.rows import ExistingMember
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, PARTY_FACTS
 
 PARTY_FIELDS = ("kind", *PARTY_FACTS)
 MEMBERSHIP_FIELDS = tuple(column.name for column in Membership.__table__.columns if column.name in BY_KEY)
-
-
-class ExistingMember(Struct, kw_only=True):
-    """Hold a stored member: ``values`` by field key, contacts, and headcounts by date."""
-
-    party_id: int
-    version: int
-    membership_version: int
-    values: dict[str, Any]
-    parent_id: int | None = None
-    is_departement_manual: bool = False
-    former_names: tuple[str, ...] = ()
-    contacts: list[ContactRow] = msgspec.field(default_factory=list)
-    headcounts: dict[date, int] = msgspec.field(default_factory=dict)
 
 
 def load_existing_members(session: Session, party_ids: Collection[int] | None, on: date) -> dict[int, ExistingMember]:

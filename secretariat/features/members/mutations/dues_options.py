@@ -1,6 +1,6 @@
 """Set the activities and the discount on a member's record, within a unit of work."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -27,6 +27,12 @@ def set_activities(unit: WriteUnit, party_id: int, activity_ids: Collection[int]
             unit.delete(link)
     for activity_id in sorted(set(activity_ids) - {link.activity_id for link in links}):
         unit.add(MemberActivity(party_id=party_id, activity_id=unit.get(Activity, activity_id).id))
+
+
+def set_first_activities(unit: WriteUnit, activity_ids: Mapping[int, Collection[int]]) -> None:
+    """Give their activities, by party id, to many members whom this action has added."""
+    pairs = ((party_id, id_) for party_id, ids in activity_ids.items() for id_ in sorted(ids))
+    unit.add_all([MemberActivity(party_id=party_id, activity_id=id_) for party_id, id_ in pairs])
 
 
 def build_discount_values(party_id: int, discount: Discount) -> dict[str, object]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 
 from sqlalchemy import exists, select
@@ -13,19 +13,19 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import name_key
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.members.commands import AddMember, GuardianDetails, NewContact, NewGuardian
 from secretariat.features.members.models import Guardianship, Membership, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person
 from secretariat.features.members.mutations.households import (
-    check_is_person,
     group_into_household,
+    load_persons,
     move_to_household,
     remove_from_household,
 )
 from secretariat.features.members.queries.households import (
-    load_guardian,
     load_household_id,
     load_wards,
     share_household,
@@ -43,35 +43,47 @@ def set_guardian(
     guardian: int | NewGuardian | None,
     *,
     joins_family: bool = True,
-    keeps_former: bool = False,
 ) -> int | None:
     """Record a minor's guardian, or remove the guardian if ``guardian`` is None, and return the guardian's party id.
 
     A ``NewGuardian`` reuses a matching person, so that brothers and sisters share one. With ``joins_family``, the child
-    and the guardian end up in one household. A former guardian to whom nothing else refers is deleted, unless
-    ``keeps_former``. Raises ``UserError`` if the guardian is the minor, a child or an organisation.
+    and the guardian end up in one household. A former guardian to whom nothing else refers is deleted.
+    Raises ``UserError`` if the guardian is the minor, a child or an organisation.
     """
-    link = unit.session.scalar(select(Guardianship).where(Guardianship.minor_id == minor_id))
-    former_id = link.guardian_id if link else None
+    former_id = unit.session.scalar(select(Guardianship.guardian_id).where(Guardianship.minor_id == minor_id))
     guardian_id = _get_or_create_guardian(unit, guardian) if isinstance(guardian, NewGuardian) else guardian
-
-    if guardian_id is not None:
-        _check_can_be_guardian(unit, minor_id, guardian_id)
-        if link is None:
-            unit.add(Guardianship(minor_id=minor_id, guardian_id=guardian_id))
-        else:
-            link.guardian_id = guardian_id
-        _drop_copied_details(unit.get(Party, minor_id), unit.get(Party, guardian_id))
-    elif link is not None:
-        unit.delete(link)
-    unit.session.flush()
-
-    if former_id is not None and former_id != guardian_id and not keeps_former:
-        release_guardian(unit, former_id)
-        _delete_if_unreferenced(unit, former_id)
+    set_guardians(unit, {minor_id: guardian_id})
     if guardian_id is not None and joins_family:
         _join_guardian(unit, minor_id, guardian_id, former_id)
     return guardian_id
+
+
+def set_guardians(unit: WriteUnit, guardian_ids: Mapping[int, int | None]) -> None:
+    """Do what :func:`set_guardian` does for many minors at once, given by party id. Nobody joins a household."""
+    named = {minor_id: id_ for minor_id, id_ in guardian_ids.items() if id_ is not None}
+    persons = load_persons(unit, {*named, *named.values()})
+    links = {}
+    for condition in iter_id_filters(Guardianship.minor_id, {*guardian_ids, *named.values()}):
+        links |= {link.minor_id: link for link in unit.session.scalars(select(Guardianship).where(condition))}
+    former_ids = {links[id_].guardian_id for id_ in guardian_ids if id_ in links} - set(named.values())
+
+    today = load_today(unit)
+    for minor_id, guardian_id in named.items():
+        if guardian_id == minor_id:
+            raise UserError(N_("Choose another person as the legal guardian."))
+        _check_is_adult(persons[guardian_id], today, has_guardian=guardian_id in links or guardian_id in named)
+        _drop_copied_details(persons[minor_id], persons[guardian_id])
+
+    for minor_id in sorted(guardian_ids.keys() & links.keys()):
+        if minor_id in named:
+            links[minor_id].guardian_id = named[minor_id]
+        else:
+            unit.delete(links[minor_id])
+    unit.add_all([Guardianship(minor_id=id_, guardian_id=named[id_]) for id_ in named if id_ not in links])
+
+    for former_id in sorted(former_ids):
+        release_guardian(unit, former_id)
+        _delete_if_unreferenced(unit, former_id)
 
 
 def _join_guardian(unit: WriteUnit, minor_id: int, guardian_id: int, former_id: int | None) -> None:
@@ -232,15 +244,7 @@ def _get_or_create_guardian(unit: WriteUnit, guardian: NewGuardian) -> int:
     return unit.add(new_person).id
 
 
-def _check_can_be_guardian(unit: WriteUnit, minor_id: int, guardian_id: int) -> None:
-    if guardian_id == minor_id:
-        raise UserError(N_("Choose another person as the legal guardian."))
-    check_is_person(unit, minor_id)
-    check_is_person(unit, guardian_id)
-
-    guardian = unit.get(Party, guardian_id)
-    today = load_today(unit)
-    has_guardian = load_guardian(unit.session, guardian_id, today) is not None
+def _check_is_adult(guardian: Party, today: date, *, has_guardian: bool) -> None:
     if is_minor(guardian.born_on, today) or (has_guardian and not is_adult(guardian.born_on, today)):
         raise UserError(N_("{name} is a minor. Choose an adult as the legal guardian."), name=guardian.name)
 

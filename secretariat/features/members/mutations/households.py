@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections import defaultdict
+from collections.abc import Collection, Sequence
 
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import Household, HouseholdMember, Party
 from secretariat.features.members.queries.households import share_household
@@ -19,29 +21,41 @@ def group_into_household(unit: WriteUnit, party_ids: Collection[int]) -> int:
 
     Raises ``UserError`` for fewer than two persons, or for an organisation.
     """
-    if len(set(party_ids)) < 2:
+    return group_into_households(unit, [party_ids])[0]
+
+
+def group_into_households(unit: WriteUnit, groups: Sequence[Collection[int]]) -> list[int]:
+    """Do what :func:`group_into_household` does for many groups at once. No two may have people of one household."""
+    if any(len(set(group)) < 2 for group in groups):
         raise UserError(N_("Select at least two people to make a household."))
-    for party_id in party_ids:
-        check_is_person(unit, party_id)
+    persons = load_persons(unit, {party_id for group in groups for party_id in group})
 
-    their_households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(party_ids))
-    links = unit.session.scalars(
-        select(HouseholdMember).where(HouseholdMember.household_id.in_(their_households))
-    ).all()
-    household_ids = sorted({link.household_id for link in links})
+    household_ids = {}
+    links: dict[int, list[HouseholdMember]] = defaultdict(list)
+    for condition in iter_id_filters(HouseholdMember.party_id, persons):
+        their_households = select(HouseholdMember.household_id).where(condition)
+        for link in unit.session.scalars(
+            select(HouseholdMember).where(HouseholdMember.household_id.in_(their_households))
+        ):
+            household_ids[link.party_id] = link.household_id
+            links[link.household_id].append(link)
 
+    former_ids = [sorted({household_ids[id_] for id_ in group if id_ in household_ids}) for group in groups]
+    new_households = iter(unit.add_all([Household() for ids in former_ids if not ids]))
     # The oldest of their households takes in the others.
-    household_id = min(household_ids) if household_ids else unit.add(Household()).id
-    for link in links:
-        link.household_id = household_id
-    for party_id in sorted(set(party_ids) - {link.party_id for link in links}):
-        unit.add(HouseholdMember(household_id=household_id, party_id=party_id))
+    kept_ids = [ids[0] if ids else next(new_households).id for ids in former_ids]
 
-    unit.session.flush()
-    for former_id in household_ids:
-        if former_id != household_id:
-            unit.delete(unit.get(Household, former_id))
-    return household_id
+    new_links = []
+    for group, ids, household_id in zip(groups, former_ids, kept_ids, strict=True):
+        for link in (link for former_id in ids[1:] for link in links[former_id]):
+            link.household_id = household_id
+        newcomer_ids = sorted({id_ for id_ in group if id_ not in household_ids})
+        new_links += [HouseholdMember(household_id=household_id, party_id=id_) for id_ in newcomer_ids]
+    unit.add_all(new_links)
+
+    for former_id in (former_id for ids in former_ids for former_id in ids[1:]):
+        unit.delete(unit.get(Household, former_id))
+    return kept_ids
 
 
 def move_to_household(unit: WriteUnit, party_id: int, housemate_id: int) -> None:
@@ -65,8 +79,14 @@ def remove_from_household(unit: WriteUnit, party_id: int) -> None:
         unit.delete(unit.get(Household, household_id))
 
 
-def check_is_person(unit: WriteUnit, party_id: int) -> None:
-    """Raise ``UserError`` if the party is an organisation."""
-    party = unit.get(Party, party_id)
-    if party.kind is not PartyKind.PERSON:
-        raise UserError(N_("“{name}” is an organisation. Choose a person."), name=party.name)
+def load_persons(unit: WriteUnit, party_ids: Collection[int]) -> dict[int, Party]:
+    """Load records by party id. Raises ``UserError`` if one is an organisation's, or no longer exists."""
+    parties = {}
+    for condition in iter_id_filters(Party.id, party_ids):
+        parties |= {party.id: party for party in unit.session.scalars(select(Party).where(condition))}
+
+    for party_id in party_ids:
+        party = unit.get(Party, party_id)
+        if party.kind is not PartyKind.PERSON:
+            raise UserError(N_("“{name}” is an organisation. Choose a person."), name=party.name)
+    return parties

@@ -5,6 +5,7 @@ from datetime import date
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from secretariat.features.members.commands import NewConsent
 from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.members import Purpose
 
@@ -26,3 +27,18 @@ def load_consent_states(session: Session, purpose: str) -> dict[int, bool]:
     for party_id, withdrawn_on in session.execute(query):
         states[party_id] = states.get(party_id, False) or withdrawn_on is None
     return states
+
+
+def load_consents(session: Session) -> dict[int, list[NewConsent]]:
+    """Load the consents and refusals of each party that has any, oldest first, by party id."""
+    consents: dict[int, list[NewConsent]] = {}
+    for row in session.execute(select(Consent.__table__).order_by(Consent.id)):
+        consent = NewConsent(
+            purpose=row.purpose,
+            given_on=row.given_on,
+            wording=row.wording,
+            withdrawn_on=row.withdrawn_on,
+            is_undated=row.is_undated,
+        )
+        consents.setdefault(row.party_id, []).append(consent)
+    return consents

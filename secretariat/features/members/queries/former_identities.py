@@ -9,28 +9,15 @@ from typing import Any
 from sqlalchemy import String, cast, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import name_key
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
 from secretariat.features.members.models import Contact, Membership, Party, PartyMerge, PartyName
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.queries.merges import load_merge_survivors
+from secretariat.features.members.rows import FormerIdentities, TextsByParty
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 
-TextsByParty = Mapping[int, tuple[str, ...]]
 _PartyTexts = list[Sequence[Any]]  # (party id, text) pairs
-
-
-class FormerIdentities(Struct, frozen=True, kw_only=True):
-    """Hold former values as they were written, by the id of the current party; a party with none has no key.
-
-    A value that is now on any party's record is left out, since it identifies that party. Only the former names shown
-    on a record are always listed. Two parties may have had the same value. ``emails`` includes second addresses.
-    """
-
-    names: TextsByParty
-    emails: TextsByParty
-    numbers: TextsByParty
 
 
 def load_former_identities(session: Session) -> FormerIdentities:
