@@ -47,7 +47,7 @@ def _build_earlier_year_notices(unit: WriteUnit) -> Iterator[str]:
     for year, amount in sorted(load_moved_money(unit).items(), key=lambda item: item[0].ends_on):
         if year.ends_on < today:
             yield _(
-                "This moves {amount} in the accounts of {year}.",
+                "This changes {amount} of payments in the accounts of {year}. Its financial report may differ.",
                 amount=format_money(amount, load_currency(unit.session)),
                 year=year.label,
             )

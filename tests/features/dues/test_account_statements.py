@@ -300,3 +300,13 @@ def test_a_statement_can_be_posted_to_a_guardian_at_her_childrens_address(app: A
 
     with app.store.read() as unit:
         assert unit.session.scalars(select(Message.sent_on)).all() == [app.today]
+
+
+def test_a_statement_names_the_other_parent_who_paid(app: Application, club: FamilyClub) -> None:
+    tom, _zoe = add_separated_family(club)
+    pay(app, tom, 50, method=PaymentMethod.TRANSFER, payer_name="Anne Gay")
+    pay(app, tom, 30, method=PaymentMethod.CASH)
+
+    labels = [label for label, _asked, paid, _refunded in list_lines(load_statement(app, tom))[2026] if paid]
+
+    assert labels == ["Paiement d’Anne Gay par virement", "Paiement en espèces"]

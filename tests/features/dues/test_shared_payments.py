@@ -182,7 +182,7 @@ def test_a_correction_names_the_sum_that_it_moves_in_an_earlier_year(club: Sibli
 
     notices = correct_rate(club)
 
-    assert "Cette modification déplace 24,00 € dans les comptes de 2026-2027." in notices
+    assert "24,00 € de paiements changent dans les comptes de 2026-2027." in " ".join(notices)
 
 
 @pytest.mark.parametrize(("pays_sister", "balances"), [(True, (0, 142, 0)), (False, (0, 166, 24))])

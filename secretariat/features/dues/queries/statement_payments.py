@@ -163,7 +163,9 @@ class StatementPayments:
         if payment.party_id not in self._family_ids:
             return _("Payment by somebody else")
         how = format_payment_method(payment.method, payment.cheque_number, self._means_names[payment.id])
-        return _join_words(_("Payment"), how)
+        # A guardian's name is only the form's default, so it is not stated.
+        is_named = payment.payer_name and payment.guardian_id is None
+        return _join_words(_("Payment from {name}", name=payment.payer_name) if is_named else _("Payment"), how)
 
 
 def _join_words(noun: str, how: str) -> str:

@@ -228,7 +228,7 @@ def build_cancel_payment_form(
     else:
         help_text = _("A payment entered by mistake is removed from the accounts, except in locked periods.")
     form.add("ending", _("What happened"), reversal, help=help_text)
-    form.add(
+    day_field = form.add(
         "ended_on",
         _("Since"),
         day,
@@ -241,6 +241,8 @@ def build_cancel_payment_form(
     reversal.value_changed.connect(lambda key: fee_field.setVisible(key == PaymentReversal.BOUNCED))
     day.setEnabled(False)
     reversal.value_changed.connect(lambda key: day.setEnabled(key != _MISTAKE))
+    day_field.hide()
+    reversal.value_changed.connect(lambda key: day_field.setVisible(key != _MISTAKE))
 
     sentence = _(
         "Payment {number} from {name} ({amount}) will be cancelled. Its dues will be owed again.",

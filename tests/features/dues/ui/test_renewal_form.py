@@ -241,6 +241,14 @@ def test_giving_up_the_rest_lowers_the_due_from_today_with_its_reason(
     assert club.app.dues.member_dues(debtor, date(2027, 1, 14))[0].called == 150
 
 
+def test_the_rest_to_give_up_follows_the_chosen_rate(screen: Screen, debtor: int) -> None:
+    dialog = screen.open_enrolment(debtor)
+    screen.choose(dialog.members.rows[0].fields.rate, "Compétition")
+
+    assert read_text(dialog.give_up) == "Renoncer au reste à payer (100,00 €)"
+    screen.click(dialog.record)
+
+
 @pytest.mark.parametrize(
     ("cause", "amount", "rate"), [(ChangeCause.MISTAKE, 200, "Compétition"), (ChangeCause.NEW_FACT, 150, "Jeune")]
 )

@@ -233,7 +233,7 @@ class EnrolmentDialog(FormDialog):
         self.form.fields["amount"].setVisible(is_offered or (is_typed and is_for_one))
         self.form.fields["reason"].setVisible(is_typed and is_for_one)
 
-        rest = quote.before - quote.received
+        rest = quote.after - quote.received
         self.give_up.setText(_("Give up the remaining {amount}", amount=format_money(rest, self._enrolment.currency)))
         self.give_up.setVisible(is_offered and self._is_change and rest > 0 and not is_typed)
 
