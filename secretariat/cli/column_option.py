@@ -15,6 +15,11 @@ def add_map_option(parser: ArgumentParser, fields: str) -> None:
     parser.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping", help=help_text)
 
 
+def add_encoding_option(parser: ArgumentParser) -> None:
+    help_text = _("the encoding of a text file, if its accents come out wrong: utf-8, cp1252, mac-roman, cp850")
+    parser.add_argument("--encoding", metavar=_("NAME"), help=help_text)
+
+
 def parse_map_option(pairs: Iterable[str]) -> dict[str, str]:
     """Return the field of each column named by ``--map``; an empty field skips the column.
 

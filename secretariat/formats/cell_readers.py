@@ -54,6 +54,11 @@ class InvalidCountError(UserError):
     """Raised when a cell does not hold a whole number."""
 
 
+def is_empty_cell(cell: str) -> bool:
+    """Return whether a cell is blank or holds only a dash."""
+    return bool(_DASHES.fullmatch(_clean(cell)))
+
+
 def read_amount(cell: str, decimal_mark: str = "") -> Decimal | None:
     """Return the signed amount in a cell, with two decimals; None for an empty cell or a dash.
 
@@ -63,7 +68,7 @@ def read_amount(cell: str, decimal_mark: str = "") -> Decimal | None:
     """
     if _PLAIN_AMOUNT.fullmatch(cell):
         return Decimal(cell.replace(",", ".")).quantize(HUNDREDTH) + 0  # adding zero drops the sign of « -0 »
-    if _DASHES.fullmatch(_clean(cell)):
+    if is_empty_cell(cell):
         return None
 
     match = _match_amount(cell)
@@ -156,7 +161,8 @@ def _parse_figures(figures: str, column_mark: str) -> Decimal | None:
     decimals = "0"
     if mark:
         whole, _mark, decimals = figures.partition(mark)
-    if not _WHOLE_PART.fullmatch(whole or "0") or not decimals.isdecimal():
+    # A bank writes « -,109.59 ».
+    if not _WHOLE_PART.fullmatch(whole.removeprefix(",") or "0") or not decimals.isdecimal():
         return None
     digits = re.sub(r"\D", "", whole)
     return Decimal(f"{digits}.{decimals}").quantize(HUNDREDTH, ROUND_HALF_UP)

@@ -7,12 +7,13 @@ import io
 import re
 from collections.abc import Callable, Iterator
 from functools import partial
-from itertools import repeat
+from itertools import islice, repeat
 from operator import methodcaller
 
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import N_
 from secretariat.formats.header_detection import find_header_layout
+from secretariat.formats.list_limits import MAX_FILE_ROWS, check_row_count
 from secretariat.formats.table_types import Row, UnreadableFileError
 
 DELIMITERS = (";", ",", "\t", "|")
@@ -33,12 +34,14 @@ _PROTECTED = re.compile(r"'+[=+\-@]")
 def read_delimited(text: str, delimiter: str | None = None) -> tuple[list[Row], str]:
     """Parse CSV text and return (non-empty rows, delimiter); the delimiter is guessed if not given.
 
-    Raises ``UnreadableFileError`` for an invalid delimiter or an unclosed quotation mark.
+    Raises ``UnreadableFileError`` for an invalid delimiter, an unclosed quotation mark or too many rows.
     """
     rows, delimiter = stream_delimited(text, delimiter)
     # Garbage collection would double the time: these millions of small objects are all alive.
     with pause_gc():
-        return list(rows()), delimiter
+        read = list(islice(rows(), MAX_FILE_ROWS + 1))
+    check_row_count(len(read))
+    return read, delimiter
 
 
 def stream_delimited(text: str, delimiter: str | None = None) -> tuple[Callable[[], Iterator[Row]], str]:
@@ -158,7 +161,7 @@ def _check_quotes_closed(rows: Iterator[Row]) -> Iterator[Row]:
 
 def _split_unquoted(text: str, delimiter: str, first_line: int) -> Iterator[tuple[int, list[str]]]:
     """Return (line number, cells) for each line of a text without quotation marks."""
-    return enumerate(map(str.split, text.split("\n"), repeat(delimiter)), start=first_line)
+    return enumerate(map(str.split, io.StringIO(text), repeat(delimiter)), start=first_line)
 
 
 def _split_quoted(text: str, delimiter: str, first_line: int) -> Iterator[tuple[int, list[str]]]:

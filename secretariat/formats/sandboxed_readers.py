@@ -95,8 +95,10 @@ def translate_sandbox_errors(results: Iterator[Any], name: str) -> Iterator[Any]
         ) from None
 
 
-def open_table(source: Path | bytes, *, file_name: str = "", progress: Progress | None = None) -> ParsedTable:
+def open_table(
+    source: Path | bytes, *, file_name: str = "", encoding: str | None = None, progress: Progress | None = None
+) -> ParsedTable:
     """Read a table file in the sandbox, rejecting contact cards. Raises like ``open_list_file``."""
-    table = open_list_file(source, file_name=file_name, progress=progress).table
+    table = open_list_file(source, file_name=file_name, encoding=encoding, progress=progress).table
     assert table is not None
     return table

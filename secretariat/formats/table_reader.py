@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import asdict, replace
-from itertools import zip_longest
+from itertools import chain, zip_longest
 from pathlib import Path
 from typing import Any
 
@@ -15,10 +15,10 @@ from secretariat.core.lock_preserving_file_reads import is_database, read_user_f
 from secretariat.core.progress import Progress
 from secretariat.core.structs import Struct
 from secretariat.formats.csv_reader import read_delimited, stream_delimited
-from secretariat.formats.encoding_detection import decode_text, fix_mojibake
 from secretariat.formats.header_detection import HeaderLayout, find_header_layout, split_header_words
 from secretariat.formats.html_table_reader import read_html_table
 from secretariat.formats.legacy_office_file_validation import is_safe_ole_file
+from secretariat.formats.list_limits import MAX_LIST_ROWS, check_row_count
 from secretariat.formats.markup_table_reader import NAMESPACE, read_spreadsheetml
 from secretariat.formats.statements.format_detection import detect_statement_format
 from secretariat.formats.table_types import (
@@ -30,6 +30,7 @@ from secretariat.formats.table_types import (
     UnreadableFileError,
     pack_rows,
 )
+from secretariat.formats.text_decoding import USUAL_ENCODINGS, decode_text, fix_broken_accents, may_have_broken_accents
 from secretariat.formats.workbook_errors import (
     build_damaged_workbook_error,
     build_locked_workbook_error,
@@ -42,7 +43,7 @@ __all__ = ["FILE_LIMIT", "Row", "ParsedTable", "UnreadableFileError", "read_tabl
 FILE_LIMIT = 300_000_000
 """Maximum file size in bytes."""
 
-_TEXT_FILE_LIMIT = 30_000_000  # bytes, or about 175 000 members: all rows are held in memory
+_TEXT_FILE_LIMIT = 30_000_000  # bytes: all rows are held in memory
 
 _BLOCK_SIZE = 2_000
 _MAX_COLUMNS = 2_000  # limited because each column is compared with all the others
@@ -56,7 +57,8 @@ _HTML = re.compile(
     r"\s*(?:<\?xml[^>]*>\s*)?(?:<!--.*?-->\s*)*<(?:!doctype\s+html|html|head|meta|body|table|style|div)\b",
     re.IGNORECASE | re.DOTALL,
 )
-_CONTROLS = [chr(code) for code in (*range(1, 9), *range(14, 28))]
+_ACCENTS_FIXED = N_("Garbled accents were corrected (“Ã©” becomes “é”).")
+_CONTROLS = [chr(code) for code in (*range(9), *range(14, 28))]
 
 
 class _RawTable(Struct, kw_only=True):
@@ -103,13 +105,27 @@ def read_table(
     elif _is_xml(data):
         raw = _read_xml_workbook(data, sheet)
     elif len(data) > _TEXT_FILE_LIMIT:
-        raise _build_too_large_error(file_name or "?")
+        raise _build_too_large_error(file_name or "?", _TEXT_FILE_LIMIT)
     else:
         raw = _read_text(data, encoding, delimiter)
 
     if not raw.rows:
         raise UnreadableFileError(N_("“{file}” holds no line: check that it is the right file."), file=file_name or "?")
-    return _build_table(raw, find_header_layout(raw.rows, has_header=has_header))
+    if not raw.encoding:
+        _fix_workbook_accents(raw)
+
+    layout = find_header_layout(raw.rows, has_header=has_header)
+    check_row_count(len(raw.rows) - layout.first_index, MAX_LIST_ROWS)
+    return _build_table(raw, layout)
+
+
+def _fix_workbook_accents(raw: _RawTable) -> None:
+    """Repair the accents of a CSV file that a spreadsheet opened in the wrong encoding, then saved as a workbook."""
+    if may_have_broken_accents("".join(chain.from_iterable(row.cells for row in raw.rows))):
+        rows = [Row(row.line, tuple(map(fix_broken_accents, row.cells))) for row in raw.rows]
+        if rows != raw.rows:
+            raw.rows = rows
+            raw.warnings = [_(_ACCENTS_FIXED), *raw.warnings]
 
 
 def _read_zip_workbook(data: bytes, sheet: str | None) -> _RawTable:
@@ -146,18 +162,18 @@ def format_unread_sheets(names: Sequence[str]) -> str:
     return _("Sheets not read: {sheets}.", sheets=", ".join(names))
 
 
-def open_raw_rows(data: bytes, file_name: str) -> Callable[[], Iterable[Row]]:
-    """Return a reusable function that gives all the rows of a table, including those above the headers.
+def open_raw_rows(data: bytes, file_name: str, encoding: str | None = None) -> Callable[[], Iterable[Row]]:
+    """Return a reusable function that gives all the rows of a bank's table, including those above the headers.
 
     Text files are split lazily. Raises like ``read_table``.
     """
     if data.startswith((*ZIP_SIGNATURES, _OLE)) or _is_xml(data) or _HTML.match(data[:2_000].decode("latin-1")):
-        rows = read_table(data, file_name=file_name, has_header=False).rows
+        rows = read_table(data, file_name=file_name, encoding=encoding, has_header=False).rows
         return lambda: rows
 
     _check_may_be_table(data, file_name)
-    decoded, _encoding = decode_text(data)
-    text = fix_mojibake(decoded)
+    decoded, _encoding = decode_text(data, encoding, USUAL_ENCODINGS)
+    text = fix_broken_accents(decoded)
     _check_no_control_chars(text)
     iter_rows, _delimiter = stream_delimited(text)
     return iter_rows
@@ -174,7 +190,7 @@ def stream_table(data: bytes, *, takes_cards: bool = False, **options: Any) -> I
         from secretariat.formats.vcards import read_vcards
 
         yield ListFileKind.CARDS.value, {}
-        records = [asdict(card) for card in read_vcards(data)]
+        records = [asdict(card) for card in read_vcards(data, options.get("encoding"))]
     else:
         try:
             table = read_table(data, **options)
@@ -224,9 +240,11 @@ def read_import_file(source: Path, progress: Progress | None = None) -> bytes:
     return content
 
 
-def _build_too_large_error(file_name: str) -> UnreadableFileError:
+def _build_too_large_error(file_name: str, limit: int = FILE_LIMIT) -> UnreadableFileError:
     return UnreadableFileError(
-        N_("“{file}” is too large. Split the list into several files, then import them."), file=file_name
+        N_("“{file}” is larger than {limit} MB. Split the list into several files, then import them."),
+        file=file_name,
+        limit=limit // 1_000_000,
     )
 
 
@@ -284,10 +302,10 @@ def _get_text_start(data: bytes) -> bytes:
 def _read_text(data: bytes, encoding: str | None, delimiter: str | None) -> _RawTable:
     """Read a web page or delimited text."""
     decoded, used_encoding = decode_text(data, encoding)
-    text = fix_mojibake(decoded)
+    text = fix_broken_accents(decoded)
     warnings = []
     if text != decoded:
-        warnings.append(_("Garbled accents were corrected (“Ã©” becomes “é”)."))
+        warnings.append(_(_ACCENTS_FIXED))
 
     if _HTML.match(text):
         rows = read_html_table(text)

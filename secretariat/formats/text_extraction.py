@@ -195,7 +195,7 @@ def _iter_raw_pages(data: bytes) -> Iterator[str]:
     import io
     import zipfile
 
-    from secretariat.formats.encoding_detection import decode_text
+    from secretariat.formats.text_decoding import decode_text
 
     if _is_pdf(data):
         # Join the lines that the PDF layout broke in mid-sentence.

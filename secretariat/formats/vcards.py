@@ -12,8 +12,8 @@ from secretariat.core.atomic_write import write_atomically
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.core.structs import Struct
-from secretariat.formats.encoding_detection import decode_text
 from secretariat.formats.table_types import UnreadableFileError
+from secretariat.formats.text_decoding import decode_text
 from secretariat.formats.vcard_lines import (
     escape_value,
     fold_content_line,
@@ -90,12 +90,12 @@ def vcard_from_dict(plain: dict[str, Any]) -> VCard:
     return VCard(**{**plain, **nested, "custom_values": tuple(map(tuple, plain["custom_values"]))})
 
 
-def read_vcards(data: bytes) -> list[VCard]:
+def read_vcards(data: bytes, encoding: str | None = None) -> list[VCard]:
     """Parse the cards of a ``.vcf`` file in order, skipping pictures and keys.
 
     Raises ``UnreadableFileError`` if there is no card or the last is unterminated.
     """
-    text, encoding = decode_text(data)
+    text, encoding = decode_text(data, encoding)
     cards: list[VCard] = []
     properties: list[_Property] | None = None
     version = "2.1"
@@ -175,7 +175,7 @@ def _parse_property(content: str, version: str, encoding: str) -> _Property | No
     if coding in ("BASE64", "B") or value[:5].lower() == "data:":
         return None
     if coding == "QUOTED-PRINTABLE":
-        value = _decode_quoted_printable(value, charset or encoding, encoding)
+        value = _decode_quoted_printable(value, charset or "utf-8", encoding)
     return _Property(
         name=matched["name"].upper(),
         kinds=tuple(kind for kind in kinds if kind),
@@ -188,7 +188,7 @@ def _parse_property(content: str, version: str, encoding: str) -> _Property | No
 def _decode_quoted_printable(value: str, charset: str, fallback: str) -> str:
     # Some programs leave raw accents among the =C3=A9 escapes: re-encode them with the file's encoding.
     raw = quopri.decodestring(value.encode(fallback.removesuffix("-sig"), "replace"))
-    for codec in (charset, "utf-8", "cp1252"):
+    for codec in (charset, "utf-8", fallback, "cp1252"):
         try:
             return raw.decode(codec)
         except (LookupError, UnicodeDecodeError):

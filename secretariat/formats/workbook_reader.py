@@ -9,10 +9,11 @@ import zlib
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import islice
-from typing import TYPE_CHECKING, NamedTuple
+from typing import IO, TYPE_CHECKING, NamedTuple
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.formats.header_detection import MAX_PREAMBLE_ROWS, find_header_layout
+from secretariat.formats.list_limits import check_row_count
 from secretariat.formats.table_types import Row, UnreadableFileError
 from secretariat.formats.workbook_errors import (
     build_damaged_workbook_error,
@@ -20,7 +21,7 @@ from secretariat.formats.workbook_errors import (
     build_text_document_error,
     build_unknown_worksheet_error,
 )
-from secretariat.formats.workbook_values import format_workbook_value
+from secretariat.formats.workbook_values import format_percentage, format_workbook_value
 from secretariat.formats.worksheet_annotations_reader import (
     WorksheetMetadata,
     parse_column_index,
@@ -41,11 +42,14 @@ _MAX_LISTED_LINES = 8
 _MAX_MERGED_LINES = 1_000
 _SAMPLE_ROWS = MAX_PREAMBLE_ROWS + 10  # read to choose among several sheets
 _DISTANT_ROW = 200_000
+_CHUNK_BYTES = 8_000_000
+_VALUE = re.compile(rb"<(?:\w+:)?(?:v|t)(?: [^>/]*)?>[^<]")
 _ODF = b"application/vnd.oasis.opendocument"
 _ODS_TYPE = b"application/vnd.oasis.opendocument.spreadsheet"
 _LAST_ROW = re.compile(rb'<(?:\w+:)?row [^>]*?\br="(\d+)"')
 _FILLED_CELL = re.compile(rb'<(?:\w+:)?c r="([A-Z]{1,3})(\d+)"[^>/]*>')
 _ODS_ROW = re.compile(rb"<table:table-row\b(?P<attributes>[^>]*?)(?:/>|>(?P<cells>.*?)</table:table-row>)", re.DOTALL)
+_ODS_VALUE = re.compile(rb'<text:p[^>/]*>(?!</)|office:(?:date-)?value="')
 _REPEATED = re.compile(rb'number-(?:rows|columns)-repeated="(?P<count>\d+)"')
 
 
@@ -146,7 +150,7 @@ def _read_visible_rows(workbook: CalamineWorkbook, name: str, data: bytes, warni
 
 
 def _correct_cells(rows: list[Row], worksheet: CalamineSheet, marks: WorksheetMetadata) -> list[Row]:
-    """Empty the formulas that have no value, and copy each vertically merged cell to the rows that it covers."""
+    """Give cells the text that the sheet shows, and copy each vertically merged cell to the rows that it covers."""
     _top, left = worksheet.start or (0, 0)
     columns = range(left, left + worksheet.width)  # merged ranges may lie outside these columns
 
@@ -156,13 +160,16 @@ def _correct_cells(rows: list[Row], worksheet: CalamineSheet, marks: WorksheetMe
         if column in columns:
             for row_index in range(first_row + 1, min(last_row, first_row + _MAX_MERGED_LINES) + 1):
                 source_lines[row_index + 1, column - left] = first_row + 1
-    if not source_lines and not marks.uncalculated:
+    if not (source_lines or marks.uncalculated or marks.errors or marks.percentages):
         return rows
 
     cells = {row.line: list(row.cells) for row in rows}
-    for line, column in marks.uncalculated:
+    for (line, column), text in (dict.fromkeys(marks.uncalculated, "") | dict(marks.errors)).items():
         if line in cells and column in columns:
-            cells[line][column - left] = ""
+            cells[line][column - left] = text
+    for line, column in marks.percentages:
+        if line in cells and column in columns:
+            cells[line][column - left] = format_percentage(cells[line][column - left])
     for (line, column), source_line in source_lines.items():
         if line in cells and source_line in cells:
             cells[line][column] = cells[source_line][column]
@@ -218,6 +225,7 @@ def _build_rows(values: Iterable[Sequence[object]]) -> list[Row]:
         texts = tuple([format_workbook_value(cell) if cell != "" else "" for cell in cells])
         if any(texts):
             rows.append(Row(line, texts))
+            check_row_count(len(rows))
     return rows
 
 
@@ -225,6 +233,8 @@ def _check_xlsx_used_range(archive: zipfile.ZipFile, entries: dict[str, zipfile.
     for name, entry in entries.items():
         if not (name.startswith("xl/worksheets/") and name.endswith(".xml")):
             continue
+        with archive.open(entry) as stream:
+            _check_xlsx_row_count(stream)
         with archive.open(entry) as stream:
             xml = stream.read()
 
@@ -243,16 +253,29 @@ def _check_xlsx_used_range(archive: zipfile.ZipFile, entries: dict[str, zipfile.
             raise _build_used_range_error()
 
 
+def _check_xlsx_row_count(stream: IO[bytes]) -> None:
+    """Count the filled rows of a sheet piece by piece, because one that is filled to its last row takes gigabytes."""
+    count = 0
+    unfinished = b""
+    while chunk := stream.read(_CHUNK_BYTES):
+        *rows, unfinished = (unfinished + chunk).split(b"row>")
+        count += sum(1 for row in rows if _VALUE.search(row))
+        check_row_count(count)
+
+
 def _check_ods_used_range(xml: bytes) -> None:
     for table in xml.split(b"<table:table ")[1:]:
-        line = height = width = 0
+        line = height = width = filled_count = 0
         for row in _ODS_ROW.finditer(table):
             repeated = _REPEATED.search(row["attributes"])
-            line += int(repeated["count"]) if repeated else 1
+            count = int(repeated["count"]) if repeated else 1
+            line += count
             cells = row["cells"] or b""
             end = max(cells.rfind(b"<text:p"), cells.rfind(b"office:value"))
             if end >= 0:
                 height = line
+                filled_count += count if _ODS_VALUE.search(cells) else 0
+                check_row_count(filled_count)
                 before = cells[:end]
                 width = max(width, before.count(b"<table:") + sum(map(int, _REPEATED.findall(before))))
         if height * width > CELL_LIMIT:

@@ -30,6 +30,14 @@ def format_workbook_value(value: object) -> str:
     return "" if value is None else str(value).strip()
 
 
+def format_percentage(text: str) -> str:
+    """Format a number of ``format_workbook_value`` as a CSV file shows it: « 0,1 » gives « 10% ». Keep other text."""
+    try:
+        return f"{_format_number(float(text.replace(',', '.')) * 100)}%"
+    except ValueError:
+        return text
+
+
 @document_language()
 def format_yes_no(value: bool) -> str:
     """Return « Oui » or « Non », as a cell is exported or stored."""

@@ -1,4 +1,4 @@
-"""Read a worksheet's hidden rows, uncalculated formulas, colours and comments."""
+"""Read a worksheet's hidden rows, uncalculated formulas, errors, percentages, colours and comments."""
 
 from __future__ import annotations
 
@@ -6,8 +6,9 @@ import io
 import posixpath
 import re
 import zipfile
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from html import unescape
+from itertools import product
 
 import msgspec
 
@@ -22,25 +23,40 @@ _EMPTY_FORMULA = re.compile(
     rb'<(?:\w+:)?c\b[^>]*?\br="([A-Z]{1,3})(\d+)"[^>]*>\s*<(?:\w+:)?f\b[^>]*?(?:/>|>[^<]*</(?:\w+:)?f>)'
     rb"\s*(?:<(?:\w+:)?v\s*/>|<(?:\w+:)?v></(?:\w+:)?v>)?\s*</(?:\w+:)?c>"
 )
+_ERROR_CELL = re.compile(
+    rb'<(?:\w+:)?c\b(?=[^>]*\bt="e")[^>]*?\br="([A-Z]{1,3})(\d+)"[^>]*>\s*'
+    rb"(?:<(?:\w+:)?f\b[^>]*?(?:/>|>[^<]*</(?:\w+:)?f>))?\s*<(?:\w+:)?v>([^<]+)"
+)
+_PERCENT_FORMAT_IDS = (b"9", b"10")  # built into Excel
+_NUMBER_FORMAT = re.compile(rb'numFmtId="(?P<id>\d+)"')
+_FORMAT_CODE = re.compile(rb'formatCode="(?P<code>[^"]*)"')
+_FORMAT_LITERAL = re.compile(rb"&quot;.*?&quot;|[\\_].")
 _STYLED = re.compile(rb'<c r="[A-Z]{1,3}(\d{1,7})" s="(\d+)"[^>/]*>')
 # Excludes the colours of links and of ordinary text.
 _HIGHLIGHT = re.compile(rb'<strike ?/>|<(?:color|fgColor) (?!theme="(?:1|10)"|rgb="FF(?:000000|0000FF|0563C1)")[^>]*>')
 _FONT = re.compile(rb'fontId="(?P<index>\d{1,6})"')
 _FILL = re.compile(rb'fillId="(?P<index>\d{1,6})"')
 _ODS_TABLE = re.compile(rb'<table:table\b[^>]*\btable:name="([^"]*)"[^>]*>(.*?)</table:table>', re.DOTALL)
-_ODS_ROW = re.compile(rb"<table:table-row\b([^>]*)>")
-_REPEATED = re.compile(rb'number-rows-repeated="(?P<count>\d+)"')
-_MAX_HIDDEN_REPEATS = 100_000
+_ODS_ROW = re.compile(rb"<table:table-row(?=[\s/>])")
+_ODS_CELL = re.compile(rb"<table:(?:covered-)?table-cell\b")
+_ODS_TEXT = re.compile(rb"<text:p>(?P<text>[^<]+)")
+_ODS_ERROR = b'value-type="error"'
+_ODS_PERCENTAGE = b'office:value-type="percentage"'
+_REPEATED = re.compile(rb'number-(?:rows|columns)-repeated="(?P<count>\d+)"')
+_MAX_REPEATS = 100_000
 
 
 class WorksheetMetadata(Struct, frozen=True, kw_only=True):
     """Hold ``hidden`` lines (from 1) and ``uncalculated`` formula cells as (line, column from 0).
 
-    ``highlights`` maps a line to the colours and strikethrough of its filled cells (XLSX only).
+    ``errors`` gives texts such as ``#REF!``, which the reader of values leaves empty, and ``percentages`` the cells
+    shown as such. ``highlights`` maps a line to the colours and strikethrough of its filled cells (XLSX only).
     """
 
     hidden: frozenset[int] = frozenset()
     uncalculated: frozenset[tuple[int, int]] = frozenset()
+    errors: Mapping[tuple[int, int], str] = msgspec.field(default_factory=dict)
+    percentages: frozenset[tuple[int, int]] = frozenset()
     highlights: Mapping[int, frozenset[bytes]] = msgspec.field(default_factory=dict)
     has_comments: bool = False
 
@@ -52,22 +68,37 @@ def read_worksheet_metadata(data: bytes, worksheet: str) -> WorksheetMetadata:
 
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         if "content.xml" in archive.namelist():
-            xml = archive.read("content.xml")
-            return WorksheetMetadata(
-                hidden=frozenset(_find_hidden_ods_rows(xml, worksheet)), has_comments=b"<office:annotation" in xml
-            )
+            return _read_ods_metadata(archive.read("content.xml"), worksheet)
         path = _find_worksheet_path(archive, worksheet)
         xml = archive.read(path) if path in archive.namelist() else b""
         styles = archive.read("xl/styles.xml") if "xl/styles.xml" in archive.namelist() else b""
 
     hidden = map(int, _HIDDEN_ROW.findall(xml)) if b"hidden=" in xml else ()
     cells = _EMPTY_FORMULA.findall(xml) if re.search(rb"<(?:\w+:)?f\b", xml) else ()
+    errors = _ERROR_CELL.findall(xml) if b't="e"' in xml else ()
     return WorksheetMetadata(
         hidden=frozenset(hidden),
         uncalculated=frozenset((int(row), parse_column_index(letters)) for letters, row in cells),
+        errors={(int(row), parse_column_index(letters)): text.decode() for letters, row, text in errors},
+        percentages=_find_percentages(xml, styles),
         highlights=_find_highlights(xml, styles),
         has_comments=b"legacyDrawing " in xml[-2_000:],
     )
+
+
+def _find_percentages(xml: bytes, styles: bytes) -> frozenset[tuple[int, int]]:
+    format_ids = set(_PERCENT_FORMAT_IDS)
+    for element in _list_style_elements(styles, b"numFmt"):
+        code = _FORMAT_CODE.search(element)
+        if code and b"%" in _FORMAT_LITERAL.sub(b"", code["code"]):
+            format_ids.update(_NUMBER_FORMAT.findall(element))
+
+    cell_formats = enumerate(_list_style_elements(styles, b"xf", b"cellXfs"))
+    indexes = [b"%d" % index for index, xf in cell_formats if format_ids.intersection(_NUMBER_FORMAT.findall(xf))]
+    if not indexes:
+        return frozenset()
+    cells = re.findall(rb'<c r="([A-Z]{1,3})(\d+)" s="(?:%b)"(?: t="n")?>' % b"|".join(indexes), xml)
+    return frozenset((int(row), parse_column_index(letters)) for letters, row in cells)
 
 
 def _find_highlights(xml: bytes, styles: bytes) -> dict[int, frozenset[bytes]]:
@@ -140,17 +171,44 @@ def parse_column_index(letters: bytes) -> int:
     return number - 1
 
 
-def _find_hidden_ods_rows(xml: bytes, worksheet: str) -> list[int]:
+def _read_ods_metadata(xml: bytes, worksheet: str) -> WorksheetMetadata:
     hidden: list[int] = []
-    if b"table:visibility=" not in xml:
-        return hidden
+    errors = {}
+    percentages = set()
+    for lines, attributes, cells in _iter_ods_rows(xml, worksheet):
+        if b'table:visibility="' in attributes and b'"visible"' not in attributes:
+            hidden += lines
+        if _ODS_ERROR not in cells and _ODS_PERCENTAGE not in cells:
+            continue
+        for columns, cell in _iter_repeated(_ODS_CELL.split(cells)[1:], start=0):
+            if _ODS_ERROR in cell and (text := _ODS_TEXT.search(cell)):
+                errors.update(dict.fromkeys(product(lines, columns), text["text"].decode()))
+            elif _ODS_PERCENTAGE in cell:
+                percentages.update(product(lines, columns))
+
+    return WorksheetMetadata(
+        hidden=frozenset(hidden),
+        errors=errors,
+        percentages=frozenset(percentages),
+        has_comments=b"<office:annotation" in xml,
+    )
+
+
+def _iter_ods_rows(xml: bytes, worksheet: str) -> Iterator[tuple[range, bytes, bytes]]:
+    """Yield (lines, attributes, cells) for each row of a sheet; nothing if no row of the workbook is of interest."""
+    if not any(sign in xml for sign in (b"table:visibility=", _ODS_ERROR, _ODS_PERCENTAGE)):
+        return
 
     table = next((rows for name, rows in _ODS_TABLE.findall(xml) if unescape(name.decode("utf-8")) == worksheet), b"")
-    line = 1
-    for row in _ODS_ROW.findall(table):
-        repeated = _REPEATED.search(row)
+    for lines, row in _iter_repeated(_ODS_ROW.split(table)[1:], start=1):
+        attributes, _bracket, cells = row.partition(b">")
+        yield lines, attributes, cells
+
+
+def _iter_repeated(elements: list[bytes], *, start: int) -> Iterator[tuple[range, bytes]]:
+    """Yield each ODS row or cell with the positions that it fills, since equal neighbours are written once."""
+    for element in elements:
+        repeated = _REPEATED.search(element.partition(b">")[0])
         count = int(repeated["count"]) if repeated else 1
-        if b'table:visibility="' in row and b'"visible"' not in row:
-            hidden += range(line, line + min(count, _MAX_HIDDEN_REPEATS))
-        line += count
-    return hidden
+        yield range(start, start + min(count, _MAX_REPEATS)), element
+        start += count

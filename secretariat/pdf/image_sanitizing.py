@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import io
 from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
 from secretariat.core.sandbox import transform_in_sandbox
 
 if TYPE_CHECKING:
@@ -19,6 +22,21 @@ PORTRAIT_SIZE = (280, 360)
 _PORTRAIT_CENTRE = (0.5, 0.3)  # a face is usually above the middle
 
 
+@contextmanager
+def _open_picture(content: bytes, draft_side: int = 0) -> Iterator[Picture]:
+    """Open a PNG or JPEG, a JPEG at reduced size if ``draft_side`` is given. Raises ``UserError`` if too large."""
+    from PIL import Image
+
+    Image.MAX_IMAGE_PIXELS = None  # Pillow's own refusal would be reported as a damaged picture
+    with Image.open(io.BytesIO(content), formats=("PNG", "JPEG")) as picture:
+        if draft_side:
+            picture.draft("RGB", (draft_side, draft_side))
+        if picture.width * picture.height > MAX_IMAGE_PIXELS:
+            message = N_("This picture is too large: it has more than {count} million pixels. Reduce it first.")
+            raise UserError(message, count=MAX_IMAGE_PIXELS // 1_000_000)
+        yield picture
+
+
 def clean_picture(content: bytes) -> bytes:
     """Return a re-encoded, upright copy of a PNG or JPEG. Raises ``WorkerDiedError`` for an invalid image."""
     return transform_in_sandbox("secretariat.pdf.image_sanitizing:redraw_image_in_sandbox", content)
@@ -26,11 +44,9 @@ def clean_picture(content: bytes) -> bytes:
 
 def redraw_image_in_sandbox(content: bytes) -> Iterator[bytes]:
     """Decode a PNG or JPEG fully and yield it re-encoded by Pillow. Runs in the sandbox, called by name."""
-    from PIL import Image, ImageOps
+    from PIL import ImageOps
 
-    with Image.open(io.BytesIO(content), formats=("PNG", "JPEG")) as picture:
-        if picture.width * picture.height > MAX_IMAGE_PIXELS:
-            raise ValueError("too large")
+    with _open_picture(content) as picture:
         picture.load()
         kind = picture.format
         buffer = io.BytesIO()
@@ -63,10 +79,7 @@ def reduce_photo_in_sandbox(content: bytes, *, is_portrait: bool = False) -> Ite
     """Yield a photo scaled down and laid on white. Runs in the sandbox, called by name."""
     from PIL import Image, ImageOps
 
-    with Image.open(io.BytesIO(content), formats=("PNG", "JPEG")) as picture:
-        picture.draft("RGB", (_PHOTO_SIDE, _PHOTO_SIDE))
-        if picture.width * picture.height > MAX_IMAGE_PIXELS:
-            raise ValueError("too large")
+    with _open_picture(content, _PHOTO_SIDE) as picture:
         upright = _reduce_depth(ImageOps.exif_transpose(picture)).convert("RGBA")
 
     upright.thumbnail((_PHOTO_SIDE, _PHOTO_SIDE))

@@ -9,6 +9,7 @@ from reportlab.lib.units import mm
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 
+from secretariat.core.errors import UserError
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.pdf.image_sanitizing import clean_picture
 
@@ -19,7 +20,7 @@ def render_picture_page(content: bytes) -> bytes:
     """Return a PDF of one page that shows an external PNG or JPEG; empty if the content is not such a picture."""
     try:
         picture = ImageReader(BytesIO(clean_picture(content)))
-    except WorkerDiedError:
+    except (WorkerDiedError, UserError):
         return b""
 
     picture_width, picture_height = picture.getSize()

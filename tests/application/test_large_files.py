@@ -87,7 +87,7 @@ def test_a_list_that_is_too_large_is_refused_unread(tmp_path: Path, monkeypatch:
     (tmp_path / "a.csv").write_bytes(b"x" * (SIZE + 1))
 
     def read() -> None:
-        with pytest.raises(UserError, match="trop volumineux"):
+        with pytest.raises(UserError, match="dépasse"):
             table_reader.read_import_file(tmp_path / "a.csv")
 
     assert measure_peak_memory(read) < SIZE / 4
@@ -96,5 +96,5 @@ def test_a_list_that_is_too_large_is_refused_unread(tmp_path: Path, monkeypatch:
 def test_a_csv_file_over_30_mb_is_refused(tmp_path: Path) -> None:
     file = tmp_path / "a.csv"
     file.write_bytes(b"Nom;Remarque\n" + (b"Aubert;" + b"x" * 10_000 + b"\n") * 3_000)
-    with pytest.raises(UserError, match=r"a\.csv.*trop volumineux.*plusieurs fichiers"):
+    with pytest.raises(UserError, match=r"a\.csv.*dépasse 30\sMo.*plusieurs fichiers"):
         open_table(file)

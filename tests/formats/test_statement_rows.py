@@ -163,7 +163,7 @@ def test_rows_pasted_twice_have_the_same_fingerprints() -> None:
 
 def test_implausibly_large_amount_is_refused() -> None:
     with pytest.raises(UnreadableFileError, match="VIR ALIZE"):
-        read(PLAIN.replace("480", "999999999999999"))
+        read(PLAIN.replace("480", "999999999999"))
 
 
 def test_helloasso_payment_has_its_payer_and_its_own_date_rather_than_that_of_the_payout() -> None:

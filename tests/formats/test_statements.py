@@ -8,9 +8,9 @@ import pytest
 
 from secretariat.features.bank.reading.sandboxed_statement_reader import stream_statement
 from secretariat.features.bank.reading.statement_file import open_statement
+from secretariat.formats.cell_readers import detect_decimal_mark
 from secretariat.formats.statements.cell_parsing import (
     detect_date_order,
-    detect_decimal_mark,
     parse_amount_cell,
     parse_date_cell,
 )
@@ -145,13 +145,16 @@ def test_a_cfonb_file_without_ends_of_lines_or_with_blank_ones_is_read_the_same(
     ],
 )
 def test_amounts_are_read_as_banks_write_them(text: str, amount: int | None) -> None:
-    assert parse_amount_cell(text.strip(), detect_decimal_mark([text.strip()])) == amount
+    assert parse_amount_cell(text.strip()) == amount
 
 
 def test_decimal_mark_is_detected_from_the_whole_column() -> None:
-    assert detect_decimal_mark(["60.000", "1.500"]) == ","
-    assert detect_decimal_mark(["60.000", "1.500", "12.5"]) == "."
-    assert detect_decimal_mark(["1,500", "12,345,678"]) == "."
+    def read_first(*cells: str) -> int | None:
+        return parse_amount_cell(cells[0], detect_decimal_mark(cells))
+
+    assert read_first("60.000", "1.500") == 6_000_000
+    assert read_first("60.000", "1.500", "12.5") == 6_000
+    assert read_first("1,500", "12,345,678") == 150_000
 
 
 @pytest.mark.parametrize(

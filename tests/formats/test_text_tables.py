@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from secretariat.core.errors import InfrastructureError
-from secretariat.formats.encoding_detection import guess_encoding
 from secretariat.formats.table_reader import UnreadableFileError, compute_header_signature, read_table
+from secretariat.formats.text_decoding import decode_text
 from tests.helpers.relative_timing import measure_time_ratio
 
 pytestmark = pytest.mark.quick
@@ -29,8 +29,9 @@ ROWS = [tuple(line.split(";")) for line in LINES.splitlines()[1:]]
         (LINES.encode("utf-8-sig"), "utf-8-sig"),
         (LINES.encode("cp1252"), "cp1252"),
         (LINES.encode("cp850"), "cp850"),
-        (b"\xff\xfe" + LINES.encode("utf-16-le"), "utf-16-le"),
-        (b"\xfe\xff" + LINES.encode("utf-16-be"), "utf-16-be"),
+        (LINES.encode("mac-roman"), "mac-roman"),
+        (b"\xff\xfe" + LINES.encode("utf-16-le"), "utf-16"),
+        (b"\xfe\xff" + LINES.encode("utf-16-be"), "utf-16"),
         (LINES.encode("utf-16-le"), "utf-16-le"),
         (LINES.encode("utf-16-be"), "utf-16-be"),
     ],
@@ -56,7 +57,7 @@ def test_each_encoding_is_detected_and_gives_the_same_rows(data: bytes, encoding
     ],
 )
 def test_cp850_and_cp1252_are_distinguished_by_their_accents(text: str, codec: str) -> None:
-    assert guess_encoding(text.encode(codec)) == codec
+    assert decode_text(text.encode(codec)) == (text, codec)
 
 
 @pytest.mark.parametrize("delimiter", [";", ",", "\t", "|"])
@@ -226,9 +227,8 @@ def test_usual_layouts_are_recognised_without_a_doubt(header_line: str) -> None:
         (b"\xef\xbb\xbf\r\n\r\n", "ne contient aucune ligne"),
         (b"%PDF-1.7 x", "est un PDF"),
         (b"\x89PNG\r\n\x1a\n0000", "est une image"),
-        (b"Nom;CP\nMartin;16\x00000\n", "ligne 2"),
-        (b"Nom;CP\nMar\x03tin;16000\n", "ligne 2"),
-        ("Zoé;é;é;é;é;é;é;é;é;é;é;é\nfin ".encode() + b"\xe9\n", "ligne 2"),
+        (b"Nom;CP\nMartin;16\x00000\n", "endommagé"),
+        (b"Nom;CP\nMar\x03tin;16000\n", "endommagé"),
         (b'Nom;CP\nMartin;16000\nDu"pont";"17000\nA;1\n', "ligne 3"),
         (b"BEGIN:VCARD\r\nEND:VCARD\r\n", "cartes de visite"),
         (b"BEGIN:VCALENDAR\r\nEND:VCALENDAR\r\n", "calendrier"),
@@ -251,6 +251,16 @@ def test_a_wrong_file_is_refused_with_what_to_do(data: bytes, message: str) -> N
     sentence = str(raised.value)
     assert message in sentence.replace("La ligne", "ligne").replace("Ligne", "ligne")
     assert sentence.endswith((".", ")."))
+
+
+def test_line_added_in_another_encoding_to_a_utf8_file_is_read_with_the_rest() -> None:
+    table = read_table(LINES.encode() + "Tannerie;Zoé;Roy;16000;Cognac;z@exemple.test\r\n".encode("cp1252"))
+    assert [row.cells[1] for row in table.rows] == [ROWS[0][1], ROWS[1][1], "Zoé"]
+
+
+def test_list_of_more_than_a_hundred_thousand_rows_is_refused_with_the_limit() -> None:
+    with pytest.raises(UnreadableFileError, match=r"100\s000 lignes"):
+        read_table(b"Nom;CP\n" + b"Roy;16000\n" * 100_001)
 
 
 def test_imposed_encoding_is_used() -> None:

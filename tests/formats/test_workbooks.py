@@ -298,6 +298,38 @@ def test_the_empty_end_of_an_ods_sheet_does_not_matter() -> None:
     assert read_table(_ods(rows + EMPTY_END)).rows[0].cells == ("Machin",)
 
 
+def test_ods_filled_down_to_its_last_row_is_refused_with_the_limit() -> None:
+    rows = ODS_ROW.format(rows=' table:number-rows-repeated="1048570"', columns="", text="Cognac")
+    with pytest.raises(UnreadableFileError, match=r"100\s000 lignes"):
+        read_table(_ods(rows))
+
+
+def test_errors_and_percentages_of_ods_are_read_as_its_csv_shows_them() -> None:
+    rows = (
+        '<table:table-row table:number-rows-repeated="2"><table:table-cell table:number-columns-repeated="2"'
+        ' office:value-type="percentage" office:value="0.1"><text:p>10 %</text:p></table:table-cell>'
+        '<table:table-cell office:value-type="string" office:string-value="" calcext:value-type="error">'
+        "<text:p>#REF!</text:p></table:table-cell></table:table-row>"
+    )
+    table = read_table(_ods(rows), has_header=False)
+    assert [row.cells for row in table.rows] == [("10%", "10%", "#REF!")] * 2
+
+
+def test_xlsx_gives_the_cells_of_its_csv() -> None:
+    def write_list(book: Any) -> None:
+        sheet = book.add_worksheet()
+        sheet.write_row(0, 0, ["Nom", "Remise", "Payé"])
+        sheet.write_column(1, 0, ["LefÃ¨vre", "Roy"])
+        sheet.write_number(1, 1, 0.125, book.add_format({"num_format": "0.0 %"}))
+        sheet.write_number(2, 1, 1, book.add_format({"num_format": 9}))
+        sheet.write_formula(1, 2, "=#REF!+1", None, "#REF!")
+        sheet.write_number(2, 2, 60, book.add_format({"num_format": '0" %"'}))
+
+    csv = read_table("Nom;Remise;Payé\nLefÃ¨vre;12,5%;#REF!\nRoy;100%;60\n".encode())
+    workbook = read_table(xlsx(write_list))
+    assert (workbook.rows, workbook.warnings) == (csv.rows, csv.warnings)
+
+
 def test_an_ods_that_repeats_a_cell_without_end_is_refused() -> None:
     columns = ' table:number-columns-repeated="16384"'
     repeated = ODS_ROW.format(rows=' table:number-rows-repeated="1048576"', columns=columns, text="x")
@@ -306,7 +338,7 @@ def test_an_ods_that_repeats_a_cell_without_end_is_refused() -> None:
         "<table:table-cell><text:p>x</text:p></table:table-cell></table:table-row>"
     )
     for rows in (repeated, reach_far_end):
-        with pytest.raises(UnreadableFileError, match="trop grande"):
+        with pytest.raises(UnreadableFileError, match=r"trop grande|dépasse 100\s000 lignes"):
             read_table(_ods(rows))
 
 

@@ -17,9 +17,9 @@ from hypothesis import strategies as st
 from secretariat.core.errors import InfrastructureError, OperationCancelledError, UserError
 from secretariat.core.progress import Progress
 from secretariat.formats.csv_reader import unescape_formula_cell
-from secretariat.formats.encoding_detection import fix_mojibake
 from secretariat.formats.table_reader import read_table
 from secretariat.formats.table_writer import Value, escape_csv_cell, write_table
+from secretariat.formats.text_decoding import fix_broken_accents
 
 pytestmark = pytest.mark.quick
 
@@ -133,7 +133,7 @@ def test_what_is_written_is_read_back_without_loss(
     headers, rows = content
     # Text that looks like mojibake is repaired on purpose when a CSV file is read.
     texts = [f"Ã {_format_value(cell)}" for row in rows for cell in row]
-    assume(extension != ".csv" or list(map(fix_mojibake, texts)) == texts)
+    assume(list(map(fix_broken_accents, texts)) == texts)
 
     with tempfile.TemporaryDirectory() as folder:
         target = Path(folder) / f"liste{extension}"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -27,6 +28,7 @@ from secretariat.features.bank.import_errors import (
 from secretariat.features.bank.importing import StatementImporter
 from secretariat.features.bank.opening_balances import give_opening_balance
 from secretariat.features.bank.queries.counterparts import load_offered_counterparts
+from secretariat.features.bank.queries.grouped_entries import find_entries_stored_whole
 from secretariat.features.bank.queries.matched_lines import load_matched_lines
 from secretariat.features.bank.queries.overview import load_bank_detail
 from secretariat.features.bank.queries.reconciliation_lines import (
@@ -219,8 +221,22 @@ class BankService(ReconciliationActions):
         # The file is checked whole before anything is written.
         with self._store.read() as unit:
             remembered = load_layout_answers(unit.session)
+            today = self._today(unit)
         content = read_import_file(source, progress) if isinstance(source, Path) else source
-        file = open_statement(content, file_name=name, answers=answers, remembered=remembered, progress=progress)
+        read = partial(
+            open_statement,
+            content,
+            file_name=name,
+            answers=answers,
+            remembered=remembered,
+            today=today,
+            progress=progress,
+        )
+        file = read()
+        if any(section.split_entries for section in file.sections):
+            with self._store.read() as unit:
+                whole_entries = find_entries_stored_whole(unit.session, file)
+            file = read(whole_entries=whole_entries)
         if file.question is not None:
             raise UnansweredImportQuestionError(file.question)
         if is_online_only and not file.is_online:

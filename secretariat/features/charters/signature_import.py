@@ -10,7 +10,7 @@ from typing import NamedTuple
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing import DateTense, InvalidDateError
+from secretariat.core.date_parsing import InvalidDateError
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, for_document, ngettext
 from secretariat.core.locale_formatting import format_short_date
@@ -22,13 +22,13 @@ from secretariat.features.charters.models import Charter, CharterSignature
 from secretariat.features.charters.queries import load_charters, load_party_signatures
 from secretariat.features.charters.rows import CharterRow
 from secretariat.features.charters.rules import CharterKind, is_withdrawn_by
-from secretariat.features.member_import.date_cells import parse_date_cell
 from secretariat.features.member_import.hookspecs import SIGNATURE_COLUMNS
 from secretariat.features.member_import.imported_lines import ImportedLines
 from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.members.fields.month_first_dates import has_month_first, swap_month_and_day
 from secretariat.features.members.rules.members import PartyKind
+from secretariat.formats.cell_readers import read_date
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable
 
@@ -80,7 +80,7 @@ def _parse_cell(cell: str, today: date) -> _ListedSignature | None:
         return _ListedSignature(None, for_document(_("{field}: {value}", field=_("Signature date"), value=cell)))
 
     among_words = _DATE_AMONG_WORDS.fullmatch(text)
-    day = parse_date_cell(among_words["day"] if among_words else cell, DateTense.PAST, today)
+    day = read_date(among_words["day"] if among_words else cell, today)
     return None if day is None else _ListedSignature(day)
 
 

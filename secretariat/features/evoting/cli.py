@@ -6,7 +6,7 @@ from argparse import Namespace
 from pathlib import Path
 
 from secretariat.cli.arguments import check_output_path
-from secretariat.cli.column_option import add_map_option, parse_map_option
+from secretariat.cli.column_option import add_encoding_option, add_map_option, parse_map_option
 from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import echo, echo_error, echo_saved
 from secretariat.core.i18n import _
@@ -27,6 +27,7 @@ def add_commands(commands: Subparsers) -> None:
     parser.add_argument("--postal", action="store_true", help=_("the votes were received by post"))
     value_help = _("what an unknown voter or answer means; may be repeated")
     parser.add_argument("--value", action="append", default=[], metavar="N:VALUE=…", help=value_help)
+    add_encoding_option(parser)
     add_map_option(parser, "name, first_name, email, number, has_voted, “1. Title”")
 
 
@@ -52,7 +53,7 @@ def import_votes(context: CommandContext, arguments: Namespace) -> None:
     meeting_id = context.app.meetings.find(arguments.reference)
     voting = service.online_voting(meeting_id)
     source = Path(arguments.source)
-    table = open_table(source)
+    table = open_table(source, encoding=arguments.encoding)
     keys = propose_columns(table, voting.polls).point_at(parse_map_option(arguments.mapping)).require()
 
     command = ImportOnlineVotes(

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from secretariat.core.text_normalization import YES_WORDS, collapse_spaces, normalize
 from secretariat.formats.header_detection import split_header_words
-from secretariat.formats.statements.cell_parsing import detect_decimal_mark, parse_amount_cell
+from secretariat.formats.statements.cell_parsing import parse_amount_cell
 
 _HEADERS = {
     "order": re.compile(r"(?:reference|numero|n) (?:de )?(?:la )?commande"),
@@ -99,5 +99,5 @@ class OrderColumns:
 
 
 def _parse_amount(cell: str) -> Decimal | None:
-    cents = parse_amount_cell(cell, detect_decimal_mark([cell])) if cell else 0
+    cents = parse_amount_cell(cell) if cell else 0
     return None if cents is None else Decimal(cents).scaleb(-2)

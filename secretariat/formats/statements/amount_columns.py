@@ -9,6 +9,7 @@ from datetime import date
 from itertools import pairwise
 from typing import NamedTuple
 
+from secretariat.formats.cell_readers import is_empty_cell
 from secretariat.formats.statements.cell_parsing import parse_amount_cell
 
 
@@ -29,12 +30,12 @@ class AmountColumn(NamedTuple):
     direction: AmountDirection = AmountDirection.SIGNED
 
     def read(self, cells: Sequence[str]) -> int | None:
-        """Return a row's signed amount in hundredths: 0 for an empty cell, None if unreadable."""
+        """Return a row's signed amount in hundredths: 0 for an empty cell or a dash, None if unreadable."""
         if self.position >= len(cells) or not cells[self.position]:
             return 0
         amount = parse_amount_cell(cells[self.position], self.mark)
         if amount is None:
-            return None
+            return 0 if is_empty_cell(cells[self.position]) else None
         if self.direction is AmountDirection.DEBIT:
             return -abs(amount)
         if self.direction is AmountDirection.DEDUCTED:

@@ -85,8 +85,10 @@ _PEOPLE = _set(
 )
 COMMON_HEADERS = MONEY | TEXT | _BOOKED | _VALUE | _DAY
 
-_DEBIT_MARKS = _set("- af afschrijving d dare dbit debet debit dr out s soll sortie uit")
-_CREDIT_MARKS = _set("+ avere bij c cr crdt credit h haben in entree")
+_DEBIT_MARKS = _set("""
+    - af afschrijving d dare dbit debet debit decaissement depense depenses dr expense out s soll sortie sorties uit
+""")
+_CREDIT_MARKS = _set("+ avere bij c cr crdt credit encaissement entree entrees h haben in income recette recettes")
 _NOT_BOOKED = _set("""
     abandonne abandonnee annule annulee attente cancelled canceled cours declined denied echec echoue echouee encours
     expire expired expiree failed pending pendente processing refuse refusee rejected rejete rejetee renvoye renvoyee
@@ -118,6 +120,10 @@ def are_statement_headers(headers: Sequence[str]) -> bool:
     needed = (_DAY, _set("description label libelle"), MONEY)
     is_of_people = any(words & _PEOPLE or words == {"nom"} for words in header_tokens)
     return not is_of_people and all(any(words & keywords for words in header_tokens) for keywords in needed)
+
+
+def is_date_header(header: str) -> bool:
+    return not _DAY.isdisjoint(split_header_words(header))
 
 
 def is_secondary_amount(tokens: Collection[str], extra_keywords: Collection[str] = ()) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from datetime import date
 from xml.etree.ElementTree import Element, ParseError
 
@@ -20,6 +20,9 @@ from secretariat.formats.statements.statement_types import (
 from secretariat.formats.table_types import UnreadableFileError
 
 TRUNCATED_MESSAGE = N_("“{file}” is damaged or incomplete. Download the statement again from your bank.")
+_NOTIFICATION_MESSAGE = N_(
+    "“{file}” is a notice of transactions (CAMT.054), not a statement. Download the statement as CAMT.053, OFX or CSV."
+)
 
 _STATEMENTS = frozenset(("Stmt", "Rpt"))
 _OPENING = ("OPBD", "PRCD")
@@ -29,7 +32,8 @@ _CLOSING = ("CLBD",)
 class _OpenStatement:
     """Collect the account and the balances of one statement, and turn its elements into events."""
 
-    def __init__(self) -> None:
+    def __init__(self, whole_entries: Collection[tuple[str, int]]) -> None:
+        self._whole_entries = whole_entries
         self._number = ""
         self._currency = ""
         self._balances: dict[str, tuple[int, date | None]] = {}  # by type code
@@ -45,11 +49,28 @@ class _OpenStatement:
             self._currency = self._currency or _find_currency(element)
         elif name == "Ntry":
             yield from self._begin(element)
-            yield _parse_entry(element, self._currency)
+            yield from self._split_entry(element)
         elif name in _STATEMENTS:
             yield from self._begin(element)
             closing, closing_on = self._find_balance(_CLOSING)
             yield StatementEnd(closing=closing, closing_on=closing_on)
+
+    def _split_entry(self, entry: Element) -> Iterator[StatementEvent]:
+        """Yield a line for each payer that an entry groups if their amounts add up, or else one without a payer."""
+        whole = _parse_entry(entry, self._currency)
+        details = entry.findall("{*}NtryDtls/{*}TxDtls")
+        if not isinstance(whole, ParsedTransaction) or len(details) < 2:
+            yield whole
+            return
+
+        parts = [_describe(whole._replace(amount=_parse_detail_amount(detail, whole)), detail) for detail in details]
+        adds_up = all(part.amount and part.payer for part in parts) and sum(p.amount for p in parts) == whole.amount
+        if adds_up and (whole.booked_on.isoformat(), whole.amount) not in self._whole_entries:
+            yield from (part._replace(batch_total=whole.amount) for part in parts)
+        elif len({part.payer for part in parts}) > 1:
+            yield whole._replace(payer="", iban="")
+        else:
+            yield whole
 
     def _begin(self, element: Element) -> Iterator[StatementStart]:
         """Yield the start of the statement, the first time only."""
@@ -64,22 +85,27 @@ class _OpenStatement:
         return next((self._balances[code] for code in codes if code in self._balances), (None, None))
 
 
-def parse_camt(data: bytes, file_name: str) -> Iterator[StatementEvent]:
+def parse_camt(
+    data: bytes, file_name: str, whole_entries: Collection[tuple[str, int]] = ()
+) -> Iterator[StatementEvent]:
     """Parse a CAMT.053 file into statement events, freeing each entry once read.
 
-    Raises ``UnreadableFileError``.
+    ``whole_entries`` are the grouped entries that must not be split, as (ISO 8601 date, amount). Raises
+    ``UnreadableFileError``.
     """
     from defusedxml.common import DefusedXmlException
     from defusedxml.ElementTree import iterparse
 
     open_tags: list[Element] = []
-    statement = _OpenStatement()
+    statement = _OpenStatement(whole_entries)
     try:
         for event, element in iterparse(io.BytesIO(data), events=("start", "end"), forbid_dtd=True):
             if event == "start":
                 open_tags.append(element)
                 if _get_local_name(element) in _STATEMENTS:
-                    statement = _OpenStatement()
+                    statement = _OpenStatement(whole_entries)
+                elif _get_local_name(element) == "Ntfctn":
+                    raise UnreadableFileError(_NOTIFICATION_MESSAGE, file=file_name)
                 continue
 
             open_tags.pop()
@@ -140,20 +166,30 @@ def _parse_entry(entry: Element, currency: str) -> StatementEvent:
     if currency and _find_currency(entry) not in ("", currency):
         return SkippedStatementLine(UNKNOWN_LINE_NUMBER, is_foreign=True)
 
-    sides = ("Dbtr", "Cdtr") if amount > 0 else ("Cdtr", "Dbtr")
-    payers = (_find_party_field(entry, side, "Nm") for side in sides)
-    ibans = (_find_party_field(entry, f"{side}Acct", "IBAN") for side in sides)
-    references = (text.strip() for text in _iter_texts(entry, "EndToEndId", "AcctSvcrRef"))
-    texts = join_distinct_texts(_iter_texts(entry, "Ustrd", "Ref", "AddtlTxInf", "AddtlNtryInf"))
-    return ParsedTransaction(
-        day,
-        amount,
-        texts,
+    is_credit = _find_text(entry, "CdtDbtInd") == "CRDT"
+    line = ParsedTransaction(day, amount, "", value_on=_find_date(entry, "ValDt"), is_marked_credit=is_credit)
+    return _describe(line, entry)
+
+
+def _parse_detail_amount(detail: Element, whole: ParsedTransaction) -> int:
+    """Return the signed amount of one transaction of an entry, in either version of the format; 0 if unknown."""
+    amount = parse_amount_cell(_find_text(detail, "Amt") or _find_text(detail, "AmtDtls/TxAmt/Amt"), ".") or 0
+    direction = _find_text(detail, "CdtDbtInd")
+    is_debit = direction == "DBIT" if direction else whole.amount < 0
+    return -amount if is_debit else amount
+
+
+def _describe(line: ParsedTransaction, element: Element) -> ParsedTransaction:
+    """Give a line the text, counterparty and reference of an entry, or of one of its transactions."""
+    sides = ("Dbtr", "Cdtr") if line.amount > 0 else ("Cdtr", "Dbtr")
+    payers = (_find_party_field(element, side, "Nm") for side in sides)
+    ibans = (_find_party_field(element, f"{side}Acct", "IBAN") for side in sides)
+    references = (text.strip() for text in _iter_texts(element, "EndToEndId", "AcctSvcrRef"))
+    return line._replace(
+        text=join_distinct_texts(_iter_texts(element, "Ustrd", "Ref", "AddtlTxInf", "AddtlNtryInf")),
         payer=next(filter(None, payers), ""),
         iban=next(filter(None, ibans), ""),
         reference=next((text for text in references if text and text != "NOTPROVIDED"), ""),
-        value_on=_find_date(entry, "ValDt"),
-        is_marked_credit=_find_text(entry, "CdtDbtInd") == "CRDT",
     )
 
 

@@ -1,4 +1,4 @@
-"""Parse dates and amounts in the formats used by banks of any country."""
+"""Try a cell as a date or an amount, to find out what the columns and rows of a statement are."""
 
 from __future__ import annotations
 
@@ -7,59 +7,31 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from functools import lru_cache
 
-from secretariat.core.date_parsing import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
+from secretariat.formats.cell_readers import read_amount, read_date
 
 DAY_FIRST = "dmy"
 MONTH_FIRST = "mdy"
 
-_YEAR_FIRST = re.compile(r"(?P<year>\d{4})[-/.](?P<month>\d{1,2})[-/.](?P<day>\d{1,2})(?:[ T].*)?")
-_COMPACT = re.compile(r"(?P<year>(?:19|20)\d\d)(?P<month>\d\d)(?P<day>\d\d)(?:\d{4,6})?")
 _YEAR_LAST = re.compile(r"(?P<first>\d{1,2})[-/. ](?P<second>\d{1,2})[-/.' ]{1,2}(?P<year>\d{4}|\d{2})(?:[ ,T]+\d.*)?")
-_DAY_THEN_MONTH_NAME = re.compile(
-    r"(?:[^\W\d_]+\.?,? +)?(?P<day>\d{1,2})(?:er|st|nd|rd|th)?[-/. ]*"
-    r"(?P<month>[^\W\d_]{3,})\.?,?[-/. ]*(?P<year>\d{4}|\d{2})(?:[ ,]+\d+:.*)?"
-)
-_MONTH_NAME_THEN_DAY = re.compile(
-    r"(?P<month>[^\W\d_]{3,})\.? +(?P<day>\d{1,2})(?:st|nd|rd|th)?,? +(?P<year>\d{4})(?:[ ,]+\d+:.*)?"
-)
-_BLANKS = {**dict.fromkeys(map(ord, " \t\u00a0\u2009\u202f\ufffd'’")), ord("−"): "-", ord("–"): "-"}
-_UNIT = r"€|\$|£|euros?|eur|usd|gbp|chf|cad|f?\.?cfp|xpf|f"
-_AMOUNT = re.compile(
-    rf"(?P<outer_sign>[-+(]?)(?:{_UNIT})?(?P<inner_sign>[-+]?)(?P<figures>[\d.,]*\d[\d.,]*)"
-    rf"(?:{_UNIT})?(?P<last_sign>[-+)]|dr|cr|db|d|c|)",
-    re.IGNORECASE,
-)
-_SIMPLE_AMOUNT = re.compile(r"-?\d{1,12}[.,]\d\d", re.ASCII)
-_NEGATIVE_SIGNS = frozenset(("-", "(", ")", "dr", "db", "d"))
-_PIVOT = 60  # the last two-digit year that is read as 20…
-_MAX_INTEGER_LENGTH = 15
-"""Maximum length of an amount's integer part, thousands separators included."""
+_DATE_START = re.compile(r"(?:[^\W\d_]+\.?,? +)?\d")
+_NUMBER = re.compile(r"(?!(?:19|20)\d{6})\d+(?:[.,]\d+)?")  # but not « 20260905 »
+_LAST_DAY = date(2060, 12, 31)  # later two-digit years are read as 19…
 _UNORDERED_SPAN = 1_000_000
 
 
 @lru_cache(maxsize=10_000)
 def parse_date_cell(cell: str, order: str = DAY_FIRST) -> date | None:
-    """Parse the date in a cell, ignoring any time; None if invalid.
+    """Return the date in a cell that can be nothing else, so neither « 46270 » nor « 5/9 »; None otherwise.
 
     ``order`` selects day first or month first for numeric dates.
     """
-    if match := _YEAR_FIRST.fullmatch(cell) or _COMPACT.fullmatch(cell):
-        year, month, day = map(int, match.groups())
-    elif match := _YEAR_LAST.fullmatch(cell):
-        day, month, year = map(int, match.groups())
-        if order == MONTH_FIRST:
-            day, month = month, day
-    elif match := _DAY_THEN_MONTH_NAME.fullmatch(cell):
-        return _parse_with_month_name(match["day"], match["month"], _expand_year(int(match["year"])))
-    elif match := _MONTH_NAME_THEN_DAY.fullmatch(cell):
-        return _parse_with_month_name(match["day"], match["month"], int(match["year"]))
-    else:
+    if not _DATE_START.match(cell) or _NUMBER.fullmatch(cell):
         return None
-
     try:
-        return date(_expand_year(year), month, day)
-    except ValueError:
+        return read_date(cell, _LAST_DAY, DateTense.ORIGIN, is_month_first=order == MONTH_FIRST, require_year=True)
+    except UserError:
         return None
 
 
@@ -95,64 +67,15 @@ def _compute_span(cells: Sequence[str], order: str) -> int:
     return abs((days[-1] - days[0]).days) if days and is_sorted else _UNORDERED_SPAN
 
 
-def _expand_year(year: int) -> int:
-    if year > 99:
-        return year
-    return year + (2000 if year <= _PIVOT else 1900)
-
-
-def _parse_with_month_name(day: str, month: str, year: int) -> date | None:
+def parse_amount_cell(cell: str, mark: str = "") -> int | None:
+    """Return the amount in a cell in hundredths; None if it has none. ``mark`` is the column's decimal mark."""
+    # No bank writes three decimals, so « 1,500 » alone is a whole number.
+    mark = mark or ("." if "," in cell else ",")
     try:
-        return parse_date(f"{day} {month} {year}", DateTense.EITHER, date(year, 12, 31), require_year=True)
-    except (UserError, ValueError):
+        amount = read_amount(cell, mark)
+    except UserError:
         return None
-
-
-def parse_amount_cell(cell: str, mark: str = ",") -> int | None:
-    """Parse an amount with a leading or trailing sign into hundredths; None if invalid.
-
-    ``mark`` is the column's decimal mark.
-    """
-    if _SIMPLE_AMOUNT.fullmatch(cell) and cell[-3] == mark:
-        return int(cell[:-3] + cell[-2:])
-
-    match = _AMOUNT.fullmatch(cell.translate(_BLANKS))
-    if match is None:
-        return None
-
-    figures = match["figures"]
-    if "," in figures and "." in figures:
-        mark = max(",.", key=figures.rfind)  # the last one is the decimal mark
-    whole = figures
-    decimals = ""
-    if figures.count(mark) == 1:
-        whole, _mark, decimals = figures.rpartition(mark)
-    if len(decimals) > 2:
-        decimals = decimals.rstrip("0")
-    if len(decimals) > 2 or len(whole) > _MAX_INTEGER_LENGTH:
-        return None
-
-    amount = int(whole.replace(",", "").replace(".", "") or 0) * 100 + int(decimals.ljust(2, "0"))
-    signs = {match["outer_sign"], match["inner_sign"], match["last_sign"].lower()}
-    return -amount if _NEGATIVE_SIGNS & signs else amount
-
-
-def detect_decimal_mark(cells: Iterable[str]) -> str:
-    """Return the decimal mark of a column; « 60.000 » and « 1,500 » alone are read as integers."""
-    thousands_mark = ""
-    for cell in cells:
-        match = _AMOUNT.fullmatch(cell.translate(_BLANKS))
-        figures = match["figures"] if match else ""
-        index = max(figures.rfind(","), figures.rfind("."))
-        if index < 0:
-            continue
-
-        has_three_last_digits = len(figures[index + 1 :]) == 3
-        is_mark = not has_three_last_digits or figures[0] == "0" or ("," in figures and "." in figures)
-        if is_mark and figures.count(figures[index]) == 1:
-            return figures[index]
-        thousands_mark = figures[index]
-    return "." if thousands_mark == "," else ","
+    return None if amount is None else int(amount * 100)
 
 
 def get_cell(cells: Sequence[str], index: int | None) -> str:

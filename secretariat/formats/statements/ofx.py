@@ -17,7 +17,10 @@ from secretariat.formats.statements.statement_types import (
     StatementStart,
 )
 
-_TAG = re.compile(r"<(?P<slash>/?)(?P<name>[A-Za-z0-9._]+)>(?P<value>[^<\r\n]*)")
+_TAG = re.compile(
+    r"<(?P<slash>/?)(?P<name>[A-Za-z0-9._]+)>(?:\s*<!\[CDATA\[(?P<literal>.{0,2000}?)\]\]>|(?P<value>[^<\r\n]*))",
+    re.DOTALL,
+)
 _ACCOUNT = ("BANKID", "BRANCHID", "ACCTID")
 _CREDIT_TYPES = ("CREDIT", "DEP", "DIRECTDEP", "DIV", "INT")
 _BALANCE = ("BALAMT", "DTASOF")
@@ -30,7 +33,7 @@ def parse_ofx(text: str) -> Iterator[StatementEvent]:
     for tag in _TAG.finditer(text):
         is_end = bool(tag["slash"])
         name = tag["name"].upper()
-        value = unescape(tag["value"]).strip()
+        value = (tag["literal"] or unescape(tag["value"] or "")).strip()
 
         if name in ("STMTTRN", "BANKTRANLIST"):
             if line is not None:

@@ -58,6 +58,8 @@ class ParsedTransaction(NamedTuple):
     """HelloAsso's payment type. Not in the fingerprint, since some exports lack it."""
     is_marked_credit: bool = False
     """Whether a structured file says, besides the sign of the amount, that this money was received."""
+    batch_total: int | None = None
+    """The amount of the bank's entry, if it groups this transaction with others."""
 
 
 class StatementEnd(NamedTuple):
@@ -152,6 +154,8 @@ class StatementSection(Struct, kw_only=True):
     refunded: list[RefundedOrderPayment] = msgspec.field(default_factory=list)
     refused: list[tuple[str, int, str, str]] = msgspec.field(default_factory=list)
     """Refused payments of orders, as (ISO 8601 date, amount, reference, payment reference)."""
+    split_entries: list[tuple[str, int]] = msgspec.field(default_factory=list)
+    """The grouped entries that were split into one line per payer, as (ISO 8601 date, amount)."""
 
 
 class StatementLine(NamedTuple):

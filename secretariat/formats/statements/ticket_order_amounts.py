@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from secretariat.formats.cell_readers import detect_decimal_mark
 from secretariat.formats.statements.amount_columns import AmountColumn, AmountColumns, sum_amount_columns
-from secretariat.formats.statements.cell_parsing import detect_decimal_mark
 
 
 class OrderAmountColumns(NamedTuple):

@@ -94,7 +94,8 @@ def add_matching_commands(bank: Subparsers) -> None:
 
 def list_unmatched_lines(context: CommandContext, arguments: Namespace) -> None:
     """Print the bank lines still to be matched, with their ranked proposals."""
-    rows = get_bank_service(context.app).unmatched_lines()
+    bank = get_bank_service(context.app)
+    rows = bank.unmatched_lines()
     if arguments.json:
         echo_json(
             [
@@ -114,7 +115,7 @@ def list_unmatched_lines(context: CommandContext, arguments: Namespace) -> None:
             echo(f"    {rank}. {format_shares_summary(proposal.shares)} — {reason}")
         if slip := row.deposit.close_slip:
             echo(f"    {format_slip_gap(row, slip)} ({slip.share.number})")
-    echo(_format_unmatched_count(len(rows)))
+    echo(_format_unmatched_count(bank.detail().waiting_count))  # only the oldest lines are listed
 
 
 def accept_certain_matches(context: CommandContext, arguments: Namespace) -> None:

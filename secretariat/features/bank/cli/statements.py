@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.cli.arguments import parse_financial_year_argument
-from secretariat.cli.column_option import add_map_option, parse_map_option
+from secretariat.cli.column_option import add_encoding_option, add_map_option, parse_map_option
 from secretariat.cli.command_context import CommandContext, CommandFailedError, add_command, add_command_group
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.cli.payment_options import add_payment_options, iter_payment_notes, parse_payment_options
@@ -42,6 +42,7 @@ def add_commands(commands: Subparsers) -> None:
     import_parser.add_argument("--dry-run", action="store_true", help=_("show the new lines without importing them"))
     import_parser.add_argument("--new-account", action="store_true", help=_("create an account for this statement"))
     import_parser.add_argument("--column", metavar="N", help=_("the amount column, if it is not detected"))
+    add_encoding_option(import_parser)
 
     # These options answer the questions that a file may raise.
     import_parser.add_argument("--sign", choices=("in", "out"), help=_("amounts without a sign: received, or spent"))
@@ -146,7 +147,7 @@ def import_online_payments(app: Application, source: Path, arguments: Namespace)
 
 def _collect_answers(arguments: Namespace) -> dict[str, str]:
     """Return the answers that the options give, by the topic of their question. Each status is a topic of its own."""
-    answers = {}
+    answers = {"encoding": arguments.encoding} if arguments.encoding else {}
     for name in QUESTIONS:
         if name != "state" and getattr(arguments, name):
             answers[name] = getattr(arguments, name)

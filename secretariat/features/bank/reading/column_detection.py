@@ -17,6 +17,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.structs import Struct
 from secretariat.features.bank.reading.fields import STATEMENT_FIELDS, STATEMENT_HINTS
+from secretariat.formats.cell_readers import detect_decimal_mark
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements import bank_keywords
 from secretariat.formats.statements.amount_columns import (
@@ -33,7 +34,6 @@ from secretariat.formats.statements.cell_parsing import (
     DAY_FIRST,
     MONTH_FIRST,
     detect_date_order,
-    detect_decimal_mark,
     is_date_cell,
     parse_amount_cell,
     parse_date_cell,

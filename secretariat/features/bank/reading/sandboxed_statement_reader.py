@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict
+from datetime import date
 from functools import partial
 from itertools import islice
 
+from secretariat.core.clock import read_system_date
 from secretariat.core.i18n import N_
 from secretariat.features.bank.reading import table_parser
 from secretariat.features.bank.reading.column_detection import ColumnDescription, StatementColumnDetector
+from secretariat.features.bank.reading.date_columns import spell_out_dates
 from secretariat.features.bank.reading.line_blocks import iter_line_blocks
 from secretariat.features.bank.reading.section_collector import StatementSectionCollector
-from secretariat.formats.encoding_detection import decode_text, fix_mojibake
 from secretariat.formats.statements import camt, cfonb, ofx, qif
 from secretariat.formats.statements.format_detection import detect_statement_format
 from secretariat.formats.statements.sign_check import confirm_signs
@@ -26,6 +28,7 @@ from secretariat.formats.statements.statement_types import (
 )
 from secretariat.formats.table_reader import compute_header_signature, open_raw_rows
 from secretariat.formats.table_types import ZIP_SIGNATURES, Row, UnreadableFileError
+from secretariat.formats.text_decoding import USUAL_ENCODINGS, decode_text, fix_broken_accents
 
 _SAMPLE_ROWS = 3_000
 _OLE_SIGNATURE_START = b"\xd0\xcf"  # of an old Excel workbook
@@ -35,17 +38,24 @@ _MAX_REPEATED_LINES = 3
 
 
 def stream_statement(
-    data: bytes, *, file_name: str, answers: Mapping[str, str], remembered: Mapping[str, Mapping[str, str]]
+    data: bytes,
+    *,
+    file_name: str,
+    answers: Mapping[str, str],
+    remembered: Mapping[str, Mapping[str, str]],
+    today: str = "",
+    whole_entries: Sequence[tuple[str, int]] = (),
 ) -> Iterator[dict[str, object] | tuple[int, list[tuple[object, ...]]]]:
     """Yield a statement's summary, then its lines in blocks, as plain values. Runs in the sandbox.
 
-    Yields only a question if the user must decide. ``remembered`` holds earlier answers by layout. Raises
-    ``UnreadableFileError`` for a file that is broken or has no line.
+    Yields only a question if the user must decide. ``remembered`` holds earlier answers by layout; see
+    ``open_statement`` for the rest. Raises ``UnreadableFileError`` for a file that is broken or has no line.
     """
     if is_doubled := _is_doubled(data):
         data = data[: len(data) // 2]
     try:
-        reader = _build_reader(data, file_name, answers, remembered)
+        day = date.fromisoformat(today) if today else read_system_date()
+        reader = _build_reader(data, file_name, answers, remembered, day, whole_entries)
     except _AnswerRequiredError as pending:
         yield {"layout": pending.layout, "question": pending.question}
         return
@@ -55,9 +65,7 @@ def stream_statement(
     for _line in collector.iter_transactions(reader.events()):
         pass
     if not any(map(_has_content, collector.sections)):
-        raise UnreadableFileError(
-            N_("“{file}” contains no readable line. Download the statement again."), file=file_name
-        )
+        raise _build_empty_error(collector.sections, file_name)
     yield {
         "layout": reader.layout,
         "is_online": reader.is_online,
@@ -75,6 +83,16 @@ def _has_content(section: StatementSection) -> bool:
     return bool(section.count or section.refunded or section.refused) or section.closing is not None
 
 
+def _build_empty_error(sections: Sequence[StatementSection], file_name: str) -> UnreadableFileError:
+    if not sections or any(section.unread_count or section.foreign for section in sections):
+        message = N_("“{file}” contains no readable line. Download the statement again.")
+    elif any(section.pending for section in sections):
+        message = N_("“{file}” contains only pending transactions. Download a statement once the bank has booked them.")
+    else:
+        message = N_("“{file}” contains no transactions. Download the statement of another period.")
+    return UnreadableFileError(message, file=file_name)
+
+
 def stream_statement_columns(
     data: bytes, *, file_name: str, remembered: Mapping[str, Mapping[str, str]]
 ) -> Iterator[ColumnDescription]:
@@ -84,7 +102,8 @@ def stream_statement_columns(
     """
     if detect_statement_format(data):
         raise UnreadableFileError(N_("“{file}” is not a table: it has no columns to choose."), file=file_name)
-    detector = StatementColumnDetector(list(islice(open_raw_rows(data, file_name)(), _SAMPLE_ROWS)))
+    rows = spell_out_dates(open_raw_rows(data, file_name)(), read_system_date())
+    detector = StatementColumnDetector(list(islice(rows, _SAMPLE_ROWS)))
     yield detector.describe_columns(remembered.get(compute_header_signature(detector.layout), {}))
 
 
@@ -98,14 +117,21 @@ class _AnswerRequiredError(Exception):
 
 
 def _build_reader(
-    data: bytes, file_name: str, answers: Mapping[str, str], remembered: Mapping[str, Mapping[str, str]]
+    data: bytes,
+    file_name: str,
+    answers: Mapping[str, str],
+    remembered: Mapping[str, Mapping[str, str]],
+    today: date,
+    whole_entries: Sequence[tuple[str, int]],
 ) -> StatementReader:
     kind = detect_statement_format(data)
+    encoding = answers.get("encoding")
     if kind == "camt":
-        return _build_structured_reader(kind, partial(camt.parse_camt, data, file_name), answers)
+        entries = {(day, amount) for day, amount in whole_entries}  # the sandbox receives lists
+        return _build_structured_reader(kind, partial(camt.parse_camt, data, file_name, entries), answers)
 
     if kind in ("ofx", "cfonb"):
-        text = _decode(data)
+        text = _decode(data, encoding)
         is_whole = ofx.is_whole_ofx if kind == "ofx" else cfonb.is_whole_cfonb
         if not is_whole(text):
             raise UnreadableFileError(camt.TRUNCATED_MESSAGE, file=file_name)
@@ -113,16 +139,21 @@ def _build_reader(
         return _build_structured_reader(kind, partial(parse, text), answers)
 
     if kind == "qif":
-        rows = partial(qif.parse_qif_rows, _decode(data))
+        rows = partial(qif.parse_qif_rows, _decode(data, encoding))
         return _build_table_reader(rows, answers, remembered, may_be_truncated=False)
+
+    raw_rows = open_raw_rows(data, file_name, encoding)
     return _build_table_reader(
-        open_raw_rows(data, file_name), answers, remembered, may_be_truncated=not kind and _lacks_final_newline(data)
+        lambda: spell_out_dates(raw_rows(), today),
+        answers,
+        remembered,
+        may_be_truncated=not kind and _lacks_final_newline(data),
     )
 
 
-def _decode(data: bytes) -> str:
-    text, _encoding = decode_text(data)
-    return fix_mojibake(text)
+def _decode(data: bytes, encoding: str | None) -> str:
+    text, _encoding = decode_text(data, encoding, USUAL_ENCODINGS)
+    return fix_broken_accents(text)
 
 
 def _lacks_final_newline(data: bytes) -> bool:

@@ -93,6 +93,11 @@ class StatementSectionCollector:
                 section.closing = line.balance
                 section.closing_on = line.booked_on
 
+        if line.batch_total is not None:
+            entry = (line.booked_on.isoformat(), line.batch_total)
+            if entry not in section.split_entries[-1:]:
+                section.split_entries.append(entry)
+
         section.count += 1
         section.total += line.amount
         section.first_on = min(section.first_on or line.booked_on, line.booked_on)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -33,6 +34,8 @@ def open_statement(
     file_name: str = "",
     answers: Mapping[str, str] | None = None,
     remembered: Mapping[str, Mapping[str, str]] | None = None,
+    today: date | None = None,
+    whole_entries: Sequence[tuple[str, int]] = (),
     progress: Progress | None = None,
 ) -> StatementFile:
     """Parse a bank statement or HelloAsso payment export in the sandbox; its lines arrive lazily.
@@ -42,6 +45,8 @@ def open_statement(
     Args:
         answers: The user's answers to this file's questions, by subject.
         remembered: The answers given for earlier files, by layout.
+        today: Gives its year to a date that has none.
+        whole_entries: Those of the sections' ``split_entries`` that must stay one line.
     """
     from secretariat.formats.table_reader import read_import_file
 
@@ -55,6 +60,8 @@ def open_statement(
         file_name=name,
         answers=dict(answers or {}),
         remembered=dict(remembered or {}),
+        today=today.isoformat() if today else "",
+        whole_entries=list(whole_entries),
     )
     results = translate_sandbox_errors(work, name)
 

@@ -13,7 +13,6 @@ from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.reading.column_detection import StatementColumns
 from secretariat.formats.statements.amount_columns import sum_amount_columns
 from secretariat.formats.statements.cell_parsing import (
-    detect_decimal_mark,
     get_cell,
     parse_amount_cell,
     parse_date_cell,
@@ -117,7 +116,7 @@ def _find_last_amount(cells: Sequence[str]) -> int | None:
         written = match.group() if match else cell
         if not 0 < len(written) <= _MAX_AMOUNT_LENGTH or parse_date_cell(written):
             continue
-        amount = parse_amount_cell(written, detect_decimal_mark([written]))
+        amount = parse_amount_cell(written)
         if amount is not None:
             return amount
     return None

@@ -30,7 +30,7 @@ QUESTIONS = {
     "twins": N_("A transaction with the same date and amount exists under another name. Is it the same one?"),
 }
 """Questions asked during an import, by topic."""
-PER_FILE_QUESTIONS = frozenset(("bare", "direction", "end", "twins"))
+PER_FILE_QUESTIONS = frozenset(("bare", "direction", "encoding", "end", "twins"))
 """Topics of the questions whose answers are not remembered for later files."""
 ONLINE_ANSWERS = {"days": "dmy"}
 """The answers for a file that is known to come from HelloAsso."""
@@ -62,6 +62,8 @@ def build_duplicates_question(pairs: Sequence[tuple[BankMovement, str]], currenc
 def format_bank_import_result(result: BankImportResult) -> str:
     """Summarise how many lines of an imported file were new, with a warning if the file is very old."""
     existing_count = result.line_count - result.added_count
+    if not result.line_count:
+        return _("This file contains no transactions, only a balance.")
     if not result.added_count:
         return ngettext(
             "This line was already imported.",

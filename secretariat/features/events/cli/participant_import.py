@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.arguments import parse_positive_int
-from secretariat.cli.column_option import add_map_hint, add_map_option, parse_map_option
+from secretariat.cli.column_option import add_encoding_option, add_map_hint, add_map_option, parse_map_option
 from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import echo, echo_error, echo_json, echo_table
 from secretariat.core.errors import UserError
@@ -41,6 +41,7 @@ def add_import_command(events: Subparsers) -> None:
     parser.add_argument("--dry-run", action="store_true", help=_("show the result without saving anything"))
     answer_help = _("what an unknown value means, as in “Maybe=declined”; may be repeated")
     parser.add_argument("--value", action="append", default=[], metavar="N:VALUE=…", help=answer_help)
+    add_encoding_option(parser)
     add_map_option(
         parser, "name, last_name, first_name, organisation, email, attends, status, quantity, companions, paid"
     )
@@ -63,7 +64,9 @@ def import_participants(context: CommandContext, arguments: argparse.Namespace) 
     tickets = context.app.tickets
     file = None
     if arguments.source:
-        file = _apply_columns(tickets.read_participant_file(Path(arguments.source)), arguments.mapping)
+        file = _apply_columns(
+            tickets.read_participant_file(Path(arguments.source), encoding=arguments.encoding), arguments.mapping
+        )
     request = ImportParticipants(event_id=arguments.event, file=file, text=arguments.text or "")
 
     preview = tickets.preview_import(request)

@@ -53,14 +53,16 @@ _PAST_DAY_WEIGHT = 4  # tickets are usually imported before their event, so past
 class ParticipantImportActions(BaseService):
     """Import participants from pasted text and from the files of ticket sites."""
 
-    def read_participant_file(self, source: Path, progress: Progress | None = None) -> ParticipantFile:
+    def read_participant_file(
+        self, source: Path, progress: Progress | None = None, *, encoding: str | None = None
+    ) -> ParticipantFile:
         """Read a table of participants in any supported format and detect the role of its columns.
 
         Raises ``UserError`` if the file is unreadable. Can be cancelled through ``progress``.
         """
         from secretariat.formats.sandboxed_readers import open_table
 
-        table = restore_first_data_row(open_table(source, progress=progress))
+        table = restore_first_data_row(open_table(source, encoding=encoding, progress=progress))
         roles, has_name_header, doubtful = detect_participant_columns(table)
         return ParticipantFile(
             name=source.name, table=table, roles=roles, has_known_headers=has_name_header, doubtful=doubtful

@@ -26,6 +26,7 @@ from secretariat.features.members.fields.importable_fields import (
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.fields import ColumnMatch
 from secretariat.importing.ui.column_review import ColumnReview, FieldChoice
+from secretariat.importing.ui.encoding_field import EncodingField
 from secretariat.ui.widgets.basic_controls import column, fill_layout, label, row
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.result_strip import ResultStrip
@@ -44,9 +45,7 @@ _ORGANISATION_ROLES = (
     ColumnRole.DISCOUNT,
     ColumnRole.INFORMATION,
 )
-_ENCODINGS = ("utf-8", "cp1252", "cp850", "utf-16")
 _DELIMITERS = (";", ",", "\t", "|")
-_ENCODING_LABELS = {"utf-8": "UTF-8", "utf-8-sig": "UTF-8", "cp1252": "Windows-1252", "cp850": "DOS (cp850)"}
 
 
 class ListReadOptions(Struct, frozen=True, kw_only=True):
@@ -130,8 +129,7 @@ class ImportColumnsStep(QWidget):
         self._found_roles: dict[int, ColumnRole] = {}
 
         self.hint = ResultStrip("info")
-        self.encoding = ComboField()
-        self.encoding.setMinimumContentsLength(12)
+        self.encoding = EncodingField()
         self.delimiter = ComboField()
         self.delimiter.setMinimumContentsLength(12)
         self.worksheet = ComboField()
@@ -198,17 +196,15 @@ class ImportColumnsStep(QWidget):
         self.hint.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
 
     def _show_read_options(self, table: ParsedTable) -> None:
-        encodings = dict.fromkeys((table.encoding, *_ENCODINGS)) if table.encoding else {}
         delimiters = dict.fromkeys((table.delimiter, *_DELIMITERS)) if table.delimiter else {}
-        self.encoding.set_options([(name, _format_encoding(name)) for name in encodings])
-        self.encoding.set_value(table.encoding)
+        self.encoding.show_encoding(table.encoding)
         self.delimiter.set_options([(sign, _format_delimiter(sign)) for sign in delimiters])
         self.delimiter.set_value(table.delimiter)
         self.worksheet.set_options([(name, name) for name in table.sheets])
         self.worksheet.set_value(table.sheet)
 
         visibility = {
-            self.encoding: bool(encodings),
+            self.encoding: bool(table.encoding),
             self.delimiter: bool(delimiters),
             self.worksheet: len(table.sheets) > 1,
         }
@@ -313,10 +309,6 @@ class ImportColumnsStep(QWidget):
             lines=ngettext("{count} line", "{count} lines", lines),
             columns=ngettext("{count} column imported", "{count} columns imported", mapped_count),
         )
-
-
-def _format_encoding(name: str) -> str:
-    return _ENCODING_LABELS.get(name, name.upper())
 
 
 def _format_delimiter(sign: str) -> str:

@@ -40,6 +40,7 @@ from secretariat.features.member_import.ui.review_table import (
 )
 from secretariat.features.member_import.ui.season_questions import ImportSeasonQuestions
 from secretariat.importing.left_out import format_left_out
+from secretariat.importing.ui.encoding_field import EncodingField
 from secretariat.importing.ui.payment_questions import PaymentQuestionsCard
 from secretariat.importing.ui.value_questions import ValueQuestionList
 from secretariat.ui import theme
@@ -171,7 +172,10 @@ class ImportReviewStep(QWidget):
         self.total_warning = label("", "strong", tone="warn", wrap=True)
         self.totals_detail = label("", "small", wrap=True)
         self.switch = button(_("See the list"), on=self._switch_view)
-        totals = row((column(self.totals, self.total_warning, self.totals_detail, spacing=0), 1), self.switch)
+        self.encoding = EncodingField()
+        totals = row(
+            (column(self.totals, self.total_warning, self.totals_detail, spacing=0), 1), self.encoding, self.switch
+        )
 
         self._left = column(self.chips, self.notes, (wrap_in_card(self.view), 1), spacing=8)
         self._notes_column = self._left

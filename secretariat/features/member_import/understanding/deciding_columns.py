@@ -12,7 +12,7 @@ from datetime import date
 from functools import cache, partial
 from pathlib import PurePath
 
-from secretariat.core.date_parsing import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.features.member_import.understanding.image_answers import IMAGE_KEY, ImageAnswer
@@ -27,9 +27,10 @@ from secretariat.features.members.fields.deciding_values import (
     UNSUBSCRIBED_WORDS,
 )
 from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
-from secretariat.features.members.fields.month_first_dates import has_month_first, swap_month_and_day
+from secretariat.features.members.fields.month_first_dates import has_month_first
 from secretariat.features.members.fields.state_parsing import parse_member_state
 from secretariat.features.members.rules.members import ENDED, Channel, PartyKind, State, adapt_state_to_kind
+from secretariat.formats.cell_readers import read_date
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.values import (
     ValueAnswers,
@@ -191,15 +192,15 @@ class DecidingColumns:
 
     def _parse_date(self, is_month_first: bool, cell: str) -> date | None:
         """Return the date that fills, starts or ends a cell; None if there is none or it is in the future."""
-        if cell.isdecimal():
-            return None
         for text in (cell, cell.partition(" ")[0], cell.rpartition(" ")[2]):
+            if text.isdecimal():  # these columns also hold codes
+                continue
             try:
-                text_in_order = swap_month_and_day(text) if is_month_first else text
-                day = parse_date(text_in_order, DateTense.ORIGIN, self._today, require_year=True)
+                day = read_date(text, self._today, DateTense.ORIGIN, is_month_first=is_month_first, require_year=True)
             except UserError:
                 continue
-            return day if day <= self._today else None
+            if day is not None:
+                return day
         return None
 
     def list_unknown_values(self) -> list[ValueQuestion]:

@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Collection, Container, Iterator, Sequence
 from datetime import date
+from functools import partial
 from itertools import chain, repeat, starmap
 from typing import Any, Literal, NamedTuple
 
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
@@ -16,7 +18,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces, name_key, normalize
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
-from secretariat.features.member_import.date_cells import parse_date_cell, parse_partial_date
+from secretariat.features.member_import.date_cells import parse_partial_date
 from secretariat.features.member_import.understanding.column_summary import summarize_columns
 from secretariat.features.member_import.understanding.couples import split_couple_line
 from secretariat.features.member_import.understanding.imported_line_draft import (
@@ -41,7 +43,7 @@ from secretariat.features.members.fields.importable_fields import (
     MultiColumnMode,
     get_base_field,
 )
-from secretariat.features.members.fields.month_first_dates import has_month_first, swap_month_and_day
+from secretariat.features.members.fields.month_first_dates import has_month_first
 from secretariat.features.members.fields.state_parsing import (
     STATUS_HEADERS,
     find_former_categories,
@@ -49,6 +51,7 @@ from secretariat.features.members.fields.state_parsing import (
 )
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.members import PartyKind, State
+from secretariat.formats.cell_readers import read_date
 from secretariat.formats.table_reader import ParsedTable, Row
 from secretariat.formats.table_types import get_column_title
 from secretariat.importing.cells import (
@@ -446,13 +449,17 @@ class MemberRowParser:
 
     def _get_parser(self, field: MemberImportField, index: int) -> CellParser:
         if (tense := field.tense) is not None:
-            if index in self._table.first_filled and has_month_first(row.cells[index] for row in self._table.rows):
+            cells = (row.cells[index] for row in self._table.rows)
+            is_month_first = index in self._table.first_filled and has_month_first(cells)
+            if is_month_first:
                 title = get_column_title(self._table, index)
                 self.column_warnings.append(
                     _("In the column “{column}”, the month comes before the day.", column=title)
                 )
-                return lambda cell: parse_date_cell(swap_month_and_day(cell), tense, self._today)
-            return lambda cell: parse_date_cell(cell, tense, self._today)
+            require_year = tense is DateTense.ORIGIN  # a birthday says nothing of the age
+            return partial(
+                read_date, today=self._today, tense=tense, is_month_first=is_month_first, require_year=require_year
+            )
         return collapse_spaces if field.key == "departement" and self._is_caledonian else field.read
 
 

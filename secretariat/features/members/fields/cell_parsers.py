@@ -14,8 +14,8 @@ from secretariat.core.identifier_validation import are_ibans, are_sirets, check_
 from secretariat.core.postcode_lookup import departement_name, list_departements
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.features.members.commands import LARGEST_HEADCOUNT
+from secretariat.formats.cell_readers import InvalidCountError, read_count
 
-_WHOLE_NUMBER = re.compile(r"(?P<digits>[\d\s.]+?)(?:,0+)?", re.ASCII)
 SIRET_LENGTH = 14
 _CANCELLED_STATUSES = frozenset(
     (
@@ -109,12 +109,11 @@ def parse_headcount(cell: str) -> int | None:
 
     Raises ``InvalidMemberCellError`` for text, decimals and huge values.
     """
-    match = _WHOLE_NUMBER.fullmatch(cell)
-    digits = re.sub(r"[\s.]", "", match["digits"]) if match else ""
-    has_decimal_point = "." in cell and re.fullmatch(r"\d+\.\d{1,2}", cell.strip()) is not None
-    if not digits or int(digits) > LARGEST_HEADCOUNT or has_decimal_point:
-        raise InvalidMemberCellError(N_("“{text}” is not a headcount. Enter a whole number."), text=cell)
-    return int(digits)
+    with suppress(InvalidCountError):
+        count = read_count(cell)
+        if count is None or count <= LARGEST_HEADCOUNT:
+            return count
+    raise InvalidMemberCellError(N_("“{text}” is not a headcount. Enter a whole number."), text=cell)
 
 
 def parse_email_cell(cell: str) -> str:

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.cli.arguments import parse_year_argument
+from secretariat.cli.column_option import add_encoding_option
 from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
 from secretariat.cli.payment_options import add_payment_options, iter_payment_notes, parse_payment_options
@@ -87,6 +88,7 @@ def add_import_command(members: Subparsers) -> None:
 
     import_parser.add_argument("--doubtful", action="store_true", help=_("create the possible duplicates too"))
     import_parser.add_argument("--sheet", metavar=_("NAME"), help=_("the worksheet to import"))
+    add_encoding_option(import_parser)
     anyway_help = _("import a file that looks like tickets or a bank statement")
     import_parser.add_argument("--anyway", action="store_true", help=anyway_help)
 
@@ -117,6 +119,7 @@ def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAn
             dry_run,
             ConsoleProgress(),
             sheet=arguments.sheet,
+            encoding=arguments.encoding,
             anyway=arguments.anyway,
             records_dues=arguments.dues,
             takes_doubtful=arguments.doubtful,

@@ -51,10 +51,10 @@ from secretariat.features.events.rules.participant_import.ticket_lines import (
 from secretariat.features.events.rules.tickets import ZERO, EventPrices
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.name_parsing import detect_name_order, split_full_name
+from secretariat.formats.cell_readers import detect_decimal_mark
 from secretariat.formats.statements.cell_parsing import (
     DAY_FIRST,
     detect_date_order,
-    detect_decimal_mark,
     parse_amount_cell,
     parse_date_cell,
 )

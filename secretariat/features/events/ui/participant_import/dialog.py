@@ -96,6 +96,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self.questions.answers_changed.connect(self._on_value_answered)
         self.chips.chosen.connect(self._filter)
         self.columns.clicked.connect(self.show_columns)
+        self.encoding.activated.connect(lambda _index: self._read_file(self.encoding.value()))
         self.more.clicked.connect(self.paste_more)
         self.record.clicked.connect(self.submit)
         self.rejected.connect(self._on_rejected)
@@ -110,7 +111,6 @@ class ParticipantImportDialog(ParticipantImportFrame):
         """Open the dialog, read the file or text, and restore any matching draft."""
         self.open()
         source = self._source
-        tickets = self._context.opened.tickets
 
         draft = self._context.drafts.get(self._draft) or {}
         if draft.get("of") == self._digest and not self.is_of_file:
@@ -118,11 +118,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
             source = draft["text"]
 
         if isinstance(source, Path):
-            read = partial(tickets.read_participant_file, source)
-            self._job = act(
-                self._context, read, on_done=self._on_file_read, on_refused=self._show_error, lane="files", owner=self
-            )
-            self._job.ended.connect(self._on_job_ended)
+            self._read_file()
         else:
             self.pasted.edit.setPlainText(source)
             self.pasted.edit.moveCursor(QTextCursor.MoveOperation.End)
@@ -135,11 +131,20 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self.pasted.edit.textChanged.connect(self._typing_timer.start)
         return self
 
+    def _read_file(self, encoding: str | None = None) -> None:
+        assert isinstance(self._source, Path)
+        read = partial(self._context.opened.tickets.read_participant_file, self._source, encoding=encoding)
+        self._job = act(
+            self._context, read, on_done=self._on_file_read, on_refused=self._show_error, lane="files", owner=self
+        )
+        self._job.ended.connect(self._on_job_ended)
+
     def _restore_answers(self, draft: dict[str, Any]) -> None:
         values = {(position, text): key for position, text, key in draft.get("values", ())}
         self._command = replace(self._command, answers=ParticipantImportAnswers(**draft["answers"]), values=values)
 
     def _on_file_read(self, file: ParticipantFile) -> None:
+        self.encoding.show_encoding(file.table.encoding)
         self._command = replace(self._command, file=file)
         self._digest = sha256(repr(file.table.rows).encode(errors="replace")).hexdigest()
         draft = self._context.drafts.get(self._draft) or {}

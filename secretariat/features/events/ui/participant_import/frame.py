@@ -26,6 +26,7 @@ from secretariat.features.events.ui.participant_import.candidates_pane import Pa
 from secretariat.features.events.ui.participant_import.capacity_card import EventCapacityCard
 from secretariat.features.events.ui.participant_import.pasted_pane import PastedPane
 from secretariat.features.events.ui.participant_import.preview import ParticipantPreviewTable
+from secretariat.importing.ui.encoding_field import EncodingField
 from secretariat.importing.ui.value_questions import ValueQuestionList
 from secretariat.ui import theme
 from secretariat.ui.dialogs.base import ModalDialog
@@ -121,7 +122,8 @@ class ParticipantImportFrame(ModalDialog):
             self.chips.add_state(key, _(step_filter.title), checked=key == ALL)
         self.columns = button(_("Columns"), "link", icon="columns", compact=True)
         self.more = button(_("Paste more lines"), "link", icon="plus", compact=True, tip="Ctrl+V")
-        self._bar = wrap_layout(row(self.chips, None, self.columns, self.more))
+        self.encoding = EncodingField()
+        self._bar = wrap_layout(row(self.chips, None, self.encoding, self.columns, self.more))
 
         self.problem = ResultStrip("bad")
         self.empty = EmptyState("people", "", has_help=False)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TypeVar
@@ -147,6 +148,7 @@ class MemberImportWizard(ModalDialog):
         self.review_step.recheck_requested.connect(lambda: self.check_lines(self.review_step.choices()))
         self.review_step.answers_changed.connect(self._recheck_quietly)
         self.review_step.choices_changed.connect(self._recheck_quietly)
+        self.review_step.encoding.activated.connect(self._change_encoding)
         self.review_step.sheets_button.clicked.connect(self._switch_sheets)
         self.review_step.owing.changed.connect(self._save_choices_draft)
         self.review_step.columns.answered.connect(self._on_column_answered)
@@ -228,11 +230,16 @@ class MemberImportWizard(ModalDialog):
         self.source = source
         self._line_choices = {}
         self.review_step.forget_answers()
+        self.review_step.encoding.show_encoding(source.table.encoding if isinstance(self._file_or_cells, Path) else "")
         self.columns_step.show_source(source)
         self._show_step(COLUMNS)
 
     def _read_again(self) -> None:
         self._read_source(self.columns_step.read_options(), self._show_columns, anyway=True)
+
+    def _change_encoding(self) -> None:
+        options = replace(self.columns_step.read_options(), encoding=self.review_step.encoding.value())
+        self._read_source(options, self._on_source_read, anyway=True)
 
     def _switch_sheets(self) -> None:
         """Read the sheets that have the same columns as one list, or go back to one sheet."""
