@@ -15,6 +15,16 @@ from secretariat.core.i18n import N_
 from secretariat.core.structs import set_frozen_field
 from secretariat.core.text_normalization import collapse_spaces
 
+MAX_NAME_LENGTH = 200
+_NAME_FIELDS = ("name", "short_name", "first_name", "last_name", "payer", "payer_name", "counterparty")
+
+
+def find_name_length_error(name: object) -> UserError | None:
+    """Return the error for a text that is too long for a name, which cards and letters could not print."""
+    if isinstance(name, str) and len(name) > MAX_NAME_LENGTH:
+        return UserError(N_("Shorten this name to {most} characters."), most=MAX_NAME_LENGTH)
+    return None
+
 
 class FieldValidator:
     """Validate and normalise the fields of a frozen command in place, collecting the errors.
@@ -90,10 +100,17 @@ class FieldValidator:
 
     def merge_errors(self, prefix: str, inner: FieldValidator) -> None:
         """Copy the errors of a nested validator, prefixing their field names."""
+        inner._check_name_lengths()
         for field, error in inner._errors.items():
             self._errors.setdefault(prefix + field, error)
 
+    def _check_name_lengths(self) -> None:
+        for field in _NAME_FIELDS:
+            if error := find_name_length_error(getattr(self.request, field, None)):
+                self._errors.setdefault(field, error)
+
     def finish(self) -> None:
-        """Raise ``ValidationError`` if any error was recorded."""
+        """Raise ``ValidationError`` if any error was recorded, or if a name is too long."""
+        self._check_name_lengths()
         if self._errors:
             raise ValidationError(self._errors)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.field_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator, find_name_length_error
 from secretariat.core.i18n import N_
 from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import name_key
@@ -13,7 +13,6 @@ from secretariat.features.grants.rules import MAX_GRANT_YEARS, AidType
 
 _FIRST_YEAR = 1990
 _LAST_YEAR = 2150
-_MAX_NAME_LENGTH = 200
 
 
 class SaveGrant(Struct, frozen=True, kw_only=True):
@@ -95,5 +94,5 @@ def _check_name(check: FieldValidator, field: str, missing_message: str) -> None
     name = getattr(check.request, field)
     if not name_key(name):
         check.add_error(field, missing_message)
-    elif len(name) > _MAX_NAME_LENGTH:
-        check.add_error(field, N_("Shorten this name to {most} characters."), most=_MAX_NAME_LENGTH)
+    elif error := find_name_length_error(name):
+        check.add_error(field, error.message, **error.values)

@@ -90,7 +90,11 @@ _ROLES_BY_HEADER = {
 
 def detect_option_role(header: str, cells: Iterable[str], member_kind: MemberKind) -> ColumnRole | None:
     """Return the role of a column « Activités », « Réduction » or « Foyer », or None for any other."""
-    role = _ROLES_BY_HEADER.get(" ".join(split_header_words(header)))
+    title = " ".join(split_header_words(header))
+    role = _ROLES_BY_HEADER.get(title)
+    if title in ("remise", "remises"):  # otherwise it may be the deposit of the cheques
+        cells = list(cells)
+        role = ColumnRole.DISCOUNT if any("%" in cell for cell in cells) else None
     if role is None or all(is_yes_no(cell) for cell in cells if cell):
         return None
     # A company's activities are its trade.

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from secretariat.core.errors import UserError
+from secretariat.core.field_validation import find_name_length_error
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.rules.rates import Rate
@@ -18,6 +19,8 @@ def find_rate_errors(rates: Sequence[Rate]) -> dict[int, UserError]:
         name = normalize(rate.name) or rate.name.strip()
         if not name:
             errors[position] = UserError(N_("Give this rate a name."))
+        elif error := find_name_length_error(rate.name):
+            errors[position] = error
         elif name in names:
             errors[position] = UserError(N_("Two rates are called “{name}”. Rename one of them."), name=rate.name)
         elif rate.amount < 0:

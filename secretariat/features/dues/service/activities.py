@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_validation import find_name_length_error
 from secretariat.core.i18n import N_
 from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import normalize
@@ -101,6 +102,8 @@ def _check_activities(session: Session, activities: Sequence[PricedActivity], id
         try:
             if not activity.name:
                 raise UserError(N_("Give this activity a name."))
+            if too_long := find_name_length_error(activity.name):
+                raise too_long
             if key in seen or is_taken:
                 raise UserError(N_("The activity “{name}” already exists. Choose another name."), name=activity.name)
             if check_amount(activity.amount, currency) < 0:

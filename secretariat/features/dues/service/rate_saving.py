@@ -8,6 +8,7 @@ from dataclasses import replace
 from sqlalchemy import func, select
 
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_validation import find_name_length_error
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import normalize
@@ -187,6 +188,8 @@ def check_rates(unit: WriteUnit, rates: Sequence[Rate], categories: dict[int, Ca
         try:
             if not rate.name:
                 raise UserError(N_("Give this rate a name."))
+            if too_long := find_name_length_error(rate.name):
+                raise too_long
             if normalize(rate.name) in names:
                 raise UserError(N_("The rate “{name}” already exists. Choose another name."), name=rate.name)
             names.add(normalize(rate.name))

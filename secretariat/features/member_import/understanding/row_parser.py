@@ -52,6 +52,7 @@ from secretariat.features.members.fields.state_parsing import (
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.formats.cell_readers import read_date
+from secretariat.formats.list_limits import check_name_lengths
 from secretariat.formats.table_reader import ParsedTable, Row
 from secretariat.formats.table_types import get_column_title
 from secretariat.importing.cells import (
@@ -132,6 +133,7 @@ class MemberRowParser:
         self._partial_date_keys: set[str] = set()
 
         self._columns = [self._build_column_spec(index, key) for index, key in _order_columns(table, mapping)]
+        check_name_lengths(table, (column.position for column in self._columns if column.key.endswith("name")))
         keys = [column.key for column in self._columns]
         self._label_columns = find_label_columns(table.headers)
         self._sorts_phones = keys.count("phone") > 1 or ("phone" in keys and bool(self._label_columns))

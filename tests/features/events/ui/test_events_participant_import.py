@@ -398,3 +398,19 @@ def test_registration_says_whether_its_organisation_is_a_member(
 
     user.press("Ctrl+Return")
     assert app.events.registrations(1)[0].member_number
+
+
+def test_choosing_an_encoding_reads_the_participants_again(screen: Screen, tmp_path: Path) -> None:
+    file = tmp_path / "inscrits.csv"
+    file.write_bytes("Nom;Prénom\nLefèvre;Hélène\n".encode("mac-roman"))
+    dialog = ParticipantImportDialog(screen.page, screen.context, 1, file).begin()
+    screen.settle()
+
+    dialog.encoding.set_value("mac-roman")
+    dialog.encoding.activated.emit(dialog.encoding.currentIndex())
+    screen.settle()
+
+    assert dialog.encoding.isVisible()
+    assert "Hélène" in repr(dialog.plan.steps)
+    dialog.grab().save("/tmp/read-ev.png")
+    dialog.reject()

@@ -1081,3 +1081,21 @@ def test_a_payment_left_out_is_named_before_and_after_the_import(
     assert messages == [warning]
     context.runner.close()
     club.close_without_backup()
+
+
+def test_choosing_an_encoding_in_the_preview_reads_the_list_again(
+    qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
+) -> None:
+    file = tmp_path / "liste.csv"
+    file.write_bytes(b"Raison sociale;Ville\nCaf\x8e du port;Niort\n")
+    wizard = MemberImportWizard(window, context)
+    wizard.show()
+    wizard.read(file)
+    field = wizard.review_step.encoding
+    qtbot.waitUntil(field.isVisible)
+
+    for encoding, name in (("cp850", "CafÄ du port"), ("mac-roman", "Café du port")):
+        field.set_value(encoding)
+        field.activated.emit(field.currentIndex())
+        qtbot.waitUntil(lambda name=name: field.isVisible() and name in repr(wizard.review_step.report))
+    wizard.grab().save("/tmp/read-mb.png")

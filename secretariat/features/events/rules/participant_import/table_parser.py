@@ -52,6 +52,7 @@ from secretariat.features.events.rules.tickets import ZERO, EventPrices
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.name_parsing import detect_name_order, split_full_name
 from secretariat.formats.cell_readers import detect_decimal_mark
+from secretariat.formats.list_limits import check_name_lengths
 from secretariat.formats.statements.cell_parsing import (
     DAY_FIRST,
     detect_date_order,
@@ -148,6 +149,8 @@ class _ParticipantTableReader:
         # Of several columns with the same role, the first is read.
         self._index_by_role = {role: index for index, role in reversed(list(enumerate(roles)))}
         self._question_columns = [index for index, role in enumerate(roles) if role is ParticipantColumn.QUESTION]
+        name_roles = (ParticipantColumn.NAME, ParticipantColumn.LAST_NAME, ParticipantColumn.FIRST_NAME)
+        check_name_lengths(table, (index for index, role in enumerate(roles) if role in name_roles))
         self._fee_columns = [index for index, role in enumerate(roles) if role is ParticipantColumn.FEES]
         self._counts_places = ParticipantColumn.QUANTITY in roles or ParticipantColumn.COMPANIONS in roles
 
