@@ -21,7 +21,7 @@ class EncodingField(ComboField):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent=parent)
-        self.setMinimumContentsLength(12)
+        self.setMinimumContentsLength(18)
         self.setAccessibleName(_("Encoding"))
         self.setToolTip(_("If the accents look wrong, choose another encoding."))
         self.hide()
@@ -30,6 +30,6 @@ class EncodingField(ComboField):
         """Select the encoding in which a file was read. A workbook has none, which hides the field."""
         encoding = encoding.removesuffix("-sig")
         names = dict.fromkeys((*_LABELS, encoding)) if encoding else {}
-        self.set_options([(name, _LABELS.get(name, name.upper())) for name in names])
+        self.set_options([(name, _("Encoding: {name}", name=_LABELS.get(name, name.upper()))) for name in names])
         self.set_value(encoding)
         self.setVisible(bool(encoding))

@@ -135,7 +135,6 @@ class ImportColumnsStep(QWidget):
         self.worksheet = ComboField()
         self.has_header = QCheckBox(_("The first row contains headers"))
         self._labels = {
-            self.encoding: label(_("Encoding"), "small"),
             self.delimiter: label(_("Separator"), "small"),
             self.worksheet: label(_("Worksheet"), "small"),
         }
@@ -145,6 +144,7 @@ class ImportColumnsStep(QWidget):
             combo.activated.connect(self.read_options_changed)
             name.hide()
             combo.hide()
+        self.encoding.activated.connect(self.read_options_changed)
         self.has_header.clicked.connect(self.read_options_changed)
 
         self.review = ColumnReview()
@@ -156,7 +156,6 @@ class ImportColumnsStep(QWidget):
             row(
                 self.has_header,
                 8,
-                self._labels[self.encoding],
                 self.encoding,
                 8,
                 self._labels[self.delimiter],
@@ -204,7 +203,6 @@ class ImportColumnsStep(QWidget):
         self.worksheet.set_value(table.sheet)
 
         visibility = {
-            self.encoding: bool(table.encoding),
             self.delimiter: bool(delimiters),
             self.worksheet: len(table.sheets) > 1,
         }

@@ -458,11 +458,14 @@ class MemberRowParser:
                 self.column_warnings.append(
                     _("In the column “{column}”, the month comes before the day.", column=title)
                 )
-            require_year = tense is DateTense.ORIGIN  # a birthday says nothing of the age
-            return partial(
-                read_date, today=self._today, tense=tense, is_month_first=is_month_first, require_year=require_year
-            )
+            return partial(_read_member_date, today=self._today, tense=tense, is_month_first=is_month_first)
         return collapse_spaces if field.key == "departement" and self._is_caledonian else field.read
+
+
+def _read_member_date(cell: str, *, today: date, tense: DateTense, is_month_first: bool) -> date | None:
+    # A birthday says nothing of the age, and on a record « 03/12 » may be March 2012.
+    require_year = tense is DateTense.ORIGIN or not any(map(str.isalpha, cell))
+    return read_date(cell, today, tense, is_month_first=is_month_first, require_year=require_year)
 
 
 def _find_status_columns(headers: Sequence[str], indexes: Sequence[int]) -> list[int]:

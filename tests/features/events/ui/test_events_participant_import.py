@@ -412,5 +412,4 @@ def test_choosing_an_encoding_reads_the_participants_again(screen: Screen, tmp_p
 
     assert dialog.encoding.isVisible()
     assert "Hélène" in repr(dialog.plan.steps)
-    dialog.grab().save("/tmp/read-ev.png")
     dialog.reject()

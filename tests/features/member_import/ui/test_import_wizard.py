@@ -1088,14 +1088,13 @@ def test_choosing_an_encoding_in_the_preview_reads_the_list_again(
 ) -> None:
     file = tmp_path / "liste.csv"
     file.write_bytes(b"Raison sociale;Ville\nCaf\x8e du port;Niort\n")
-    wizard = MemberImportWizard(window, context)
-    wizard.show()
-    wizard.read(file)
+    wizard = _open_wizard(qtbot, window, context, file)
     field = wizard.review_step.encoding
-    qtbot.waitUntil(field.isVisible)
 
     for encoding, name in (("cp850", "CafÄ du port"), ("mac-roman", "Café du port")):
         field.set_value(encoding)
         field.activated.emit(field.currentIndex())
-        qtbot.waitUntil(lambda name=name: field.isVisible() and name in repr(wizard.review_step.report))
-    wizard.grab().save("/tmp/read-mb.png")
+        context.runner.wait_idle()
+        assert [line.name for line in wizard.review_step.report.lines] == [name]
+        assert field.isVisible()
+    wizard.reject()
