@@ -17,7 +17,6 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.formats.csv_reader import REINTERPRETED_CELL
-from secretariat.formats.ods_writer import write_ods
 from secretariat.formats.workbook_values import format_yes_no
 from secretariat.formats.workbook_writer import HEAD_ROW_COUNT, SAMPLE_ROW_COUNT, Worksheet, write_xlsx
 from secretariat.formats.worksheet_limits import Value
@@ -160,6 +159,8 @@ def _write_xlsx(partial: Path, headers: Sequence[str], rows: Iterable[Sequence[V
 
 
 def _write_ods(partial: Path, headers: Sequence[str], rows: Iterable[Sequence[Value]], title: str) -> None:
+    from secretariat.formats.ods_writer import write_ods  # odfdo is slow to load
+
     first, rest = _split_head(rows)
     write_ods(partial, headers, chain(first, rest), first[:SAMPLE_ROW_COUNT], title)
 

@@ -31,7 +31,7 @@ _FIRST_TYPED_DATE = date(1900, 3, 1)
 
 _NAME_TRIM_CHARS = " '\xa0\u202f"
 
-_FORBIDDEN_IN_NAME = re.compile(r"[\[\]:*?/\\]")
+_FORBIDDEN_IN_NAME = re.compile(r"[\[\]:*?/\\\x00-\x1f]")
 
 
 class TooManyRowsError(UserError):

@@ -80,6 +80,28 @@ def test_a_text_that_looks_like_a_number_stays_text_in_xlsx(tmp_path: Path) -> N
     assert worksheet.to_python()[1] == ["01000", "00012345600017", 1.5, date(2026, 1, 9)]
 
 
+@pytest.mark.parametrize("extension", [".xlsx", ".ods"])
+def test_a_title_of_two_lines_names_a_sheet(tmp_path: Path, extension: str) -> None:
+    target = tmp_path / f"liste{extension}"
+    write_table(target, HEADERS, ROWS, title="Gala\n2027")
+    assert read_table(target).sheet == "Gala 2027"
+
+
+def test_ods_keeps_texts_as_texts_and_formats_dates_and_amounts(tmp_path: Path) -> None:
+    from odfdo import Document
+
+    texts = ["01000", "=1+1", "true", "09/01/2026"]
+    target = tmp_path / "liste.ods"
+    write_table(target, list("ABCDEF"), [[*texts, date(2026, 1, 9), Decimal("1.5")]])
+
+    document = Document(target)
+    *text_cells, day, amount = document.body.tables[0].get_row(1).cells
+    assert [(cell.type, cell.formula, cell.value) for cell in text_cells] == [("string", None, text) for text in texts]
+    for cell, tag in ((day, "number:date-style"), (amount, "number:number-style")):
+        name = document.get_style("table-cell", cell.style).get_attribute("style:data-style-name")
+        assert document.content.get_element(f'//{tag}[@style:name="{name}"]') is not None
+
+
 def test_a_date_with_an_hour_is_kept(tmp_path: Path) -> None:
     for extension in (".xlsx", ".ods"):
         target = tmp_path / f"liste{extension}"
