@@ -38,7 +38,7 @@ from secretariat.pdf.letter_content import (
     PaymentInstructions,
     ReplyCoupon,
 )
-from secretariat.pdf.qr import qr_code
+from secretariat.pdf.qr import QrCode, encode_transfer, qr_code
 from secretariat.pdf.reply_page import draw_cut_line
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import BORDER, MARGIN, MM, RIGHT, TEXT_WIDTH, WHITE
@@ -204,7 +204,8 @@ def _lay_out_table(part: LetterTable) -> list[Strip]:
 def _lay_out_payment_details(part: PaymentInstructions) -> list[Strip]:
     """Lay out an unbreakable panel of labelled values, with the QR code on the right."""
     left = _PANEL_X + max(measure_text(label, Face.REGULAR, 9.0) for label, _value in part.lines) / MM + 4.0
-    right = RIGHT - 4.0 - (_CODE_COLUMN_WIDTH if part.code else 0.0)
+    code = encode_transfer(part.transfer) if part.transfer else None
+    right = RIGHT - 4.0 - (_CODE_COLUMN_WIDTH if code else 0.0)
 
     lines = paragraph(part.title, x=_PANEL_X, wide=right - _PANEL_X, size=9.7, face=Face.SEMIBOLD, mark=CHAPTER)
     for label, value in part.lines:
@@ -212,9 +213,9 @@ def _lay_out_payment_details(part: PaymentInstructions) -> list[Strip]:
         lines += [_prefix_label(value_strips[0], label, x=_PANEL_X, size=9.0), *value_strips[1:]]
 
     high = sum_strip_heights(lines)
-    if part.code:
+    if code:
         alt_text = _("QR code to pay by bank transfer")
-        lines.append(Strip(max(0.0, _CODE_SIDE + 1.2 - high), draws=partial(_draw_code, part.code, alt_text, high)))
+        lines.append(Strip(max(0.0, _CODE_SIDE + 1.2 - high), draws=partial(_draw_code, code, alt_text, high)))
 
     if part.link is not None:
         lines = [*_lay_out_payment_link(part.link), Strip(1.5), *lines]
@@ -251,16 +252,18 @@ def _lay_out_payment_link(link: LetterLink) -> list[Strip]:
     lines += [first, *others]
 
     height = sum_strip_heights(lines)
-    draw_code = partial(_draw_code, address, _("QR code that opens this link"), height, x=_PANEL_X + 1.0)
+    draw_code = partial(_draw_code, qr_code(address), _("QR code that opens this link"), height, x=_PANEL_X + 1.0)
     return [*lines, Strip(max(0.0, _CODE_SIDE + 2.0 - height), draws=draw_code)]
 
 
-def _draw_code(text: str, alternative: str, above: float, canvas: PdfCanvas, top: float, *, x: float = _CODE_X) -> None:
+def _draw_code(
+    code: QrCode, alternative: str, above: float, canvas: PdfCanvas, top: float, *, x: float = _CODE_X
+) -> None:
     """Draw a QR code beside the preceding lines, on the white background that scanners need."""
     y = top - above + max(0.6, (above - _CODE_SIDE) / 2)
     canvas.draw_rect(x - 2.0, y - 2.0, _CODE_SIDE + 4.0, _CODE_SIDE + 4.0, fill=WHITE)
     canvas.tag(picture_mark(alternative, x, canvas.height - y - _CODE_SIDE, _CODE_SIDE))
-    canvas.add_operators(qr_code(text).operators(x, y, _CODE_SIDE, canvas.height), is_read=True)
+    canvas.add_operators(code.operators(x, y, _CODE_SIDE, canvas.height), is_read=True)
 
 
 def _lay_out_link(part: LetterLink) -> list[Strip]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from secretariat.core.structs import Struct
+from secretariat.pdf.qr import SepaTransfer
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
 
@@ -46,14 +47,14 @@ class LetterTable(Struct, frozen=True, kw_only=True):
 
 
 class PaymentInstructions(Struct, frozen=True, kw_only=True):
-    """Hold the « Pour régler » panel: labelled lines (IBAN, holder, reference) and an optional QR code text.
+    """Hold the « Pour régler » panel: labelled lines (IBAN, holder, reference) and the transfer of its QR code.
 
     ``link`` is a page for enrolling or paying online. It comes first, and has its own QR code on paper.
     """
 
     title: str
     lines: tuple[tuple[str, str], ...]
-    code: str = ""
+    transfer: SepaTransfer | None = None
     link: LetterLink | None = None
 
 

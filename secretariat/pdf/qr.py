@@ -2,12 +2,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from decimal import Decimal
 from functools import lru_cache
 from typing import NamedTuple
 
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.pdf.styles import MM
 
 QUIET_MODULES = 4
+
+
+class SepaTransfer(NamedTuple):
+    """A transfer in euros. ``holder`` is the exact name of the account, because the payer's bank verifies it."""
+
+    holder: str
+    iban: str
+    amount: Decimal
+    text: str
 
 
 class QrCode(NamedTuple):
@@ -31,7 +43,28 @@ def qr_code(text: str) -> QrCode:
     import segno  # slow to load, and most documents have no code
 
     # A fixed mask avoids trying eight.
-    matrix = segno.make_qr(text.encode(), error="m", mode="byte", boost_error=False, mask=0).matrix
+    return _pack_matrix(segno.make_qr(text.encode(), error="m", mode="byte", boost_error=False, mask=0).matrix)
+
+
+@lru_cache(maxsize=2048)
+def encode_transfer(transfer: SepaTransfer) -> QrCode | None:
+    """Encode the QR code that prefills a transfer in a banking app (EPC069-12); None beyond the standard's limits."""
+    from segno.helpers import make_epc_qr
+
+    try:
+        code = make_epc_qr(
+            name=collapse_spaces(transfer.holder),
+            iban=transfer.iban.replace(" ", ""),
+            amount=transfer.amount,
+            text=collapse_spaces(transfer.text),
+            encoding="utf-8",
+        )
+    except ValueError:
+        return None
+    return _pack_matrix(code.matrix)
+
+
+def _pack_matrix(matrix: Sequence[Sequence[int]]) -> QrCode:
     row_bytes = (len(matrix) + 7) // 8
     rows = ("".join(map(str, row)).ljust(8 * row_bytes, "0") for row in matrix)
     return QrCode(len(matrix), b"".join(int(bits, 2).to_bytes(row_bytes) for bits in rows))

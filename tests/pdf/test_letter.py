@@ -6,6 +6,7 @@ import html
 import io
 import re
 from dataclasses import replace
+from decimal import Decimal
 
 import pypdf
 import pytest
@@ -23,15 +24,14 @@ from secretariat.pdf.letter_content import (
     ReplyCoupon,
 )
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
+from secretariat.pdf.qr import SepaTransfer
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from tests.helpers.pdf.pdf_samples import HEAD, find_printed_bounds, flat, render_grey_page, texts
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
 
 pytestmark = pytest.mark.quick
 
-TRANSFER_CODE = (
-    "BCD\n002\n1\nSCT\nAAAAFRPPXXX\nArvenne Numérique\nFR7699999000010001234567809\nEUR300.00\n\n\nCOT-2027-0093\n"
-)
+TRANSFER = SepaTransfer("Arvenne Numérique", "FR7699999000010001234567809", Decimal("300.50"), "COT-2027-0093")
 LONG = "Un mot de plus. " * 9
 LINK = "https://visio.example/salon?cle=2q9d&nom=O'Brien"
 
@@ -59,7 +59,7 @@ def build_letter(name: str = "Horizon & Fils", amount: str = "300,00\u00a0€") 
             ),
             LetterParagraphs(paragraphs=("<b>Votent</b> ceux qui sont à jour.",), is_boxed=True),
             PaymentInstructions(
-                title="Pour régler", lines=(("IBAN", "FR76 9999"), ("Montant", amount)), code=TRANSFER_CODE
+                title="Pour régler", lines=(("IBAN", "FR76 9999"), ("Montant", amount)), transfer=TRANSFER
             ),
             LetterLink(label="Par visioconférence\u00a0:", address=LINK),
             LetterParagraphs(paragraphs=("Nous vous prions d’agréer nos salutations.",)),
@@ -122,7 +122,7 @@ def test_transfer_qr_code_is_readable() -> None:
     codes = [
         code.text for page in range(len(texts(data))) for code in zxingcpp.read_barcodes(render_grey_page(data, page))
     ]
-    assert codes == [TRANSFER_CODE]
+    assert codes == ["BCD\n002\n1\nSCT\n\nArvenne Numérique\nFR7699999000010001234567809\nEUR300.5\n\n\nCOT-2027-0093"]
 
 
 def test_link_is_clickable() -> None:

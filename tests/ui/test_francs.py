@@ -168,7 +168,7 @@ def test_documents_show_whole_francs_and_include_no_transfer_code_or_fec(
     instructions: PaymentInstructions = build_payment_instructions(
         app.association.detail(), app.dues.debts()[0].balance, "COT"
     )
-    assert not instructions.code
+    assert instructions.transfer is None
 
 
 @pytest.fixture

@@ -374,7 +374,7 @@ def test_a_reminder_in_francs_has_no_payment_code_to_scan(app: Application) -> N
     for text in read_letter_texts(letters, members["Écume"]):
         assert "Il reste 600 FCFP à payer depuis" in text
     parts = letters.build_letter(addressee(letters, members["Écume"]), by_email=False).parts
-    assert [part.code for part in parts if hasattr(part, "code")] == [""]
+    assert [part.transfer for part in parts if hasattr(part, "transfer")] == [None]
 
 
 def read_template(kind: TemplateType) -> str:

@@ -11,7 +11,6 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_date, format_iban, format_money, format_short_date
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.association.rules.sepa_qr_code import build_sepa_qr_payload
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentPart, PaymentRow
 from secretariat.features.dues.rows.shares import NamedShare
@@ -20,6 +19,7 @@ from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.pdf.letter_content import LetterLink, LetterTable, PaymentInstructions, ReplyCoupon
+from secretariat.pdf.qr import SepaTransfer
 
 MAX_REFERENCE_LENGTH = 140
 
@@ -223,10 +223,6 @@ def build_payment_instructions(
         (_("Cheque payable to"), holder),
     )
 
-    qr_payload = ""
-    if association.currency == "EUR":
-        qr_payload = build_sepa_qr_payload(holder=holder, iban=association.iban, amount=owed, text=reference)
-
     title = _("How to pay")
     link = build_enrolment_link(association) if with_link else None
     if link is not None:
@@ -237,7 +233,7 @@ def build_payment_instructions(
         title=title,
         link=link,
         lines=tuple((label, value) for label, value in lines if value),
-        code=qr_payload,
+        transfer=SepaTransfer(holder, association.iban, owed, reference) if association.currency == "EUR" else None,
     )
 
 

@@ -6,8 +6,10 @@ from decimal import Decimal
 from typing import Any
 
 import pytest
+import zxingcpp
+from PIL import Image, ImageOps
 
-from secretariat.features.association.rules.sepa_qr_code import build_sepa_qr_payload
+from secretariat.pdf.qr import SepaTransfer, encode_transfer
 
 pytestmark = pytest.mark.quick
 
@@ -21,16 +23,23 @@ def build_payload(**changes: Any) -> str:
         "amount": Decimal("480.00"),
         "text": "COT-2026-0042",
     }
-    return build_sepa_qr_payload(**(values | changes))
+    code = encode_transfer(SepaTransfer(**(values | changes)))
+    if code is None:
+        return ""
+    image = Image.frombytes("1", (code.size, code.size), code.bitmap).convert("L")
+    image = ImageOps.scale(ImageOps.invert(ImageOps.expand(image, 4)), 4, Image.Resampling.NEAREST)
+    return zxingcpp.read_barcode(image).bytes.decode()
 
 
 def test_the_payload_has_one_element_per_line() -> None:
-    assert build_payload() == (f"BCD\n002\n1\nSCT\n\nRéseau numérique du Poitou\n{IBAN}\nEUR480.00\n\n\nCOT-2026-0042")
-    assert len(build_payload().encode()) == 97
+    assert build_payload() == (f"BCD\n002\n1\nSCT\n\nRéseau numérique du Poitou\n{IBAN}\nEUR480\n\n\nCOT-2026-0042")
+    assert len(build_payload().encode()) == 94
 
 
-def test_the_payload_ends_with_the_amount_when_there_is_no_text() -> None:
-    assert build_payload(text="").endswith("\nEUR480.00")
+@pytest.mark.parametrize("amount", ["100", "100.00", "0.10", "12.05"])
+def test_the_payload_holds_the_exact_amount(amount: str) -> None:
+    written = build_payload(amount=Decimal(amount)).split("\n")[7]
+    assert Decimal(written.removeprefix("EUR")) == Decimal(amount)
 
 
 def test_an_iban_in_groups_of_four_is_written_without_spaces() -> None:
@@ -50,6 +59,7 @@ def test_line_breaks_are_removed_from_the_elements() -> None:
         {"holder": ""},
         {"holder": "x" * 71},
         {"iban": ""},
+        {"text": ""},
         {"text": "x" * 141},
         {"holder": "é" * 70, "text": "é" * 140},  # short enough in characters, too long in bytes
     ],
