@@ -10,7 +10,6 @@ from pathlib import Path
 
 from secretariat.core.draft_storage import drafts_file, read_drafts, write_drafts
 from secretariat.core.user_dirs import cache_folder
-from secretariat.core.workstation_settings import Settings
 from secretariat.db.backups.backup import list_backups
 from secretariat.db.raw_sqlite import read_file_key
 
@@ -30,9 +29,3 @@ def convert_leftovers(file: Path) -> None:
 
     if key is not None:
         remove_opened_documents()
-
-
-def forget_signers(settings: Settings) -> None:
-    """Remove the chosen signers from the settings, where earlier versions kept them by name."""
-    if settings.ui.pop("signers", None):
-        settings.save()

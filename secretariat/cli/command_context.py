@@ -112,11 +112,10 @@ class CommandContext(Struct, kw_only=True):
 
     def convert_copies(self, file: Path, *, keeps_backups: bool = False) -> None:
         """Put drafts and older copies under the open file's key, and name on stderr the copies that are not."""
-        from secretariat.application.leftovers import convert_leftovers, forget_signers
+        from secretariat.application.leftovers import convert_leftovers
         from secretariat.db.file_encryption import ONLINE_VERSIONS_WARNING, list_outdated_copies, reencrypt_copies
 
         convert_leftovers(file)
-        forget_signers(self.settings)
         if not keeps_backups:
             echo_error(_("Older backups converted: {count}", count=len(reencrypt_copies(file))))
             if self.app.store.key is not None and (unplugged := self.app.backup_manager.describe_unplugged_mirrors()):
@@ -211,7 +210,7 @@ def _warn_of_departures(app: Application) -> None:
 def add_command_group(commands: Subparsers, name: str, help_text: str) -> Subparsers:
     """Register a command that has subcommands, unless another feature already did, and return its subparsers."""
     if name not in commands.choices:
-        parser = commands.add_parser(name, help=help_text)
+        parser = commands.add_parser(name, help=help_text, description=help_text)
         parser.set_defaults(subcommands=parser.add_subparsers(dest="action", required=True))
     subcommands: Subparsers = commands.choices[name].get_default("subcommands")
     return subcommands
@@ -226,7 +225,7 @@ def add_command(
         run: Handler called with the context and the parsed arguments.
         has_json: Whether to add a ``--json`` option.
     """
-    parser = commands.add_parser(name, help=help_text)
+    parser = commands.add_parser(name, help=help_text, description=help_text)
     parser.set_defaults(run=run)
     if has_json:
         parser.add_argument("--json", action="store_true")

@@ -89,18 +89,6 @@ def load_settings(file: Path | None = None) -> Settings:
         if value is not None and isinstance(value, type(getattr(settings, setting.name))):
             setattr(settings, setting.name, value)
 
-    _convert_sending_accounts(stored.get("accounts"), settings)
     if without_passwords != content:
         settings.save(source)
     return settings
-
-
-def _convert_sending_accounts(accounts: object, settings: Settings) -> None:
-    """Count the sending accounts that 0.1.0 kept for the whole computer among those already used on it."""
-    if not isinstance(accounts, list):
-        return
-
-    adopted = [address for choices in settings.mail.values() for address in choices.get("adopted", ())]
-    entries = [entry for entry in accounts if isinstance(entry, dict) and entry.get("address") not in adopted]
-    if entries:
-        settings.mail["computer"] = {"used": {str(entry.get("address")): entry for entry in entries}}

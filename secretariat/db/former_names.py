@@ -1,6 +1,6 @@
 """The names of tables and columns that revision 0094 changed; none of the former ones is in use.
 
-Copies that are read without being upgraded still have them, and so does the JSON of a person's data.
+Copies that are read without being upgraded still have them.
 """
 
 from __future__ import annotations

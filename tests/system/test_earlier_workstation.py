@@ -20,8 +20,6 @@ from secretariat.db.backups.backup_restore import restore_backup
 from secretariat.db.file_checks import read_file_revision
 from tests.helpers.version_1_2_0 import unpack_file_of_1_1_0
 
-_ACCOUNT = '[[accounts]]\naddress = "chorale@example.org"\nserver = "smtp.example.org"\nport = 587\n'
-
 
 @pytest.fixture
 def file(tmp_path):
@@ -74,25 +72,6 @@ def test_a_password_in_the_settings_moves_to_the_keyring(tmp_path):
     assert settings.recent_files == [settings.last_file] == ["postgresql://camille@base.exemple/asso"]
     assert "secret@" not in source.read_text()
     assert credentials.get_password(settings.last_file) == "secret"
-
-
-def test_a_sending_account_in_the_settings_still_fills_the_form(file, tmp_path):
-    source = tmp_path / "settings.toml"
-    source.write_text(_ACCOUNT)
-    load_settings(source).save(source)
-
-    app = open_association(file, load_settings(source))
-    account = app.mail_accounts.find_known_account("chorale@example.org")
-    app.close()
-
-    assert (account.server, account.port) == ("smtp.example.org", 587)
-
-
-def test_a_sending_account_that_an_association_took_is_not_listed_again(tmp_path):
-    source = tmp_path / "settings.toml"
-    source.write_text(f'{_ACCOUNT}[mail.choir]\nadopted = ["chorale@example.org"]\n')
-
-    assert list(load_settings(source).mail) == ["choir"]
 
 
 def test_logs_that_may_quote_members_are_deleted_at_start():

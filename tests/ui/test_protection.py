@@ -144,7 +144,6 @@ def test_no_file_holds_a_name_address_or_iban_after_encryption(
     set_backup_mirror(file, home / "stick")
     make_backup(file, now=app.clock.now(), member_count=40, is_manual=True)
     sync_backup_mirror(file)
-    demo_window.settings.ui["signers"] = {"reminder": parties[0].name}
     demo_window.settings.save()
     type_new_member(demo_window, qtbot, "Brasserie du canal")
 
@@ -156,7 +155,6 @@ def test_no_file_holds_a_name_address_or_iban_after_encryption(
         "stick/",
         "seat/backups/",
         "seat/drafts/",
-        "seat/settings.toml",
     ):
         assert any(path.startswith(place) for path in readable), place
 

@@ -18,7 +18,6 @@ from secretariat.core.i18n import TextChoices, _
 from secretariat.core.locale_formatting import join_details
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import from_journal_value, to_journal_value
-from secretariat.db.former_names import get_former_column_name, get_former_table_name
 from secretariat.db.journal_reading import Values, iter_former_values
 from secretariat.db.personal_data import PersonalColumnSpec, PersonalDataSpec, get_mapped_column
 from secretariat.features.association.queries import load_association_detail
@@ -105,11 +104,11 @@ class _DossierBuilder:
         records = rows or [{"name": self._person.name, "email": self._person.email}]
         lines = dict.fromkeys(line for record in records for line in self._format_fields(record))
         return DossierSection(
-            key=get_former_table_name(spec.name),
+            key=spec.name,
             title=_("Identity"),
             titles=(_("Field"), _("Value")),
             rows=tuple(lines),
-            data=_serialize_rows(spec.name, rows),
+            data=_serialize_rows(rows),
         )
 
     def build_photo_section(self) -> DossierSection:
@@ -123,13 +122,11 @@ class _DossierBuilder:
         rows = [row for row in rows if row["digest"] in photos]
 
         return DossierSection(
-            key=get_former_table_name(spec.name),
+            key=spec.name,
             title=_(spec.title),
             titles=(_("Day"),),
             rows=tuple((self._format_value(row["added_on"]),) for row in rows),
-            data=_serialize_rows(
-                spec.name, [{**row, "jpeg_base64": b64encode(photos[row["digest"]]).decode()} for row in rows]
-            ),
+            data=_serialize_rows([{**row, "jpeg_base64": b64encode(photos[row["digest"]]).decode()} for row in rows]),
             photos=tuple(map(bytes, photos.values())),
         )
 
@@ -159,11 +156,11 @@ class _DossierBuilder:
         ]
 
         return DossierSection(
-            key=get_former_table_name(spec.name),
+            key=spec.name,
             title=_(spec.title),
             titles=tuple(_(labels[index]) for index in visible_columns),
             rows=tuple(tuple(line[index] for index in visible_columns) for line in cells),
-            data=_serialize_rows(spec.name, rows),
+            data=_serialize_rows(rows),
         )
 
     def build_former_values_section(self) -> DossierSection:
@@ -303,13 +300,8 @@ class _DossierBuilder:
         return self._row_cache[table.name, row_id]
 
 
-def _serialize_rows(table: str, rows: Sequence[Values]) -> tuple[dict[str, Any], ...]:
-    """Return rows as JSON values. The keys are an interface, so they stay when a column is renamed."""
+def _serialize_rows(rows: Sequence[Values]) -> tuple[dict[str, Any], ...]:
+    """Return rows as JSON values, under the names of their columns."""
     return tuple(
-        {
-            get_former_column_name(table, name): to_journal_value(value)
-            for name, value in row.items()
-            if name not in _INTERNAL_COLUMNS
-        }
-        for row in rows
+        {name: to_journal_value(value) for name, value in row.items() if name not in _INTERNAL_COLUMNS} for row in rows
     )

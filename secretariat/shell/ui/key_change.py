@@ -7,7 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from secretariat.application.leftovers import convert_leftovers, forget_signers
+from secretariat.application.leftovers import convert_leftovers
 from secretariat.core import key_storage
 from secretariat.core.encryption import (
     EncryptionKey,
@@ -63,7 +63,6 @@ def follow_opened_key(window: Any) -> None:
     app = window.context.opened
     file = app.store.file
     key = app.store.key
-    forget_signers(window.settings)
 
     def work(_progress: Progress) -> bool:
         key_storage.retire_older_keys(key, read_association_identity(file))

@@ -28,7 +28,7 @@ def add_signatory(app: Application) -> None:
 
 @pytest.mark.parametrize(
     ("feature", "add_person", "key"),
-    [("press", add_press_contact, "press_contact"), ("charters", add_signatory, "pledge_signature")],
+    [("press", add_press_contact, "press_contact"), ("charters", add_signatory, "charter_signature")],
 )
 def test_a_person_known_to_a_feature_that_is_off_is_exported_and_erased(
     app: Application, tmp_path: Path, feature: str, add_person: Callable[[Application], None], key: str

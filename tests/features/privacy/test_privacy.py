@@ -111,7 +111,7 @@ def test_the_pdf_and_json_copies_hold_all_the_data_of_a_former_member(
 
     data = json.loads((tmp_path / "elle.json").read_bytes())["data"]
     assert data["party"]["rows"][0]["born_on"] == "1971-04-23"
-    assert data["payment"]["rows"][0]["amount"] == "45.00"
+    assert data["ledger_transaction"]["rows"][0]["amount"] == "45.00"
 
 
 @pytest.mark.usefixtures("sample")
