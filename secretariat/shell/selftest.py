@@ -11,6 +11,7 @@ import threading
 import traceback
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING, NoReturn, TextIO, TypedDict
 
@@ -227,7 +228,6 @@ def _check_libraries(_state: SelfTestState) -> str:
     from zoneinfo import ZoneInfo
 
     import msal  # type: ignore[import-untyped]
-    import psycopg
 
     from secretariat.core.email_validation import check_email_fully
     from secretariat.core.identifier_validation import (
@@ -255,7 +255,16 @@ def _check_libraries(_state: SelfTestState) -> str:
     assert create_tls_context().verify_mode is ssl.CERT_REQUIRED
     assert msal.SerializableTokenCache().serialize() == "{}"
     create_https_session().close()
-    return f"accounts, addresses, holidays, zones, {ssl.OPENSSL_VERSION}, libpq {psycopg.pq.version()}"
+    return f"accounts, addresses, holidays, zones, {ssl.OPENSSL_VERSION}"
+
+
+def _check_postgresql_driver(_state: SelfTestState) -> str:
+    """Load the driver. A built program must have it; elsewhere it is optional."""
+    if find_spec("psycopg") is None and not getattr(sys, "frozen", False):
+        return "not checked: the optional driver (psycopg) is not installed"
+    import psycopg
+
+    return f"libpq {psycopg.pq.version()}"
 
 
 def _check_spelling(_state: SelfTestState) -> str:
@@ -463,6 +472,7 @@ CHECKS: tuple[tuple[str, Check], ...] = (
     ("versions", _check_versions),
     ("resources", _check_resources),
     ("libraries", _check_libraries),
+    ("PostgreSQL", _check_postgresql_driver),
     ("spelling", _check_spelling),
     ("migration", _check_migration),
     ("encryption", _check_encryption),

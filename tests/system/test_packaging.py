@@ -7,6 +7,7 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 import tomllib
 from importlib import metadata
 from pathlib import Path
@@ -42,6 +43,7 @@ LINUX_ONLY = {
     "mypy",
     "oidc-provider-mock",
     "ruff",
+    "werkzeug",
     "typst",
 }
 
@@ -82,6 +84,24 @@ def test_windows_lock_holds_every_dependency_of_the_project() -> None:
         if name not in LINUX_ONLY | {"secretariat"}:
             assert requirement.specifier.contains(locked[name]), name
     assert {"pip", "pyinstaller", "psycopg-binary", "shiboken6", "tzdata"} <= set(locked)
+
+
+@pytest.mark.parametrize(
+    ("packages", "extras"),
+    [(["secretariat"], ["postgresql"]), (["tests", "benchmarks", "guide_builder"], ["postgresql", "dev"])],
+)
+def test_every_imported_library_is_declared(packages: list[str], extras: list[str]) -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+    lines = project["dependencies"] + [line for extra in extras for line in project["optional-dependencies"][extra]]
+    declared = {canonicalize_name(Requirement(line).name) for line in lines} | {"secretariat"}
+
+    sources = (file.read_text("utf-8") for package in packages for file in (ROOT / package).rglob("*.py"))
+    imported = {name for source in sources for name in re.findall(r"(?m)^ *(?:from|import) (\w+)", source)}
+    providers = metadata.packages_distributions()
+    libraries = (imported & providers.keys()) - sys.stdlib_module_names - set(packages)
+
+    assert "sqlalchemy" in libraries
+    assert {name for name in libraries if declared.isdisjoint(map(canonicalize_name, providers[name]))} == set()
 
 
 def _read_runtime_records(monkeypatch: pytest.MonkeyPatch) -> dict[str, dict[str, str]]:

@@ -139,3 +139,17 @@ def test_only_the_windows_program_refuses_an_old_python_or_sqlite(
 
     monkeypatch.setattr(selftest, "_is_windows_program", lambda: True)
     assert run_self_test(str(tmp_path / "report.txt"), checks) == code
+
+
+@pytest.mark.parametrize(("is_built", "expected"), [(False, PASSED), (True, FAILED)])
+def test_only_the_built_program_needs_the_postgresql_driver(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_built: bool, expected: int
+) -> None:
+    monkeypatch.setitem(sys.modules, "psycopg", None)
+    monkeypatch.setattr(sys, "frozen", is_built, raising=False)
+    checks = tuple(check for check in selftest.CHECKS if check[0] in ("libraries", "PostgreSQL"))
+    report = tmp_path / "report.txt"
+
+    assert run_self_test(str(report), checks) == expected
+    assert "ok      libraries" in report.read_text("utf-8")
+    assert "psycopg" in report.read_text("utf-8")
