@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
+import sys
 from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
@@ -95,6 +97,26 @@ def test_demo_with_keep_and_no_screen_writes_its_pdfs_and_leaves_an_existing_dem
     assert demo.read_bytes() == written
     assert "écran" in result.out
     assert {"cartes.pdf", "convocations.pdf"} <= {path.name for path in tmp_path.iterdir()}
+
+
+@pytest.mark.release
+def test_demo_shows_its_progress_and_replaces_only_the_documents_that_it_wrote(
+    run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file = tmp_path / "club.secretariat"
+    (tmp_path / "cartes.pdf").write_bytes(b"real cards")
+    monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
+
+    result = run("demo", file, "--club")
+    assert "cartes (2).pdf" in result.out
+    assert re.search(r"démonstration (\d+)/\1 \n", result.err)
+
+    (tmp_path / "convocations.pdf").write_bytes(b"real letters")
+    assert "convocations (2).pdf" in run("demo", file, "--club", "--keep").out
+
+    assert (tmp_path / "cartes.pdf").read_bytes() == b"real cards"
+    assert (tmp_path / "convocations.pdf").read_bytes() == b"real letters"
+    assert len(list(tmp_path.glob("*.pdf"))) == 4
 
 
 @pytest.mark.release

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 from argparse import Namespace
+from collections.abc import Collection
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
+from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -13,6 +16,7 @@ from secretariat.cli.command_context import CommandContext
 from secretariat.cli.console import ConsoleProgress, echo
 from secretariat.core.clock import SystemClock
 from secretariat.core.errors import UserError
+from secretariat.core.file_names import find_unused_path
 from secretariat.core.i18n import N_, _
 from secretariat.core.member_kind import MemberKind
 
@@ -52,9 +56,14 @@ def create_demo(context: CommandContext, arguments: Namespace) -> None:
 
 
 def _write_sample_documents(context: CommandContext, file: Path, *, is_reused: bool) -> None:
-    """Write the demonstration's membership cards and convocations beside its file, unless a reused one has them."""
-    cards = file.with_name("cartes.pdf")
-    letters = file.with_name("convocations.pdf")
+    """Write the demonstration's membership cards and convocations beside its file, unless a reused one has them.
+
+    The settings remember what was written, so that no other file is ever replaced.
+    """
+    written = context.settings.ui.setdefault("demonstration_documents", {})
+    digests = written.get(str(file.resolve()), ())
+    cards = _choose_sample_path(file.with_name("cartes.pdf"), digests)
+    letters = _choose_sample_path(file.with_name("convocations.pdf"), digests)
     if not (is_reused and cards.exists() and letters.exists()):
         from secretariat.features.meetings.convocation_printing import print_convocations
 
@@ -62,6 +71,8 @@ def _write_sample_documents(context: CommandContext, file: Path, *, is_reused: b
         app = context.app
         app.print_cards(cards, progress=ConsoleProgress())
         print_convocations(app, app.meetings.next_assembly_reference(), letters, progress=ConsoleProgress())
+        written[str(file.resolve())] = [_hash_file(cards), _hash_file(letters)]
+        context.settings.save()
 
     echo(
         _(
@@ -71,6 +82,19 @@ def _write_sample_documents(context: CommandContext, file: Path, *, is_reused: b
             letters=letters.name,
         )
     )
+
+
+def _choose_sample_path(wanted: Path, digests: Collection[str]) -> Path:
+    """Return the earlier sample of this name or of a numbered variant, if it is unchanged, or else an unused path."""
+    for file in (wanted, *wanted.parent.glob(f"{wanted.stem} (*).pdf")):
+        with suppress(OSError):
+            if _hash_file(file) in digests:
+                return file
+    return find_unused_path(wanted)
+
+
+def _hash_file(file: Path) -> str:
+    return sha256(file.read_bytes()).hexdigest()
 
 
 def create_association(context: CommandContext, arguments: Namespace) -> None:

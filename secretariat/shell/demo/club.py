@@ -15,6 +15,7 @@ from random import Random
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, NamedTuple
 
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
@@ -260,8 +261,9 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
     )
 
     for done, step in enumerate(steps):
-        progress.update(done, len(steps))
+        progress.update(done, len(steps), _("Preparing the demonstration"))
         step()
+    progress.update(len(steps), len(steps), _("Preparing the demonstration"))
 
 
 @dataclass
