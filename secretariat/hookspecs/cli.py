@@ -19,7 +19,10 @@ Subparsers: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
 
 
 class CliCommands(Struct, frozen=True):
-    """Declare top-level commands. ``add`` receives argparse's subparsers, and is called only if one is needed."""
+    """Declare top-level commands. ``add`` receives argparse's subparsers, and is called only if one is needed.
+
+    ``--help`` lists each command with its parser's ``description``.
+    """
 
     names: tuple[str, ...]
     add: Callable[[Subparsers], None]

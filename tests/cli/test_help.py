@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+import os
 import re
+import subprocess
+import sys
+from argparse import ArgumentParser
 
 import pytest
 
@@ -51,3 +55,43 @@ def test_a_file_without_another_command_opens_the_window(
 def test_a_file_alone_is_a_usage_error_without_a_screen(run: Run, windows: list[str]) -> None:
     assert run("--db", "club").code == 2
     assert windows == []
+
+
+def test_every_command_is_described_in_the_help(run: Run) -> None:
+    output = run("--help").out
+    assert re.search(r"(?m)^  votes +gérer", output)
+    assert "None" not in output
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("cards", "secretariat cards : "),
+        ("frobnicate", "choix inconnu : 'frobnicate'"),
+        ("demo --profile lune", "choix inconnu : 'lune'"),
+        ("demo --members", "(--members)"),
+        ("demo --keep=1", "(--keep)"),
+        ("members list --{x}", "--{x}"),
+    ],
+)
+def test_usage_errors_have_no_english(run: Run, line: str, expected: str) -> None:
+    result = run(*line.split())
+    error = " ".join(result.err.split())
+
+    assert result.code == 2
+    assert error.startswith("utilisation : ")
+    assert expected in error
+    assert not re.search(r"\b(error|invalid|expected|required|ignored|unrecognized)\b", error)
+
+
+def test_other_parsers_of_the_process_stay_in_english(run: Run) -> None:
+    run("--help")
+    assert ArgumentParser(prog="other").format_usage() == "usage: other [-h]\n"
+
+
+def test_redirected_output_is_utf8_whatever_the_code_page() -> None:
+    environment = os.environ | {"PYTHONIOENCODING": "cp1252", "SECRETARIAT_LANGUAGE": "fr"}
+    command = [sys.executable, "-m", "secretariat"]
+
+    assert "Secrétariat".encode() in subprocess.check_output([*command, "--version"], env=environment)
+    assert "−12".encode() in subprocess.run([*command, "−12"], env=environment, capture_output=True).stderr

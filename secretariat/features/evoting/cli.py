@@ -15,7 +15,7 @@ from secretariat.hookspecs.cli import Subparsers
 
 def add_commands(commands: Subparsers) -> None:
     """Register the ``votes`` subcommands."""
-    votes = commands.add_parser("votes", help=_("manage the online votes of a meeting"))
+    votes = commands.add_parser("votes", description=_("manage the online votes of a meeting"))
     votes.add_argument("reference", metavar="REF")
     actions = votes.add_subparsers(dest="action", required=True)
 

@@ -6,6 +6,7 @@ import argparse
 import logging
 import os
 import sys
+import textwrap
 from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
@@ -25,12 +26,15 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.hookspecs.cli import CLI_COMMANDS, Subparsers
 from secretariat.hookspecs.window import Tab
 from secretariat.shell.cli import database_commands
+from secretariat.shell.cli.translated_parser import TranslatedParser
 
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.core.progress import Progress
 
 logger = logging.getLogger(__name__)
+
+_HELP_WIDTH = 76
 
 UNEXPECTED_ERROR_MESSAGE = N_(
     "An unexpected error occurred. Nothing was changed. The details are in the program’s log file."
@@ -45,31 +49,13 @@ class CommandResult(Struct, frozen=True, kw_only=True):
     fill_target: Callable[[Application, Progress], None] | None = None
 
 
-# argparse's own messages, listed for our catalogue so that all output is in one language.
-_ARGPARSE_MESSAGES = (
-    N_("usage: "),
-    N_("positional arguments"),
-    N_("options"),
-    N_("show this help message and exit"),
-    N_("%(prog)s: error: %(message)s\n"),
-    N_("argument %(argument_name)s: %(message)s"),
-    N_("the following arguments are required: %s"),
-    N_("unrecognized arguments: %s"),
-    N_("expected one argument"),
-    N_("expected at least one argument"),
-    N_("one of the arguments %s is required"),
-    N_("not allowed with argument %s"),
-    N_("ambiguous option: %(option)s could match %(matches)s"),
-    N_("ignored explicit argument %r"),
-    N_("invalid choice: %(value)r (choose from %(choices)s)"),
-    N_("invalid %(type)s value: %(value)r"),
-)
-
-
 def build_parser(command_name: str = "") -> argparse.ArgumentParser:
     """Build the argument parser, with only the feature that declares ``command_name``, or all if none does."""
-    vars(argparse)["_"] = _  # argparse then translates its messages with our catalogue
-    parser = argparse.ArgumentParser(prog="secretariat", description=_("The secretariat of an association."))
+    parser: argparse.ArgumentParser = TranslatedParser(
+        prog="secretariat",
+        usage="%(prog)s " + _("[options] COMMAND ..."),
+        description=_("The secretariat of an association."),
+    )
     version = _("show program's version number and exit")
     parser.add_argument("--version", action="version", version=f"Secrétariat {__version__}", help=version)
     parser.add_argument(
@@ -92,8 +78,9 @@ def build_parser(command_name: str = "") -> argparse.ArgumentParser:
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
 
-    commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"), help=_("one of the commands below"))
-    opening = commands.add_parser("open", help=_("open the window"))
+    # argparse would list all the commands under one heading.
+    commands = parser.add_subparsers(prog=parser.prog, dest="command", metavar=_("COMMAND"), help=argparse.SUPPRESS)
+    opening = commands.add_parser("open", description=_("open the window"))
     opening.add_argument("file", nargs="?", metavar="FILE|URL")
     database_commands.add_commands(commands)
     if command_name not in commands.choices:
@@ -101,17 +88,21 @@ def build_parser(command_name: str = "") -> argparse.ArgumentParser:
         owners = [group for group in declared if command_name in group.names]
         for group in owners or declared:
             group.add(commands)
-        _group_help_by_tab(parser, commands)
+        _list_commands_by_tab(parser, commands)
     return parser
 
 
-def _group_help_by_tab(parser: argparse.ArgumentParser, commands: Subparsers) -> None:
-    """Move each command's line of help under the name of its tab. argparse has no public way to do so."""
+def _list_commands_by_tab(parser: argparse.ArgumentParser, commands: Subparsers) -> None:
+    """Add to the help a section for each tab, with the description of each of its commands."""
     tabs = {name: group.tab for group in CLI_COMMANDS.all() for name in group.names}
     for tab in (None, *Tab):
-        section = parser.add_argument_group(_(tab.label) if tab else _("File and settings"))
-        section._group_actions.extend(line for line in commands._choices_actions if tabs.get(line.dest) is tab)
-    commands._choices_actions.clear()
+        lines = [
+            textwrap.fill(f"{name:19} {command.description}", _HELP_WIDTH, subsequent_indent=" " * 20)
+            for name, command in commands.choices.items()
+            if tabs.get(name) is tab
+        ]
+        if lines:
+            parser.add_argument_group(_(tab.label) if tab else _("File and settings"), "\n".join(lines))
 
 
 def run(

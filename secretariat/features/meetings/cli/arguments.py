@@ -27,6 +27,6 @@ def parse_resolution_numbers(text: str) -> tuple[int, ...]:
 
 def add_meeting_group(commands: Subparsers, name: str, help_text: str) -> Subparsers:
     """Add a command that takes a meeting's reference and then an action; return the parsers of its actions."""
-    parser = commands.add_parser(name, help=help_text)
+    parser = commands.add_parser(name, description=help_text)
     parser.add_argument("reference", metavar="REF")
     return parser.add_subparsers(dest="action", required=True)

@@ -15,7 +15,7 @@ from secretariat.hookspecs.cli import Subparsers
 
 def add_proxy_commands(commands: Subparsers) -> None:
     """Register the ``proxies`` subcommands."""
-    proxies = commands.add_parser("proxies", help=_("manage the proxies of a meeting"))
+    proxies = commands.add_parser("proxies", description=_("manage the proxies of a meeting"))
     proxies.add_argument("reference", metavar="REF")
     actions = proxies.add_subparsers(dest="action", required=True)
     add_command(actions, "list", list_proxies, _("list the proxies received and their validity"), has_json=True)
