@@ -131,18 +131,7 @@ def merge_repeated_draft(first: MemberImportDraft, draft: MemberImportDraft) -> 
             first_values.pop(key, None)
         first.is_state_inferred = False
 
-    new_extra = draft.values.get(KEPT_AS_EXTRA, {})
-    first_extra = first_values.get(KEPT_AS_EXTRA, {})
-    notes = draft.values.get("notes", "").splitlines()
-    notes += [
-        _("{field}: {value}", field=title, value=text)
-        for title, text in new_extra.items()
-        if first_extra.get(title, text) != text
-    ]
-    if new_extra:
-        first_values[KEPT_AS_EXTRA] = {**new_extra, **first_extra}
-    _append_notes(first_values, notes)
-
+    _merge_texts(first_values, draft.values)
     if not first_values.get("joined_on"):
         first.is_ordered = draft.is_ordered
     for key, value in draft.values.items():
@@ -167,7 +156,13 @@ def _get_state_date(draft: MemberImportDraft) -> date | None:
     return next((draft.values[key] for key in _STATE_DATE_KEYS if draft.values.get(key)), None)
 
 
-def _append_notes(values: dict[str, Any], notes: Sequence[str]) -> None:
+def _merge_texts(values: dict[str, Any], later: dict[str, Any], label: str = "") -> None:
+    """Add a later line's notes and custom values. One that differs is noted, with ``label`` before its title."""
+    notes = later.get("notes", "").splitlines()
+    for title, text in later.get(KEPT_AS_EXTRA, {}).items():
+        if values.setdefault(KEPT_AS_EXTRA, {}).setdefault(title, text) != text:
+            notes.append(_("{field}: {value}", field=label + title, value=text))
+
     existing = values.get("notes", "").splitlines()
     if new_notes := [note for note in notes if note not in existing]:
         values["notes"] = "\n".join((*existing, *new_notes))
@@ -232,15 +227,7 @@ def _merge_contact_line(first: MemberImportDraft, draft: MemberImportDraft) -> N
         ]
     first_values["contacts"] += tuple(contacts)
 
-    new_extra = values.get(KEPT_AS_EXTRA, {})
-    first_extra = first_values.get(KEPT_AS_EXTRA, {})
-    first_values[KEPT_AS_EXTRA] = {**new_extra, **first_extra}
-    notes = values.get("notes", "").splitlines()
-    for title, text in new_extra.items():
-        if first_extra.get(title, text) != text:
-            notes.append(_("{field}: {value}", field=f"{contacts[0].name} – {title}", value=text))
-    _append_notes(first_values, notes)
-
+    _merge_texts(first_values, values, f"{contacts[0].name} – ")
     for key, value in values.items():
         if key not in _PER_CONTACT_KEYS:
             first_values.setdefault(key, value)
