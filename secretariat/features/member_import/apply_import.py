@@ -30,6 +30,7 @@ from secretariat.features.members.mutations.find_or_create_persons import (
     build_contact_values,
     build_person,
     build_person_key,
+    build_person_values,
     find_existing_persons,
 )
 from secretariat.features.members.mutations.guardians import set_guardians
@@ -83,34 +84,29 @@ def _save_consents(unit: WriteUnit, consents: Sequence[tuple[int, NewConsent]]) 
 
 def _save_families(unit: WriteUnit, families: FamilyLines, member_ids: Mapping[int, int]) -> None:
     """Save the households and the guardians. ``member_ids`` gives the party ids of the new members."""
-    new_guardians = {ref: build_person(contact) for ref, contact in families.new_guardians.items()}
-    known_refs = {
-        *families.guardian_details,
-        *(line.guardian_ref for line in families.guardians),
-    } - new_guardians.keys()
-    records = load_persons(unit, {resolve_ref(ref, member_ids) for ref in known_refs})
-    guardians = new_guardians | {ref: records[resolve_ref(ref, member_ids)] for ref in known_refs}
+    new_ids = dict(zip(families.new_guardians, unit.allocate_ids(Party, len(families.new_guardians)), strict=True))
+    unit.insert_rows(Party, [build_person_values(new_ids[ref], new) for ref, new in families.new_guardians.items()])
+    ids = {**member_ids, **new_ids}
+    guardian_ids = {
+        resolve_ref(line.child_ref, ids): resolve_ref(line.guardian_ref, ids) for line in families.guardians
+    }
 
+    guardians = load_persons(unit, {*families.guardian_details, *guardian_ids.values()})
     for party_id, details in families.guardian_details.items():
         for key, value in details.items():
             setattr(guardians[party_id], key, value)
     for line in families.guardians:
-        guardian = guardians[line.guardian_ref]
+        guardian = guardians[resolve_ref(line.guardian_ref, ids)]
         guardian.email = guardian.email or line.email
         if not guardian.mobile and guardian.phone != line.mobile:
             guardian.mobile = line.mobile
-
-    unit.add_all(list(new_guardians.values()))
-    ids = {**member_ids, **{ref: guardian.id for ref, guardian in new_guardians.items()}}
 
     for party_id in sorted(families.leaving_ids):
         remove_from_household(unit, party_id)
     # A guardian who joins is in her household twice, as a record and as a line.
     households = ({resolve_ref(ref, ids) for ref in household} for household in families.households)
     group_into_households(unit, [household for household in households if len(household) > 1])
-    set_guardians(
-        unit, {resolve_ref(line.child_ref, ids): resolve_ref(line.guardian_ref, ids) for line in families.guardians}
-    )
+    set_guardians(unit, guardian_ids)
 
 
 def _insert_members(

@@ -1,0 +1,60 @@
+"""Test that a list of families is imported with few SQL statements."""
+
+from collections import Counter
+from datetime import date
+from itertools import product
+
+import pytest
+from sqlalchemy import event
+
+from secretariat.application import Application
+from secretariat.db.pipeline import Pipeline
+from tests.helpers.family_club import FamilyClub
+from tests.helpers.services.online_orders import import_members_list
+
+FAMILY_NAMES = [
+    "".join(parts)
+    for parts in product(("Bar", "Cour", "Mal", "Pich", "Vign"), "aeiou", ("din", "tet", "lac", "mont", "sson", "vert"))
+]
+HEADER = "Nom;Prénom;Date de naissance;Adresse;CP;Ville;Tarif;Activités;Parent;Email parent;Téléphone parent"
+
+
+def build_list(family_names: list[str], competitors: list[str]) -> bytes:
+    lines = [HEADER]
+    for name, (child, year) in product(family_names, (("Léo", 2014), ("Emma", 2017))):
+        number = FAMILY_NAMES.index(name) + 100
+        rate = "Compétition" if name in competitors and child == "Léo" else "Jeune"
+        parent = f"Claire {name};{name.lower()}@example.org;0639980{number}"
+        lines.append(
+            f"{name};{child};{number % 28 + 1}/03/{year};{number} rue Haute;45770;Saran;{rate};Licence;{parent}"
+        )
+    return "\n".join(lines).encode()
+
+
+def count_statements(app: Application, content: bytes, year: int) -> Counter[str]:
+    statements = Counter[str]()
+
+    def count(_connection: object, _cursor: object, statement: str, *_more: object) -> None:
+        statements[statement] += 1
+
+    event.listen(app.store.engine, "before_cursor_execute", count)
+    import_members_list(app, content, year=year)
+    event.remove(app.store.engine, "before_cursor_execute", count)
+    return statements
+
+
+def test_families_take_under_three_statements_a_line_in_each_season(
+    app: Application, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(Pipeline, "is_strict", False)
+    club = FamilyClub(app)
+    first = count_statements(app, build_list(FAMILY_NAMES[:130], []), 2026)
+    assert len(app.members.member(app.overview.rows()[0].id).household) == 2
+
+    club.open_next_season()
+    club.go_to(date(2027, 9, 10))
+    second = count_statements(app, build_list(FAMILY_NAMES[20:], FAMILY_NAMES[20:46]), 2027)
+    assert len(app.overview.rows()) == 300
+
+    assert first.total() < 3 * 260, first.most_common(3)
+    assert second.total() < 3 * 260, second.most_common(3)
