@@ -204,6 +204,12 @@ def test_a_member_who_pays_for_somebody_of_unknown_age_is_a_guardian_only_once_t
     assert load_guardians(app).keys() == {"Marc"}
 
 
+def test_a_payer_who_has_a_guardian_herself_does_not_stop_the_import(app: Application, tmp_path: Path) -> None:
+    import_list(app, tmp_path, "Nom;Prénom;Parent\nFaure;Claire;Marc Faure\n")
+    assert import_list(app, tmp_path, build_order(("Emma", "Enfant", "01/02/2018"))).to_create == 1
+    assert load_guardians(app).keys() == {"Claire"}
+
+
 def test_a_payer_is_never_proposed_for_a_known_adult(app: Application, tmp_path: Path) -> None:
     import_list(app, tmp_path, "Nom;Prénom;Date de naissance\nFaure;Marc;01/02/1980\n")
     order = build_order(("Claire", "Enfant", ""), ("Marc", "Enfant", ""), ("Léa", "Enfant", "01/02/2005"))

@@ -372,7 +372,7 @@ class FamilyLinks:
         """Propose her payer as the guardian of each member who may be a minor. ``lines`` has the payer's cells."""
         payers = {ref: payer for ref, cells in lines.items() if (payer := self.parse_parent(ref, cells))}
         payer_names = {name_key(payer.name) for payer in payers.values()}
-        adult_refs = {*self._stored_guardian_ids.values(), *self.joining_ids}
+        adult_refs = {*self._stored_guardian_ids.values(), *self._guardians.values(), *self.joining_ids}
 
         minor_names = set()  # parents often type a child's name as the payer's
         for person in (self._persons[ref] for ref in lines):
@@ -395,11 +395,13 @@ class FamilyLinks:
 
     def _propose_payer(self, payer: NewContact, child: Resident, *, is_new: bool) -> None:
         """Offer a payer as a guardian, unless the user has declined her at an earlier import."""
+        namesakes = self._list_namesakes(payer, child)
+        if any(self.has_guardian(person.ref) and person.born_on is None for person in namesakes):
+            return  # she counts as a minor herself
+
         # A member who pays for somebody of unknown age is as likely a spouse as a parent.
-        namesakes = (person.ref for person in self._list_namesakes(payer, child))
-        may_be_spouse = child.born_on is None and any(
-            ref in self._drafts or ref in self._member_ids for ref in namesakes
-        )
+        is_member = any(person.ref in self._drafts or person.ref in self._member_ids for person in namesakes)
+        may_be_spouse = is_member and child.born_on is None
 
         draft = self._drafts[child.ref]
         key = f"guardian:{draft.key}"

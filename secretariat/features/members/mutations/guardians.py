@@ -68,10 +68,12 @@ def set_guardians(unit: WriteUnit, guardian_ids: Mapping[int, int | None]) -> No
     former_ids = {links[id_].guardian_id for id_ in guardian_ids if id_ in links} - set(named.values())
 
     today = load_today(unit)
+    ward_ids = set(links)
     for minor_id, guardian_id in named.items():
         if guardian_id == minor_id:
             raise UserError(N_("Choose another person as the legal guardian."))
-        _check_is_adult(persons[guardian_id], today, has_guardian=guardian_id in links or guardian_id in named)
+        _check_is_adult(persons[guardian_id], today, has_guardian=guardian_id in ward_ids)
+        ward_ids.add(minor_id)
         _drop_copied_details(persons[minor_id], persons[guardian_id])
 
     for minor_id in sorted(guardian_ids.keys() & links.keys()):
