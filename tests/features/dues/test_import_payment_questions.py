@@ -10,6 +10,8 @@ from secretariat.application import Application
 from secretariat.features.bank.import_errors import NotOnlinePaymentsError
 from secretariat.features.member_import.errors import OnlinePaymentsListError
 from secretariat.features.member_import.rows import ImportReport
+from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.rules.members import State
 from secretariat.importing.payment_questions import NONE_DEPOSITED, PaymentAnswers, RefundDateError
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines, statement
 from tests.helpers.services.online_club import Club
@@ -170,6 +172,20 @@ def test_orders_with_instalments_count_only_what_the_list_of_payments_shows_even
     assert "120,00" in club.import_payments(IN_THREE, OTHER)  # of an order that no list of members has shown
     assert club.dues() == {"Eva": (120, Decimal(80))}
     assert club.figures() == {"HelloAsso": 90, "Cotisations": 80, "Dons": 10}
+
+
+def test_awaited_instalments_count_once_around_an_erasure(club: Club) -> None:
+    club.import_members(IN_THREE, payments=PaymentAnswers(has_instalments=True))
+    club.import_payments(IN_THREE._replace(instalments=IN_THREE.instalments[:1]))
+    club.import_payments(IN_THREE._replace(instalments=[(DAY, 40), (date(2026, 10, 14), 80)]))
+    party_id = club.find("Eva")
+    club.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=date(2026, 11, 14)))
+    club.app.anonymise([party_id])
+
+    club.import_members(IN_THREE, OTHER)
+    club.import_payments(IN_THREE._replace(instalments=[(DAY, 40), (date(2026, 10, 14), 80)]), OTHER)
+    assert club.figures() == {"HelloAsso": 250, "Cotisations": 240, "Dons": 10}
+    assert club.bank.unmatched_lines() == ()
 
 
 def test_the_list_of_payments_is_not_read_as_members(club: Club) -> None:

@@ -12,7 +12,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.bank.import_errors import (
@@ -236,7 +236,7 @@ class BankImportPanel(Panel):
             if not problem:
                 self._build_retry(file, options | {"payments": self.refunds.answers()})()
 
-        self._show_question(file.name, str(error), [(_("Import"), retry)])
+        self._show_question(file.name, str(error), [(pgettext("verb", "Import"), retry)])
         self.refunds.show_questions(error.questions, error.currency)
 
     def _ask_account(self, file: Path, options: BankImportOptions, error: AmbiguousAccountError) -> None:

@@ -15,7 +15,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import fill_layout, label
 from secretariat.ui.widgets.result_strip import ResultStrip
 
-_SIZE = QSize(760, 420)
+_SIZE = QSize(760, 480)
 
 
 class OnlinePaymentsDialog(ModalDialog):
