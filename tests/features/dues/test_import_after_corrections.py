@@ -43,12 +43,16 @@ def correct(club: FamilyClub, year: int, subject: str) -> None:
     }
     party_ids = (club.app.overview.rows()[0].id,)
     club.app.dues.save_enrolment(
-        SaveEnrolment(party_ids=party_ids, year=year, edit=edits[subject], is_mistake=True, seen_amount=read_due(club, year))
+        SaveEnrolment(
+            party_ids=party_ids, year=year, edit=edits[subject], is_mistake=True, seen_amount=read_due(club, year)
+        )
     )
 
 
 @pytest.mark.parametrize(("subject", "corrected_due"), CORRECTIONS)
-def test_a_correction_wins_in_its_season_and_says_nothing_of_the_next(club: FamilyClub, subject: str, corrected_due: int) -> None:
+def test_a_correction_wins_in_its_season_and_says_nothing_of_the_next(
+    club: FamilyClub, subject: str, corrected_due: int
+) -> None:
     correct(club, 2026, subject)
     import_list(club, 2026, "second")
     assert read_due(club, 2026) == corrected_due
