@@ -160,12 +160,8 @@ class ListedOrders(Protocol):
         """Return by position what each line chooses. ``activities`` is None where members take none."""
 
 
-class ListedPayments(Protocol):
-    """Read the amounts due and the payments of an imported member list, and enrol its members."""
-
-    @property
-    def notes(self) -> Collection[str]:
-        """Return the remarks about the list as a whole."""
+class ListedDuesLoader(Protocol):
+    """Save the dues of a list that has been compared."""
 
     @property
     def recorded(self) -> int:
@@ -174,6 +170,35 @@ class ListedPayments(Protocol):
     @property
     def proposed_family_discount(self) -> str:
         """Return in words the family discount that ``record`` found in the list and the season lacked; else ""."""
+
+    def prepare(self, unit: WriteUnit) -> str:
+        """Write what the compared lines depend on. Return a note if they must then be compared again, else "".
+
+        Raises ``UnpricedSeasonError``.
+        """
+
+    def settle(self, unit: WriteUnit, line_keys: Mapping[int, int]) -> tuple[ListedDebt, ...]:
+        """Return the debts that a list without payments has created, and settle those that are not owed.
+
+        Call it after ``record``. ``line_keys`` are by party id.
+        """
+
+    def add_prices(self, unit: WriteUnit) -> None:
+        """Create the new rates and activities, before any record is written."""
+
+    def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
+        """Enrol, record the payments, and return why some lines could not be recorded, by position.
+
+        ``new_ids`` gives the party ids of the new members by reference. ``paid_on`` dates the undated payments.
+        """
+
+
+class ListedPayments(Protocol):
+    """Read the amounts due and the payments of an imported member list, without writing."""
+
+    @property
+    def notes(self) -> Collection[str]:
+        """Return the remarks about the list as a whole."""
 
     @property
     def columns(self) -> frozenset[int]:
@@ -229,29 +254,12 @@ class ListedPayments(Protocol):
 
     def summarize_season(self) -> ListedSeasonSummary: ...
 
-    def prepare(self, unit: WriteUnit) -> str:
-        """Write what the compared lines depend on. Return a note if they must then be compared again, else "".
-
-        Raises ``UnpricedSeasonError``.
-        """
-
-    def settle(self, unit: WriteUnit, line_keys: Mapping[int, int]) -> tuple[ListedDebt, ...]:
-        """Return the debts that a list without payments has created, and settle those that are not owed.
-
-        Call it after ``record``. ``line_keys`` are by party id.
-        """
-
     def load_totals(self, session: Session, party_ids: Collection[int]) -> ListedTotals:
         """Load the season's totals for the members of the list, once it is written."""
 
-    def add_prices(self, unit: WriteUnit) -> None:
-        """Create the new rates and activities, before any record is written."""
-
-    def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
-        """Enrol, record the payments, and return why some lines could not be recorded, by position.
-
-        ``new_ids`` gives the party ids of the new members by reference. ``paid_on`` dates the undated payments.
-        """
+    @property
+    def loader(self) -> ListedDuesLoader:
+        """Return the loader of what ``compare`` has found."""
 
 
 LISTED_PAYMENTS: Hook[Callable[[Session, ListedDuesSource], ListedPayments]] = Hook()

@@ -313,7 +313,7 @@ class MemberImporter:
 
         Raises ``UnpricedSeasonError`` if the list is for a past season whose rates are not given.
         """
-        return self._dues.prepare(unit) if self._dues else ""
+        return self._dues.loader.prepare(unit) if self._dues else ""
 
     @screen_language()
     def add_totals(self, session: Session, report: ImportReport) -> ImportReport:
@@ -322,7 +322,9 @@ class MemberImporter:
         report = replace(report, debts=self.debts, totals=totals, total_warning=self._source.sheet_warning)
         report = replace(report, left_out=self._line_dues.list_left_out())
         if self._dues:
-            report = replace(report, season=replace(report.season, family_discount=self._dues.proposed_family_discount))
+            report = replace(
+                report, season=replace(report.season, family_discount=self._dues.loader.proposed_family_discount)
+            )
 
         other_rows = (self._lines.get_cells(index) for index, draft in enumerate(self._drafts) if draft.reasons)
         roles = dict(self._mapping.roles)
@@ -350,7 +352,7 @@ class MemberImporter:
             raise UserError(N_("The date of the payments is in the future. Choose today or an earlier day."))
 
         if self._dues:
-            self._dues.add_prices(unit)
+            self._dues.loader.add_prices(unit)
         territory = self.parsed.known.territory
         new_ids = save_person_lines(unit, self._changes.build_lines(), territory, self._today, self._progress)
         self._options.write(unit, new_ids)
@@ -362,8 +364,10 @@ class MemberImporter:
         self._remember_lines(parties)
         if self._dues:
             self.notes = self._line_dues.record(unit, new_ids, paid_on)
-            self.payment_count = self._dues.recorded
-            self.debts = self._dues.settle(unit, {id_: self._drafts[index].key for index, id_ in parties.items()})
+            self.payment_count = self._dues.loader.recorded
+            self.debts = self._dues.loader.settle(
+                unit, {id_: self._drafts[index].key for index, id_ in parties.items()}
+            )
             for debt in self.debts:
                 if debt.is_settled(self._answers.owing):
                     self._settled_keys |= debt.line_keys

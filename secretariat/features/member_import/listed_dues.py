@@ -204,7 +204,7 @@ class ListedDues:
         """Enrol, record the payments and return the new notes. Cells that cannot become one go on the record."""
         assert self._dues is not None
         shown_notes = set(self._dues.notes)
-        unrecorded = self._dues.record(unit, new_ids, self._source.file_name, paid_on)
+        unrecorded = self._dues.loader.record(unit, new_ids, self._source.file_name, paid_on)
         notes = tuple(note for note in self._dues.notes if note not in shown_notes)
 
         table = self._source.table

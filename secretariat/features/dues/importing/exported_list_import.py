@@ -1,8 +1,7 @@
-"""Import the enrolments and the dues of a list that this program exported, where nothing has to be guessed."""
+"""Read the enrolments and the dues of a list that this program exported, where nothing has to be guessed."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
-from datetime import date
 from decimal import Decimal
 
 from sqlalchemy.orm import Session
@@ -10,21 +9,18 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize
-from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.importing.member_list_payment_import import DuesPaymentImporter
-from secretariat.features.dues.importing.prior_settlements import settle_dues
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
-from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.amount_cells import sum_cell
 from secretariat.features.member_import.hookspecs import LinePaymentsPreview, ListedDuesSource, ListedMember, NewPrices
-from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref, resolve_ref
+from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.members.fields.export_headers import get_dues_headers, get_season_headers
 
 
 class ExportedListImporter(DuesPaymentImporter):
-    """Import an exported list, leaving to renew the new members whom it shows as not enrolled for this season."""
+    """The reader of an exported list. The new members whom it shows as not enrolled stay to renew."""
 
     def __init__(self, session: Session, source: ListedDuesSource) -> None:
         super().__init__(session, source)
@@ -60,13 +56,12 @@ class ExportedListImporter(DuesPaymentImporter):
 
 
 class ExportedDuesImporter(ExportedListImporter):
-    """Import the full export's list of members, which also gives what each due asked, received and had settled."""
+    """The reader of the full export's list of members, which gives what each due asked, received and had settled."""
 
     def __init__(self, session: Session, source: ListedDuesSource) -> None:
         super().__init__(session, source)
         self._money_columns = tuple(self.context.headers.index(header) for header in get_dues_headers())
         _asked_column, self._paid_column, self._settled_column = self._money_columns
-        self._settled_amounts: dict[int, Decimal] = {}  # by reference
 
     @property
     def _keeps_unpriced_payments(self) -> bool:
@@ -97,7 +92,7 @@ class ExportedDuesImporter(ExportedListImporter):
             if normalize(line.cells[self._enrolled_column]) == "oui":
                 self.findings.stated_refs.add(line.ref)
             if amount := sum_cell(line.cells[self._settled_column]):
-                self._settled_amounts[line.ref] = amount
+                self.findings.settled_amounts[line.ref] = amount
                 text = format_money(amount, self.context.currency)
                 self.findings.differences[line.position].append(
                     Difference(label=_("Settled before the import"), before="", after=text)
@@ -128,16 +123,3 @@ class ExportedDuesImporter(ExportedListImporter):
         amount = self.context.dues_columns.read_amount(member.cells[self._paid_column])
         if amount and self._paid_column in self.context.itemised.payment_columns:
             yield ParsedDuesEntry(columns=(self._paid_column,), year=self.context.year, is_paid=True, amount=amount)
-
-    def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
-        unrecorded = super().record(unit, new_ids, file_name, paid_on)
-        if not self._settled_amounts:
-            return unrecorded
-
-        amounts = {resolve_ref(ref, new_ids): amount for ref, amount in self._settled_amounts.items()}
-        unit.session.flush()
-        for due in load_due_rows(unit.session, self.context.today):
-            amount = sum((amounts.get(party_id, ZERO) for party_id in due.party_ids), ZERO)
-            if amount and due.year == self.context.year and due.can_be_settled:
-                settle_dues(unit, [replace(due, balance=min(amount, due.unpaid), held=ZERO)])
-        return unrecorded

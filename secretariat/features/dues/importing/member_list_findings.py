@@ -29,6 +29,9 @@ class ListFindings:
         has_announced_credit: A warning says that an excess is kept as a credit.
         stated_refs: The members who are enrolled according to the list, whether they paid or not.
         unenrolled_refs: The new members who have not renewed, according to the list.
+        exemptions: The lines whose due is waived.
+        settled_amounts: By reference, what an export says was settled before an earlier import.
+        notes: The remarks about the list as a whole.
     """
 
     def __init__(self) -> None:
@@ -44,6 +47,9 @@ class ListFindings:
         self.has_announced_credit = False
         self.stated_refs: set[int] = set()
         self.unenrolled_refs: set[int] = set()
+        self.exemptions: list[ListedClaim] = []
+        self.settled_amounts: dict[int, Decimal] = {}
+        self.notes: list[str] = []
 
     def expect(self, claim: ListedClaim, amount: Decimal | None, shared_reason: str = "") -> None:
         """Note an amount that a line says was paid; None if it does not say how much."""

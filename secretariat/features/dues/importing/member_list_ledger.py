@@ -85,11 +85,11 @@ class ListedLedger:
 
         payments = {}
         for row in session.execute(query.order_by(Payment.id)):
-            payment_id, party_id, day, amount, operation, method, cheque_number, deposit_from, reference = row[:-2]
+            payment_id, party_id, day, amount, operation, method, cheque_number, deposit_from, *_origin = row
             year = _parse_imported_year(operation)
             is_default_payer = row.guardian_id is not None and year is None  # a form names the guardian unasked
             payer = "" if is_default_payer else row.payer_name
-            payments[payment_id] = RecordedPayment(payment_id, amount, method, cheque_number, day, payer, reference)
+            payments[payment_id] = RecordedPayment(payment_id, amount, method, cheque_number, day, payer, row.reference)
             if party_id is None:
                 continue
 

@@ -1,4 +1,4 @@
-"""Compare the payments in an imported member list with those already recorded, and record the new ones."""
+"""Compare an imported member list's payments and amounts due with those already recorded, for the loader."""
 
 from __future__ import annotations
 
@@ -13,10 +13,9 @@ from itertools import chain
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize
-from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_financial_years
+from secretariat.features.dues.importing.list_loading import DuesLoader
+from secretariat.features.dues.importing.list_plan import DuesPlan
 from secretariat.features.dues.importing.member_list_amounts import ListedAmounts
 from secretariat.features.dues.importing.member_list_choices import MissingChoices
 from secretariat.features.dues.importing.member_list_claims import (
@@ -40,19 +39,15 @@ from secretariat.features.dues.importing.member_list_dues import ListedSeason
 from secretariat.features.dues.importing.member_list_duplicates import explain_duplicates
 from secretariat.features.dues.importing.member_list_enrolments import ListedEnrolments
 from secretariat.features.dues.importing.member_list_families import check_family_balances, share_family_payments
-from secretariat.features.dues.importing.member_list_family_discount import ImportedDiscounts, fix_family_reductions
 from secretariat.features.dues.importing.member_list_findings import ListFindings
-from secretariat.features.dues.importing.member_list_prices import list_answered_rates, write_new_prices
-from secretariat.features.dues.importing.member_list_recording import ListedPaymentWriter
 from secretariat.features.dues.importing.member_list_summary import (
     format_payment_headers,
     list_caught_up_seasons,
     list_paid_past_seasons,
     list_recent_seasons,
-    list_undated_past_years,
     summarize_payments,
 )
-from secretariat.features.dues.importing.member_list_totals import load_listed_totals, settle_new_dues
+from secretariat.features.dues.importing.member_list_totals import load_listed_totals
 from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, PAYMENT_CHOICES, ParsedDuesEntry
 from secretariat.features.dues.importing.understanding.payment_cells import OWED_PATTERN
 from secretariat.features.dues.queries.call_headcounts import load_default_headcount_date
@@ -61,16 +56,6 @@ from secretariat.features.dues.queries.renewal_choices import load_later_record_
 from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
-from secretariat.features.dues.rules.listed_family_discounts import infer_family_discount
-from secretariat.features.dues.service.change_approval import keep_protected
-from secretariat.features.dues.service.enrolling import enrol
-from secretariat.features.dues.service.headcount_following import follow_headcounts
-from secretariat.features.dues.service.rate_saving import retire_default_category
-from secretariat.features.dues.service.rates import add_past_season, load_season_to_price
-from secretariat.features.dues.service.record_following import follow_record_changes, mark_followed
-from secretariat.features.dues.text.enrolment_phrases import format_family_rule
-from secretariat.features.dues.text.payment_phrases import format_locked_payments_note
-from secretariat.features.ledger.corrections import announce_correction_date
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.amount_cells import sum_cell
 from secretariat.features.member_import.club_columns import ColumnRole
@@ -83,17 +68,13 @@ from secretariat.features.member_import.hookspecs import (
 )
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
 from secretariat.features.member_import.list_kinds import ListKind
-from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref, resolve_ref
+from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.rows import (
     Difference,
-    ListedDebt,
     ListedPaymentsSummary,
     ListedSeasonSummary,
     ListedTotals,
-    get_default_payment_date,
 )
-from secretariat.features.members.mutations.dues_options import set_activities, set_discount
-from secretariat.features.members.mutations.edit_member import load_latest_membership
 from secretariat.features.members.queries.dues_options import load_listed_discount_ids, load_rate_names
 from secretariat.features.members.season_rows import SeasonChoice
 from secretariat.importing.left_out import LeftOutAmount
@@ -101,17 +82,15 @@ from secretariat.importing.values import ValueQuestion, list_value_questions
 
 
 class DuesPaymentImporter:
-    """Import the amounts due and the payments of a member list; comparing writes nothing.
+    """The reader of the amounts due and the payments of a member list. It writes nothing.
 
-    The importers of particular lists extend it. They read ``context``, which does not change, and add to ``findings``.
+    The readers of particular lists extend it. They read ``context``, which does not change, and add to ``findings``.
     """
 
     def __init__(self, session: Session, source: ListedDuesSource) -> None:
         self.context = ListImportContext(session, source)
         self.findings = ListFindings()
-        self.notes: list[str] = []  # about the list as a whole
-        self.recorded = 0
-        self.proposed_family_discount = ""
+        self.notes = self.findings.notes
 
         # A list that is for no season in particular tells of today.
         self._later_choices: dict[int, SeasonChoice] = {}
@@ -120,14 +99,13 @@ class DuesPaymentImporter:
             self._later_choices = load_later_record_choices(session, self.context.year)
             self._listed_discount_ids = load_listed_discount_ids(session)
 
-        # What ``compare`` works out, for ``record`` to write.
+        # What ``compare`` works out, for the loader to write.
         self._new_prices = NewPrices()
         self._lines: dict[int, ListedMember] = {}  # by reference
         self._missing_choices = MissingChoices(self.context)
         self._listed_amounts: ListedAmounts | None = None
         self._seasons: dict[int, ListedSeason] = {}  # by starting year
         self._enrolments: ListedEnrolments | None = None
-        self._exemptions: list[ListedClaim] = []
         self._unknown_cells: dict[int, list[str]] = defaultdict(list)  # by column
 
     @cached_property
@@ -246,7 +224,7 @@ class DuesPaymentImporter:
             self.findings.warnings.clear()
         if not self.context.source.records_payments:
             self.findings.accounts.clear()
-            self._exemptions.clear()
+            self.findings.exemptions.clear()
             self.findings.differences.clear()
             self.findings.used_columns.clear()
 
@@ -664,7 +642,7 @@ class DuesPaymentImporter:
             ):
                 return False
         if needs_waiver:
-            self._exemptions.append(ListedClaim(member, entry))
+            self.findings.exemptions.append(ListedClaim(member, entry))
             label = pgettext("column", "Dues {year}", year=self.context.years[entry.year].label)
             self.findings.differences[member.position].append(
                 Difference(label=label, before="", after=_("Nothing to pay"))
@@ -807,230 +785,23 @@ class DuesPaymentImporter:
         changes = tuple(self._enrolments.protected_changes)
         return replace(summary, protected_changes=changes, lowered_dues=tuple(self._enrolments.lowered_dues))
 
-    def prepare(self, unit: WriteUnit) -> str:
-        """Price a past season; return a note if that was needed.
-
-        Raises ``UnpricedSeasonError`` if the user gave no price for a rate of that past season.
-        """
-        if not self.context.source.may_set_amounts:
-            return ""
-
-        is_unpriced = (
-            self.context.is_club and self.context.scale is None and self.context.year < self.context.running.year
-        )
-        if is_unpriced and self._lines and not self.orders:
-            add_past_season(unit, self.context.year, list_answered_rates(self.context, self._lines))
-            return _("The {season} season is added with these rates.", season=self.context.period.label)
-        return ""
-
-    def settle(self, unit: WriteUnit, line_keys: Mapping[int, int]) -> tuple[ListedDebt, ...]:
-        has_payments = self._lists_payments and self.columns and self.context.source.records_payments is not False
-        if self.orders or has_payments or not self.context.source.may_set_amounts:
-            return ()
-        return settle_new_dues(unit, self.context.year, line_keys, self.context.answers.owing)
-
     def load_totals(self, session: Session, party_ids: Collection[int]) -> ListedTotals:
         return load_listed_totals(session, self.context.year, self.context.today, party_ids)
 
-    def add_prices(self, unit: WriteUnit) -> None:
-        """Add the list's new rates and activities to those of its season. Raises like ``load_season_to_price``."""
-        if not any(self._new_prices):
-            return
+    @cached_property
+    def loader(self) -> DuesLoader:
+        return DuesLoader(self._build_plan())
 
-        # What was ordered in a season that is over was on sale then.
-        season = self.context.period if self.orders else load_season_to_price(unit, self.context.year)
-        write_new_prices(unit, self._new_prices, season)
-
-    def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
-        """Enrol, record the payments, and return why some lines could not be recorded, by position."""
-        reasons = self._enrol(unit, new_ids, paid_on)
-        self._retire_default_rate(unit)
-
-        if not (self.findings.accounts or self._exemptions):
-            return {}
-
-        writer = ListedPaymentWriter(unit, self.context, new_ids, reasons, file_name)
-        writer.waive_dues(self._exemptions)
-        self.recorded = writer.record_payments(
-            self.findings.accounts.values(), self._choose_dates(paid_on), keeps_unpriced=self._keeps_unpriced_payments
+    def _build_plan(self) -> DuesPlan:
+        return DuesPlan(
+            context=self.context,
+            findings=self.findings,
+            lines=self._lines,
+            new_prices=self._new_prices,
+            enrolments=self._enrolments,
+            get_season=self._get_season,
+            later_choices=self._later_choices,
+            listed_discount_ids=self._listed_discount_ids,
+            lists_payments=bool(self._lists_payments and self.columns),
+            keeps_unpriced_payments=self._keeps_unpriced_payments,
         )
-
-        for claim, announced in self.findings.new_payments:
-            # The dues that were created meanwhile may have changed what is new.
-            recorded = writer.amounts.get((claim.member.position, claim.entry))
-            if recorded is None or (claim.entry.amount and recorded < announced):
-                self.findings.expect(claim, announced - (recorded or ZERO))
-
-        if writer.has_locked_dates:
-            self.notes.append(format_locked_payments_note(self.context.open_on))
-        if writer.credit and not self.findings.has_announced_credit:
-            amount_text = format_money(writer.credit, self.context.currency)
-            self.notes.append(_("{amount} more than was due is kept as a credit.", amount=amount_text))
-        return writer.unrecorded
-
-    def _choose_dates(self, paid_on: date) -> dict[int, date]:
-        """Return the date of the undated payments of each season, by starting year."""
-        past_years = list_undated_past_years(self.context, self.findings)
-        if not past_years:
-            return dict.fromkeys(self.context.years, paid_on)
-
-        # The date was asked for an ended season, and would take this season's money into an earlier financial year.
-        default = get_default_payment_date(self.context.today)
-        return {year: paid_on if year in past_years else default for year in self.context.years}
-
-    def _retire_default_rate(self, unit: WriteUnit) -> None:
-        if self.context.scale is None and self._new_prices.rates:
-            retire_default_category(unit)
-
-    def _enrol(self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date) -> dict[int, str]:
-        """Create and correct the dues; return why some payers get none, by party id."""
-        year = self.context.year
-        enrolments = self._enrolments
-        listed_on = self._choose_enrolment_date(paid_on)
-        follow_headcounts(unit)  # first, or the list's amount would be raised again by its bracket
-        if enrolments is not None:
-            if refs := enrolments.fixed_refs:
-                fix_family_reductions(unit, year, {resolve_ref(ref, new_ids) for ref in refs}, enrolments.first_date)
-            # The approved changes come first, so that following the records does not announce them as refused.
-            enrolments.save_changes(unit, new_ids)
-            if refs := enrolments.growing_household_refs:
-                # Enrolled alone, the newcomer would hold the due, and her discount would apply to its rate.
-                on = date.min if self.context.is_club else None
-                enrol(unit, self._load_terms(unit, year, on, listed_on), refs)
-
-        unenrolled_ids = [new_ids[ref] for ref in self.findings.unenrolled_refs]
-        keeps_later = bool(self._later_choices)
-        follow_record_changes(
-            unit,
-            year=year,
-            approve=keep_protected,
-            unenrolled_ids=unenrolled_ids,
-            kept_ids=enrolments.unlowered_refs if enrolments else (),
-            keeps_later_choices=keeps_later,
-            listed_on=listed_on,
-        )
-        if enrolments is None:
-            return {}
-
-        if year < self.context.running.year:
-            on = announce_correction_date(unit, self.context.period.starts_on)
-        else:
-            on = self._choose_unpaid_date(unit, paid_on)
-        terms = self._load_terms(unit, year, on, listed_on)
-        if enrolments.unannounced_refs:
-            enrol(unit, terms, enrolments.unannounced_refs, with_household=False, is_announced=False)
-        reasons = self._enrol_payers(unit, new_ids, paid_on, listed_on)
-        if refs := enrolments.renewed_refs | self.findings.stated_refs:
-            enrol(unit, terms, self._list_party_ids(year, refs, new_ids), with_household=False)
-
-        enrolments.save_changes(unit, new_ids)
-        enrolments.save_discounts(unit, new_ids)
-        follow_record_changes(unit, year=year, approve=keep_protected, keeps_later_choices=keeps_later)
-        if self.context.source.may_set_amounts and (enrolments.gives_discounts or enrolments.fixed_refs):
-            self._recognise_family_discount(unit, new_ids)
-        self._restore_later_choices(unit)
-        return reasons
-
-    def _choose_enrolment_date(self, paid_on: date) -> date | None:
-        """Return the one day on which a club's list enrols known and new members: that of its first new payment.
-
-        Returns None if each has a date of her own, as in a first list or in a list of orders.
-        """
-        if self._enrolments is None or self.orders or not self.context.is_club:
-            return None
-        if not any(map(is_saved_ref, self._get_season(self.context.year).dues)):
-            return None
-
-        days = self._list_payment_dates((claim for claim, _amount in self.findings.new_payments), paid_on)
-        return min(*days, self.context.today, self.context.period.ends_on)
-
-    def _choose_unpaid_date(self, unit: WriteUnit, paid_on: date) -> date | None:
-        """Return the day from which a club's renewing members owe if they have not paid: that of those who have."""
-        claims = (claim for account in self.findings.accounts.values() for claim in account.claims)
-        days = self._list_payment_dates(claims, paid_on)
-        if not days or self.orders or not self.context.is_club:
-            return None
-
-        starts_on = self.context.period.starts_on
-        financial_year_start = load_financial_years(unit.session).find_start(starts_on)
-        return max(min((day for day in days if day >= financial_year_start), default=starts_on), starts_on)
-
-    def _list_payment_dates(self, claims: Iterable[ListedClaim], paid_on: date) -> list[date]:
-        """List the days on which those of some payments that are for the list's season are recorded."""
-        year = self.context.year
-        dates = self._choose_dates(paid_on)
-        entries = (claim.entry for claim in claims if claim.entry.year == year)
-        return [max(entry.received_on or dates[year], self.context.open_on) for entry in entries]
-
-    def _load_terms(self, unit: WriteUnit, year: int, on: date | None, listed_on: date | None) -> SeasonTerms:
-        terms = load_season_terms(unit.session, self.context.today, year, on)
-        return replace(terms, listed_on=listed_on) if year == self.context.year else terms
-
-    def _recognise_family_discount(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
-        """Propose a family discount if the season has none, and convert the discounts that it explains."""
-        listed_ids = {resolve_ref(ref, new_ids) for ref, line in self._lines.items() if line.has_discount}
-        discounts = ImportedDiscounts(unit, self.context.year, listed_ids)
-
-        rule = self._get_season(self.context.year).prices.family_discount
-        if rule is None:
-            rule = infer_family_discount(discounts.families, prefers_percent=self._writes_percentages)
-            if rule is None:
-                return
-            self.proposed_family_discount = format_family_rule(rule, self.context.currency)
-            if not self.context.answers.takes_family_discount:
-                return
-            discounts.adopt(rule)
-        discounts.convert(rule)
-
-    @property
-    def _writes_percentages(self) -> bool:
-        columns = self.context.itemised.find(ColumnRole.DISCOUNT, ColumnRole.DEDUCTION)
-        rows = (self.context.headers, *(cells for _line, cells in self.context.source.table.rows))
-        return any("%" in cell for cells in rows for index, cell in enumerate(cells) if index in columns)
-
-    def _restore_later_choices(self, unit: WriteUnit) -> None:
-        """Give back their records' choices to those who have renewed since the list's season."""
-        if not self._later_choices:
-            return
-        for party_id, listed in load_later_record_choices(unit.session, self.context.year).items():
-            choice = self._later_choices.get(party_id, listed)
-            if choice != listed:
-                load_latest_membership(unit, party_id).category_id = choice.category_id
-                set_activities(unit, party_id, choice.activity_ids)
-                set_discount(unit, party_id, choice.discount, is_from_list=party_id in self._listed_discount_ids)
-        mark_followed(unit)
-
-    def _list_party_ids(self, year: int, refs: set[int], new_ids: Mapping[int, int]) -> set[int]:
-        """Return whom to enrol for some references: a whole household for a new due, else only those who are listed."""
-        listed = refs & self._lines.keys()
-        sharers = {ref for due in self._get_season(year).list_dues(listed) if not due.states for ref in due.refs}
-        return {resolve_ref(ref, new_ids) for ref in sharers | listed}
-
-    def _enrol_payers(
-        self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date, listed_on: date | None
-    ) -> dict[int, str]:
-        reasons: dict[int, str] = {}
-        listed = list(self.findings.accounts.values())
-        for claim in self._exemptions:
-            refs = frozenset((claim.member.ref,))
-            listed.append(ListedAccount(claim.entry.year, refs, is_household=False, price=ZERO, claims=[claim]))
-
-        # An order enrols on its own day, whichever others its file holds; another payment, in its financial year.
-        financial_years = load_financial_years(unit.session)
-        dates = self._choose_dates(paid_on)
-        batches: dict[tuple[int, date], list[ListedAccount]] = defaultdict(list)
-        for account in listed:
-            first_on = min(claim.entry.received_on or dates[account.year] for claim in account.claims)
-            if not self.orders:
-                first_on = financial_years.find_start(max(first_on, self.context.open_on))
-            batches[account.year, first_on].append(account)
-
-        for (year, _day), accounts in sorted(batches.items()):
-            payers = self._list_party_ids(year, {ref for account in accounts for ref in account.refs}, new_ids)
-            days = (claim.entry.received_on or dates[year] for account in accounts for claim in account.claims)
-            terms = self._load_terms(unit, year, min(days), listed_on)
-            claims = [claim for account in accounts for claim in account.claims] if self.orders else []
-            ordered_ids = {resolve_ref(claim.member.ref, new_ids) for claim in claims}
-            plan = enrol(unit, terms, payers, with_household=False, is_from_payment=True, ordered_ids=ordered_ids)
-            reasons |= {member.party_id: str(member.problem) for member in plan.left_out}
-        return reasons

@@ -15,22 +15,20 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.member_kind import MemberKind
-from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.importing.list_plan import DuesPlan, OrdersPlan
 from secretariat.features.dues.importing.member_list_claims import ListedClaim
 from secretariat.features.dues.importing.member_list_comparison import describe_payment, warn_of_credit
 from secretariat.features.dues.importing.member_list_dues import ListedSeason
 from secretariat.features.dues.importing.member_list_duplicates import explain_duplicates
 from secretariat.features.dues.importing.member_list_enrolments import ListedEnrolments
 from secretariat.features.dues.importing.member_list_payment_import import DuesPaymentImporter
-from secretariat.features.dues.importing.online_orders import OrderRecorder
 from secretariat.features.dues.importing.order_enrolments import OrderedEnrolments, OrderedSeason
 from secretariat.features.dues.importing.order_list_lines import OrderListLines, is_couple_partner, is_same_money
 from secretariat.features.dues.importing.order_list_purchases import OrderPurchaseReader
-from secretariat.features.dues.importing.order_lists import load_has_instalments, save_order_list
-from secretariat.features.dues.importing.order_seasons import list_late_seasons, move_to_season, pass_on_rates
-from secretariat.features.dues.importing.promotion_codes import withdraw_promotion_codes
+from secretariat.features.dues.importing.order_lists import load_has_instalments
+from secretariat.features.dues.importing.order_seasons import list_late_seasons
 from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, ParsedDuesEntry
 from secretariat.features.dues.importing.understanding.payment_columns import DuesColumns
 from secretariat.features.dues.models import OrderItem
@@ -40,7 +38,6 @@ from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.purchases import PurchaseKind
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.member_import.hookspecs import ListedDuesSource, ListedMember, ListedOrders
-from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import ListedPaymentsSummary, ListedSeasonSummary
@@ -50,7 +47,7 @@ from secretariat.importing.left_out import LeftOutAmount
 
 
 class OrderListImporter(DuesPaymentImporter):
-    """Import a member list whose payments are known by the reference of their order, not by each year's total."""
+    """The reader of a member list whose payments are known by their order's reference, not by each year's total."""
 
     def __init__(self, session: Session, source: ListedDuesSource, columns: OrderColumns) -> None:
         self._late_seasons = _list_late_seasons(session, source, columns)
@@ -63,7 +60,7 @@ class OrderListImporter(DuesPaymentImporter):
         self._order_lines = OrderListLines(self.context, columns, may_change_season=may_change_season)
         self._reader = OrderPurchaseReader(self.context, self._order_lines)
 
-        # What ``compare`` works out, for ``record`` to write.
+        # What ``compare`` works out, for the loader to write.
         self._ordered_enrolments: OrderedEnrolments | None = None
         self._new_orders: dict[str, OnlineOrder] = {}  # with their new items, by reference
         self._claimed: dict[tuple[int, int], Decimal] = defaultdict(Decimal)  # by (payment id, member)
@@ -420,47 +417,25 @@ class OrderListImporter(DuesPaymentImporter):
             choices = dict(sorted((season.year, season.label) for season in self._late_seasons))
             summary = replace(summary, choices=choices if len(choices) > 1 else {})
         if self._ordered_enrolments:
-            summary = replace(summary, deposit_questions=tuple(self._ordered_enrolments.questions.values()))
-            summary = replace(
-                summary, lowering_needs_answer=self.context.source.may_set_amounts
-            )  # an order is read only once
+            questions = tuple(self._ordered_enrolments.questions.values())
+            # An order is read only once, so no later import could lower its due.
+            summary = replace(summary, deposit_questions=questions, lowering_needs_answer=True)
         return summary
 
-    def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
-        if self._ordered_enrolments:
-            self._ordered_enrolments.withdraw_codes(unit)
-            self._ordered_enrolments.correct_replaced_rates(unit)
-            self._ordered_enrolments.date_back_dues(unit)
-        self._enrol(unit, new_ids, paid_on)
-        self._retire_default_rate(unit)
-        if not self.has_order_changes:
-            return {}
-
-        if self._ordered_enrolments:
-            self._ordered_enrolments.date_later_classes(unit, new_ids)
-        for purchase, item in self._reader.known_items.items():
-            item.is_activity = purchase.kind is PurchaseKind.ACTIVITY
-        for order in self._new_orders.values():
-            for item in order.items:
-                if item.party_id is not None:
-                    item.party_id = resolve_ref(item.party_id, new_ids)
-
-        recorder = OrderRecorder(unit)
-        move_to_season(unit, recorder, list(self._moved), self.context.year)
-        for item, has_enrolled in self._moved.items():
-            item.has_enrolled = has_enrolled
-
-        orders = sorted(self._new_orders.values(), key=lambda order: order.ordered_on)
-        recorder.record_members_list(orders, self._refunded_item_ids, self.context.year)
-        save_order_list(unit, filter(self._order_lines.count_valid_lines, self._order_lines.rows), self.context.year)
-        withdraw_promotion_codes(unit)
-        if self._ordered_enrolments:
-            older_ids = {ref for ref in self._reader.purchases.later_refs if self._reader.find_earlier_joining(ref)}
-            pass_on_rates(unit, older_ids, self.context.year)
-
-        self.recorded = recorder.payment_count
-        self.notes += recorder.notes + recorder.advice
-        return {}
+    def _build_plan(self) -> DuesPlan:
+        known = self._reader.known_items
+        later_refs = self._reader.purchases.later_refs
+        orders = OrdersPlan(
+            enrolments=self._ordered_enrolments,
+            has_changes=self.has_order_changes,
+            new_orders=sorted(self._new_orders.values(), key=lambda order: order.ordered_on),
+            known_items={item: purchase.kind is PurchaseKind.ACTIVITY for purchase, item in known.items()},
+            moved_items=self._moved,
+            refunded_item_ids=self._refunded_item_ids,
+            valid_references=list(filter(self._order_lines.count_valid_lines, self._order_lines.rows)),
+            earlier_joiner_ids={ref for ref in later_refs if self._reader.find_earlier_joining(ref)},
+        )
+        return replace(super()._build_plan(), orders=orders)
 
 
 def _list_late_seasons(session: Session, source: ListedDuesSource, columns: OrderColumns) -> list[MembershipPeriod]:
