@@ -53,7 +53,7 @@ def test_families_take_under_three_statements_a_line_in_each_season(
 
     club.open_next_season()
     club.go_to(date(2027, 9, 10))
-    second = count_statements(app, build_list(FAMILY_NAMES[20:], FAMILY_NAMES[20:46]), 2027)
+    second = count_statements(app, build_list(FAMILY_NAMES[20:], FAMILY_NAMES[20:100]), 2027)
     assert len(app.overview.rows()) == 300
 
     assert first.total() < 3 * 260, first.most_common(3)

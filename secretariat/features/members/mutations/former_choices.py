@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import select
 
 from secretariat.db.change_journal import from_journal_value
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
@@ -45,12 +46,13 @@ def keep_former_records(unit: WriteUnit) -> None:
     if any(change.table == PartyMerge.__tablename__ for change in unit.row_changes):
         return
 
-    former_rate_ids = {}
-    party_ids = set()
-    for id_, (before, _after) in unit.find_changed_rows(Membership, "category_id").items():
-        party_ids.add(unit.get(Membership, id_).party_id)
-        if "category_id" in before:
-            former_rate_ids[id_] = before["category_id"]
+    changed = unit.find_changed_rows(Membership, "category_id")
+    former_rate_ids = {
+        id_: before["category_id"] for id_, (before, _after) in changed.items() if "category_id" in before
+    }
+    party_ids: set[int] = set()
+    for condition in iter_id_filters(Membership.id, changed):
+        party_ids.update(unit.session.scalars(select(Membership.party_id).where(condition)))
 
     toggled_ids = _find_toggled_activity_ids(unit)
     former_discounts = _find_former_discounts(unit)
@@ -61,6 +63,7 @@ def keep_former_records(unit: WriteUnit) -> None:
     today = load_today(unit)
     activity_ids = load_member_activity_ids(unit.session)
     discounts = load_discounts(unit.session) | former_discounts
+    rows = []
     for party_id, (membership_id, category_id) in memberships.items():
         # Toggling the same activities again gives those that the member had before.
         choice = SeasonChoice(
@@ -68,7 +71,8 @@ def keep_former_records(unit: WriteUnit) -> None:
             activity_ids=frozenset(activity_ids.get(party_id, set()) ^ toggled_ids[party_id]),
             discount=discounts.get(party_id),
         )
-        unit.session.add(FormerChoice(party_id=party_id, membership_id=membership_id, choice=choice, changed_on=today))
+        rows.append(FormerChoice(party_id=party_id, membership_id=membership_id, choice=choice, changed_on=today))
+    unit.add_all(rows)
 
 
 def find_first_new_id(unit: WriteUnit, kind: type[Record]) -> int | None:
