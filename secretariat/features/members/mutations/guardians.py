@@ -62,7 +62,7 @@ def set_guardians(unit: WriteUnit, guardian_ids: Mapping[int, int | None]) -> No
     """Do what :func:`set_guardian` does for many minors at once, given by party id. Nobody joins a household."""
     named = {minor_id: id_ for minor_id, id_ in guardian_ids.items() if id_ is not None}
     persons = load_persons(unit, {*named, *named.values()})
-    links = {}
+    links: dict[int, Guardianship] = {}
     for condition in iter_id_filters(Guardianship.minor_id, {*guardian_ids, *named.values()}):
         links |= {link.minor_id: link for link in unit.session.scalars(select(Guardianship).where(condition))}
     former_ids = {links[id_].guardian_id for id_ in guardian_ids if id_ in links} - set(named.values())

@@ -81,7 +81,7 @@ def remove_from_household(unit: WriteUnit, party_id: int) -> None:
 
 def load_persons(unit: WriteUnit, party_ids: Collection[int]) -> dict[int, Party]:
     """Load records by party id. Raises ``UserError`` if one is an organisation's, or no longer exists."""
-    parties = {}
+    parties: dict[int, Party] = {}
     for condition in iter_id_filters(Party.id, party_ids):
         parties |= {party.id: party for party in unit.session.scalars(select(Party).where(condition))}
 
