@@ -174,7 +174,7 @@ def parse_column_index(letters: bytes) -> int:
 def _read_ods_metadata(xml: bytes, worksheet: str) -> WorksheetMetadata:
     hidden: list[int] = []
     errors = {}
-    percentages = set()
+    percentages: set[tuple[int, int]] = set()
     for lines, attributes, cells in _iter_ods_rows(xml, worksheet):
         if b'table:visibility="' in attributes and b'"visible"' not in attributes:
             hidden += lines

@@ -26,7 +26,7 @@ from secretariat.features.member_import.hookspecs import SIGNATURE_COLUMNS
 from secretariat.features.member_import.imported_lines import ImportedLines
 from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.rows import Difference
-from secretariat.features.members.fields.month_first_dates import has_month_first, swap_month_and_day
+from secretariat.features.members.fields.month_first_dates import has_month_first
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.formats.cell_readers import read_date
 from secretariat.formats.header_detection import split_header_words
@@ -66,7 +66,7 @@ class _ListedSignature(NamedTuple):
     note: str = ""
 
 
-def _parse_cell(cell: str, today: date) -> _ListedSignature | None:
+def _parse_cell(cell: str, today: date, *, is_month_first: bool) -> _ListedSignature | None:
     """Return the signature that a cell gives, or None if it says there is none. Raises ``InvalidDateError``."""
     text = normalize(cell)
     if text in _SIGNED_CELLS:
@@ -80,7 +80,7 @@ def _parse_cell(cell: str, today: date) -> _ListedSignature | None:
         return _ListedSignature(None, for_document(_("{field}: {value}", field=_("Signature date"), value=cell)))
 
     among_words = _DATE_AMONG_WORDS.fullmatch(text)
-    day = read_date(among_words["day"] if among_words else cell, today)
+    day = read_date(among_words["day"] if among_words else cell, today, is_month_first=is_month_first)
     return None if day is None else _ListedSignature(day)
 
 
@@ -143,7 +143,7 @@ class _CharterColumns(Struct, frozen=True):
         unknown_count = 0
         for cell in cells:
             try:
-                _parse_cell(swap_month_and_day(cell) if is_month_first else cell, self.today)
+                _parse_cell(cell, self.today, is_month_first=is_month_first)
             except InvalidDateError:
                 unknown_count += 1
         return 2 * unknown_count < len(cells)
@@ -195,7 +195,7 @@ class _ListedSignatures:
                 continue
 
             try:
-                if signature := _parse_cell(swap_month_and_day(cell) if is_month_first else cell, self._today):
+                if signature := _parse_cell(cell, self._today, is_month_first=is_month_first):
                     self._add(title, first, signature)
             except UserError as error:
                 warning = _("The signature of “{title}” is not imported. {reason}", title=title, reason=str(error))
