@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_long_date, format_money
 from secretariat.features.events.rows.events import RegistrationBalanceRow
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail
+from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportPlan
+from secretariat.importing.left_out import format_left_out
 
 
 def format_ticket_balance(registration: RegistrationBalanceRow) -> str:
@@ -22,13 +24,43 @@ def format_ticket_balance(registration: RegistrationBalanceRow) -> str:
 
 def format_import_warnings(preview: ParticipantImportDetail) -> str:
     """Return what the user should check before importing a participant list; empty if nothing."""
-    money = ""
-    if preview.unread_money:
-        money = _(
-            "The column “{column}” was not understood: its amounts are not recorded as payments. Check the columns.",
-            column=preview.unread_money,
+    full = ""
+    capacity = preview.event.capacity
+    if capacity is not None and preview.after.places > max(capacity, preview.before.places):
+        full = _(
+            "This list exceeds the number of places: {count} registered for {capacity}.",
+            count=preview.after.places,
+            capacity=capacity,
         )
-    return f"{format_wrong_event_warning(preview)} {money}".strip()
+    return f"{format_wrong_event_warning(preview)} {full}".strip()
+
+
+def format_import_totals(preview: ParticipantImportDetail) -> str:
+    """Format what the event has once a participant list is imported; empty if no money is involved."""
+    places, asked, received = preview.after
+    if not (asked or received):
+        return ""
+    return ngettext(
+        "With this list: {count} place, {asked} asked, {received} received",
+        "With this list: {count} places, {asked} asked, {received} received",
+        places,
+        asked=format_money(asked, preview.currency),
+        received=format_money(received, preview.currency),
+    )
+
+
+def format_import_losses(plan: ParticipantImportPlan, currency: str, *, is_complete: bool = False) -> list[str]:
+    """Return the sentences that name the sums and the places of a list that are not imported."""
+    texts = format_left_out(plan.left_out, currency, is_complete=is_complete)
+    if count := plan.nameless_places:
+        texts.append(
+            ngettext(
+                "{count} place has no name and is not imported.",
+                "{count} places have no name and are not imported.",
+                count,
+            )
+        )
+    return texts
 
 
 def format_wrong_event_warning(preview: ParticipantImportDetail) -> str:

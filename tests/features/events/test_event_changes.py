@@ -142,7 +142,8 @@ def test_a_paid_participant_left_on_the_waiting_list_is_owed_a_refund_after_the_
     app: Application, clock: FixedClock
 ) -> None:
     meal = create_meal(app, 90, capacity=2)
-    app.tickets.import_participants(build_list_import(meal, HELLOASSO, TWELVE_TICKETS[1]))
+    waiting_ticket = TWELVE_TICKETS[1].replace("Validé", "Liste d'attente")
+    app.tickets.import_participants(build_list_import(meal, HELLOASSO, waiting_ticket))
     assert app.events.refunds_due() == ()
 
     clock.instant += timedelta(days=60)

@@ -43,7 +43,6 @@ from tests.helpers.tables import assert_undoable, dump_tables
 
 pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
-WAITING = RegistrationState.WAITING
 CANCELLED = RegistrationState.CANCELLED
 PRESENT = RegistrationState.PRESENT
 PAID_EUR = "Eventbrite Completed,EUR"
@@ -112,8 +111,6 @@ def test_the_plan_of_a_helloasso_file_shows_the_match_and_action_of_each_ticket(
         ("Anne Petit", "Invité", "Commande annulée"),
     ]
     assert len(import_plan.ticked) == 8
-    assert import_plan.taken == 0
-    assert import_plan.added == 8
 
 
 def test_importing_helloasso_tickets_registers_each_person_once_at_the_price_paid(
@@ -237,21 +234,14 @@ def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app:
     event_id = prepare_workshop(app, capacity=2)
     nadia = TWELVE_TICKETS[5]
     zoe = TWELVE_TICKETS[8]
-    yves = ticket(20, "Yves Lebrun", "yves@a.example", "90,00", day="28/05/2027")
-    first = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, yves, nadia, zoe)).plan
-    assert [step.action for step in first.steps] == [
-        ParticipantImportAction.REGISTER,
-        ParticipantImportAction.REGISTER,
-        ParticipantImportAction.WAIT,
-    ], "the oldest order first"
+    app.tickets.import_participants(build_list_import(event_id, HELLOASSO, nadia, zoe))
+    app.events.register(RegisterParticipant(event_id=event_id, name="Yves Lebrun"))
 
-    # In the later file Nadia is refunded, Zoé has filled in the meal column, and Olivier is new.
+    # In the later file Nadia is refunded, and Zoé has filled in the meal column.
     changed = nadia.replace("Validé", "Remboursé"), zoe.replace(";;;;;", ";;;sans porc;;")
-    later = build_list_import(event_id, HELLOASSO, yves, *changed, TWELVE_TICKETS[4])
+    later = build_list_import(event_id, HELLOASSO, *changed)
     assert [description[2] for description in describe_steps(plan_list_import(app, later))] == [
         "Mettre à jour",
-        "Liste d’attente",
-        "Déjà en liste d’attente",
         "Désinscrire",
     ]
 
@@ -259,7 +249,6 @@ def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app:
     rows = registrations_by_name(app, event_id)
     assert rows["Nadia Nasri"].state == CANCELLED
     assert rows["Nadia Nasri"].paid == 0
-    assert rows["Olivier Perrot"].state == WAITING
     assert app.tickets.import_participants(later).plan.ticked == ()
 
 
@@ -291,9 +280,9 @@ def test_an_import_keeps_manual_registrations_and_restores_a_cancelled_one_only_
     for name in ("Anne Petit", "Zoé Lenoir"):
         app.events.register(RegisterParticipant(event_id=event_id, name=name))
 
-    # The file has Olivier's ticket, Zoé's, and a cancelled one of Anne's.
+    # The file has Olivier's ticket, Zoé's at a lower price, and a cancelled one of Anne's.
     command = build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[4], TWELVE_TICKETS[8], TWELVE_TICKETS[10])
-    app.tickets.import_participants(command)
+    app.tickets.import_participants(replace(command, answers=ParticipantImportAnswers(ticked={"3": True})))
     rows = registrations_by_name(app, event_id)
     assert rows["Anne Petit"].state == RegistrationState.REGISTERED
     assert rows["Zoé Lenoir"].paid == 10
@@ -334,7 +323,7 @@ def test_after_the_event_a_pasted_list_marks_people_present_but_a_ticket_file_do
     clock.instant = datetime(2027, 6, 15, 9, tzinfo=PARIS)
     assert (
         plan_list_import(app, ImportParticipants(event_id=event_id, text="Paul Martin")).steps[0].action
-        is ParticipantImportAction.WAIT
+        is ParticipantImportAction.REGISTER
     ), "it is running"
 
     clock.instant = datetime(2027, 6, 16, 9, tzinfo=PARIS)
@@ -347,16 +336,12 @@ def test_a_file_without_known_headers_is_read_with_the_column_roles_that_the_use
     command = build_list_import(
         prepare_workshop(app), "Nadia Nasri;Cobalt;nadia@cobalt.example", "Paul Martin;Marais;paul@a.example"
     )
-    assert command.file is not None
-    assert not command.file.has_known_headers
-    assert command.file.roles == (ParticipantColumn.NAME, ParticipantColumn.NOTHING, ParticipantColumn.EMAIL)
+    layout = app.tickets.understand_participants(command).layout
+    assert layout.needs_review
+    assert layout.roles == (ParticipantColumn.NAME, ParticipantColumn.NOTHING, ParticipantColumn.EMAIL)
 
-    mapped_command = replace(
-        command,
-        file=replace(
-            command.file, roles=(ParticipantColumn.NAME, ParticipantColumn.ORGANISATION, ParticipantColumn.EMAIL)
-        ),
-    )
+    mapped_command = replace(command, columns=layout.list_answers(("name", "organisation", "email")))
+    assert not app.tickets.understand_participants(mapped_command).layout.needs_review
     assert [step.participant.organisation_name for step in plan_list_import(app, mapped_command).steps] == [
         "Cobalt Sécurité",
         "Marais",
@@ -491,19 +476,21 @@ def test_firms_whose_names_begin_like_a_total_are_read_as_participants(app: Appl
     assert len(plan_list_import(app, firms).steps) == 2
 
 
-def test_fees_that_the_buyer_paid_to_the_site_are_not_counted_as_received(app: Application) -> None:
-    import_plan = plan_list_import(
-        app,
-        build_list_import(
-            prepare_workshop(app),
-            "Order #,Name,Quantity,Ticket Type,Total Paid,Eventbrite Fees,Eventbrite Payment Processing",
-            "1,Nadia Nasri,1,Member,47.37,1.87,0.50",
-            "2,Sam Ortiz,1,Guest,90.00,3.00,1.00",
-            "3,Zoé Lenoir,2,Guest,188.00,6.00,2.00",
-            "4,Yves Lebrun,1,Student,11.20,0.90,0.30",
-        ),
+def test_fees_that_may_be_in_the_payment_are_asked_about_and_not_counted_as_received(app: Application) -> None:
+    command = build_list_import(
+        prepare_workshop(app),
+        "Order #,Name,Quantity,Ticket Type,Total Paid,Eventbrite Fees,Eventbrite Payment Processing",
+        "1,Nadia Nasri,1,Member,47.37,1.87,0.50",
+        "3,Zoé Lenoir,2,Guest,188.00,6.00,2.00",
+        "4,Yves Lebrun,1,Student,11.20,0.90,0.30",
     )
-    assert [(step.money, step.left) for step in import_plan.steps] == [(45, 0), (90, 0), (90, 0), (90, 0), (10, 0)]
+    assert [column.position for column in app.tickets.understand_participants(command).figures if column.is_open] == [
+        5,
+        6,
+    ]
+
+    import_plan = plan_list_import(app, replace(command, columns={5: "fees", 6: "fees"}))
+    assert [(step.money, step.left) for step in import_plan.steps] == [(45, 0), (90, 0), (90, 0), (10, 0)]
 
 
 def test_a_promo_code_is_taken_off_once(app: Application) -> None:

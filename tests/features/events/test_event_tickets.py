@@ -23,6 +23,7 @@ from secretariat.features.events.commands.tickets import (
 )
 from secretariat.features.events.letter_templates import REGISTRATION, REMINDER
 from secretariat.features.events.rows.events import RegistrationRow
+from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportAnswers
 from secretariat.features.events.rules.tickets import TicketChoice
 from secretariat.features.events.service.tickets import NoOverpaymentError
 from secretariat.features.ledger.queries.entries import load_entries
@@ -296,6 +297,10 @@ def test_an_imported_ticket_takes_over_the_card_payment_entered_by_hand(app: App
         text += f"\n12{index}\tValidé\t{name}\t45{index}\t{amount},00\tCarte bancaire"
 
     command = ImportParticipants(event_id=event_id, text=text)
+    (cheaper,) = (step for step in app.tickets.understand_participants(command).plan.steps if step.awaits_tick)
+    command = ImportParticipants(
+        event_id=event_id, text=text, answers=ParticipantImportAnswers(ticked={cheaper.id: True})
+    )
     steps = assert_undoable(app, lambda: app.tickets.import_participants(command)).plan.steps
     rows = [registrations_by_name(app, event_id)[name] for name in entered]
     assert [row.left for row in rows] == [step.left for step in steps] == [0, -90, 0]

@@ -1,4 +1,4 @@
-"""Test that a ticket marked as paid in a file is paid, and that an unread money column is reported."""
+"""Test that a ticket marked as paid in a file is paid."""
 
 from pathlib import Path
 
@@ -40,8 +40,3 @@ def test_a_status_alone_says_that_a_place_is_paid(app: Application, tmp_path: Pa
     )
     app.tickets.import_participants(command)
     assert [row.paid for row in app.events.registrations(command.event_id)] == [90, 0, 0]
-
-
-def test_money_that_is_not_understood_is_reported(app: Application, tmp_path: Path) -> None:
-    command = build_file_import(app, tmp_path, "Nom;Somme perçue TTC;Âge", "Inès Quillon;35,00;41")
-    assert app.tickets.preview_import(command).unread_money == "Somme perçue TTC"

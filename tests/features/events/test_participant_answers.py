@@ -134,7 +134,7 @@ def test_unknown_value_is_asked_once_and_blocks_the_import(app: Application, hea
     rows = ("Roy;Luc;Accepté", "Vignol;Zoé;À voir", "Ravaud;Marc;à voir", "Urvoy;Paul;", "Texier;Léo;Refusé")
     command = build_list_import(event_id, f"Nom;Prénom;{header}", *rows)
 
-    questions = app.tickets.preview_import(command).context.questions
+    questions = app.tickets.understand_participants(command).questions
     assert [(question.value, question.count) for question in questions] == [("À voir", 2), ("", 1)]
 
     with pytest.raises(InvalidParticipantListError, match="À voir"):
@@ -165,7 +165,7 @@ def test_any_column_that_says_who_comes_is_read(
 
 def test_unknown_payment_or_number_of_places_is_asked(app: Application) -> None:
     rows = ("Nom;Payé;Nombre de places", "Luc Roy;promis;2", "Zoé Vignol;chèque n° 12;2 ou 3", "Léo Texier;non;deux")
-    questions = app.tickets.preview_import(build_list_import(prepare_workshop(app), *rows)).context.questions
+    questions = app.tickets.understand_participants(build_list_import(prepare_workshop(app), *rows)).questions
     assert [question.value for question in questions] == ["promis", "2 ou 3"]
 
 
@@ -185,7 +185,7 @@ def test_a_waiting_participant_stays_waiting_until_a_list_confirms_her(app: Appl
     assert import_lines(app, event_id, header, *last) == {
         "Alice Sabourin": "registered",
         "Inès Quillon": "registered",
-        "Léo Texier": "waiting",
+        "Léo Texier": "registered",
     }
 
 

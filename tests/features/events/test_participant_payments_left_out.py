@@ -8,7 +8,10 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands.events import CreateEvent
-from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportPlan
+from secretariat.features.events.rules.participant_import.plan_types import (
+    ParticipantImportAnswers,
+    ParticipantImportPlan,
+)
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
@@ -80,6 +83,12 @@ def test_line_that_may_be_a_waiting_cheque_is_registered_without_its_payment(out
     left_out = outing.import_lines(HEADER, "Anne Aubry;24;Chèque")
     assert outing.list_paid() == [0]
     assert left_out == [(2, 24)]
+
+    answers = ParticipantImportAnswers(are_other_payments=True)
+    outing.app.tickets.import_participants(
+        build_list_import(outing.event_id, HEADER, "Anne Aubry;24;Chèque", answers=answers)
+    )
+    assert outing.list_paid() == [24]
 
 
 def test_payment_by_other_means_for_a_paid_place_is_named(outing: Outing) -> None:

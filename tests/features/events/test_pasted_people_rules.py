@@ -8,7 +8,6 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.form_answers import count_catering_requests
 from secretariat.features.events.rules.participant_import.directory_index import (
     DirectoryIndex,
@@ -170,19 +169,16 @@ _WORDS = ("Paul", "Martin", "Yasmine Toumi", "Julien Marchand", "Corail", "a@b.e
 
 
 @settings(max_examples=150, deadline=None)
-@given(st.lists(st.sampled_from((*_WORDS, *"1 \n\t,;<>()-.:\"'😀")), max_size=30), st.integers(1, 3))
-def test_any_text_can_be_planned_and_never_exceeds_the_capacity(fragments: list[str], capacity: int) -> None:
+@given(st.lists(st.sampled_from((*_WORDS, *"1 \n\t,;<>()-.:\"'😀")), max_size=30))
+def test_any_text_can_be_planned(fragments: list[str]) -> None:
     for text in ("".join(fragments), " ".join(fragments)):
         lines = parse_participant_text(text, DIRECTORY)
         import_plan = plan_participant_import(
-            ParticipantImportContext(lines=match_participants(lines, DIRECTORY), capacity=capacity, today=TODAY),
+            ParticipantImportContext(lines=match_participants(lines, DIRECTORY), today=TODAY),
             ParticipantImportAnswers(),
         )
         assert len({step.id for step in import_plan.steps}) == len(lines)
         assert all(step.name == " ".join(step.name.split()) != "" for step in import_plan.steps)
-        registered = [step for step in import_plan.ticked if step.registration.state is RegistrationState.REGISTERED]
-        assert len(registered) == import_plan.added
-        assert import_plan.added <= capacity
 
 
 def test_catering_counts_include_meals_and_options_but_no_other_answers() -> None:

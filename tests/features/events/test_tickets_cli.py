@@ -75,3 +75,37 @@ def test_doubtful_column_and_unknown_value_are_answered_by_options(
         ("Oui", True),
         ("À voir", False),
     ]
+
+
+def test_open_column_saves_nothing_until_an_option_answers_it(
+    run: Run, demo: Path, event_id: int, tmp_path: Path
+) -> None:
+    command = ["events", "import", event_id, write_ticket_file(tmp_path, "Nom;Couverts", "Xiu Zwingli;3")]
+    for options in (["--dry-run"], []):
+        refused = run("--db", demo, "--yes", *command, *options)
+        assert refused.code == 1
+        assert '--figure "2=…"' in refused.err
+
+    imported = run_json(run, demo, *command, "--figure", "Couverts=quantity")
+    assert [line["is_done"] for line in imported["lines"]] == [True] * 3
+    assert run("--db", demo, *command).code == 0
+
+
+def test_import_that_leaves_a_line_out_exits_with_3(run: Run, demo: Path, event_id: int, tmp_path: Path) -> None:
+    lines = (ticket(number, "Xiu Zwingli", "xiu@courriel.example") for number in (1, 2))
+    command = ["events", "import", event_id, write_ticket_file(tmp_path, HELLOASSO, *lines)]
+    assert '--line "3=…"' in run("--db", demo, *command, "--dry-run").err
+
+    in_part = run("--db", demo, "--yes", *command)
+    assert in_part.code == 3
+    assert "45,00" in in_part.err
+    assert run("--db", demo, *command, "--line", "3=7").code == 1
+    assert run("--db", demo, *command, "--line", "3=1").code == 0
+
+
+def test_option_says_which_cheques_of_a_list_are_deposited(run: Run, demo: Path, event_id: int, tmp_path: Path) -> None:
+    file = write_ticket_file(tmp_path, "Nom;Payé;Mode", "Xiu Zwingli;20;chèque")
+    command = ["events", "import", event_id, file, "--dry-run"]
+    notes = [run("--db", demo, *command, *options).err for options in ([], ["--deposited-until", "all"])]
+    assert "--deposited-until" in notes[0]
+    assert notes[0] != notes[1]

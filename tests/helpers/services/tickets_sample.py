@@ -17,8 +17,6 @@ from secretariat.features.events.commands.tickets import (
 )
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.participant_import import planned_action_labels
-from secretariat.features.events.rules.participant_import.columns import detect_participant_columns
-from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
 from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportPlan
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.rules.members import PartyKind
@@ -164,19 +162,12 @@ def write_ticket_file(folder: Path, *lines: str, name: str = "helloasso-atelier.
 
 def build_list_import(event_id: int, *lines: str, **more: Any) -> ImportParticipants:
     """Build the command that imports these CSV lines, parsed without the sandbox to save time."""
-    table = read_table(encode_lines(*lines))
-    column_roles, is_recognised, doubtful = detect_participant_columns(table)
-    return ImportParticipants(
-        event_id=event_id,
-        file=ParticipantFile(
-            name="a.csv", table=table, roles=column_roles, has_known_headers=is_recognised, doubtful=doubtful
-        ),
-        **more,
-    )
+    file = ParticipantFile(name="a.csv", table=read_table(encode_lines(*lines)))
+    return ImportParticipants(event_id=event_id, file=file, **more)
 
 
 def plan_list_import(app: Application, command: ImportParticipants) -> ParticipantImportPlan:
-    return plan_participant_import(app.tickets.preview_import(command).context, command.answers)
+    return app.tickets.understand_participants(command).plan
 
 
 def describe_steps(import_plan: ParticipantImportPlan) -> list[tuple[str, str, str]]:

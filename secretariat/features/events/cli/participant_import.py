@@ -3,25 +3,36 @@
 from __future__ import annotations
 
 import argparse
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.arguments import parse_positive_int
-from secretariat.cli.column_option import add_encoding_option, add_map_hint, add_map_option, parse_map_option
-from secretariat.cli.command_context import CommandContext, add_command
+from secretariat.cli.column_option import (
+    add_encoding_option,
+    add_figure_option,
+    add_map_hint,
+    add_map_option,
+    parse_map_option,
+)
+from secretariat.cli.command_context import CommandContext, CommandFailedError, DoneInPartError, add_command
 from secretariat.cli.console import echo, echo_error, echo_json, echo_table
+from secretariat.cli.payment_options import add_payment_options, iter_payment_notes, parse_payment_options
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import format_date, format_money
+from secretariat.core.locale_formatting import format_date, format_money, join_details
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
-    from secretariat.features.events.commands.tickets import ParticipantFile
+    from secretariat.features.events.commands.tickets import ImportParticipants
+    from secretariat.features.events.rows.participant_import import UnderstoodParticipants
+    from secretariat.features.events.rules.participant_import.layout import ParticipantLayout
     from secretariat.features.events.rules.participant_import.plan_types import (
         ParticipantImportPlan,
         ParticipantImportStep,
     )
+    from secretariat.features.events.service.tickets import TicketsService
 
 
 def add_import_command(events: Subparsers) -> None:
@@ -45,57 +56,166 @@ def add_import_command(events: Subparsers) -> None:
     add_map_option(
         parser, "name, last_name, first_name, organisation, email, attends, status, quantity, companions, paid"
     )
+    add_figure_option(parser)
+    add_payment_options(parser)
+    line_help = _("answer the question about a line, by the number of a choice, yes or no; may be repeated")
+    parser.add_argument("--line", action="append", default=[], metavar="N=…", dest="lines", help=line_help)
+    parser.add_argument("--again", action="store_true", help=_("also import the payments that seem to be recorded"))
 
 
 def import_participants(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Register an event's participants from a file or text.
 
-    Lines that need a choice by the user are reported and skipped.
-
-    Raises ``UserError`` if the list holds no name.
+    A question about a column saves nothing. One about a line leaves that line out, and raises ``DoneInPartError``.
     """
     from secretariat.features.events.commands.tickets import ImportParticipants
-    from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
     from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportAnswers
-    from secretariat.features.events.text import format_import_warnings
-    from secretariat.importing.left_out import format_left_out
-    from secretariat.importing.values import parse_value_answers
+    from secretariat.features.events.text import format_import_losses, format_import_totals, format_import_warnings
 
     tickets = context.app.tickets
     file = None
     if arguments.source:
-        file = _apply_columns(
-            tickets.read_participant_file(Path(arguments.source), encoding=arguments.encoding), arguments.mapping
-        )
-    request = ImportParticipants(event_id=arguments.event, file=file, text=arguments.text or "")
+        file = tickets.read_participant_file(Path(arguments.source), encoding=arguments.encoding)
+    request = ImportParticipants(
+        event_id=arguments.event,
+        file=file,
+        text=arguments.text or "",
+        answers=ParticipantImportAnswers(are_other_payments=arguments.again),
+        payments=parse_payment_options(arguments, context.app.today),
+    )
+    understood = _answer_columns(tickets, tickets.understand_participants(request), arguments)
+    preview = tickets.preview_import(_answer_lines(understood, arguments.lines, takes_proposals=context.consents))
+    understood = preview.understood
+    _check_answered(understood, preview.currency)
 
-    preview = tickets.preview_import(request)
-    if preview.context.questions:
-        request = replace(request, values=parse_value_answers(preview.context.questions, arguments.value))
-        preview = tickets.preview_import(request)
-    if not preview.context.lines:
-        raise UserError(N_("No name was found in this list. Write one name per line."))
-    if warnings := format_import_warnings(preview):
-        echo_error(warnings)
-
-    if arguments.dry_run:
-        plan = plan_participant_import(preview.context, ParticipantImportAnswers())
-        promoted_names = []
-    else:
-        result = tickets.import_participants(request)
+    plan = understood.plan
+    promoted = preview.promoted
+    if not arguments.dry_run:
+        result = tickets.import_participants(understood.command)
         plan = result.plan
-        promoted_names = [participant.name for participant in result.promoted]
+        promoted = result.promoted
 
-    for text in format_left_out(plan.left_out, preview.currency, is_complete=True):
+    losses = format_import_losses(plan, preview.currency, is_complete=True)
+    questions = _format_line_questions(plan, preview.currency)
+    notes = iter_payment_notes(preview.payment_questions, arguments, preview.currency)
+    for text in filter(None, (format_import_warnings(preview), *notes, *losses, *questions)):
         echo_error(text)
 
+    promoted_names = [participant.name for participant in promoted]
     if arguments.json:
         lines = [_serialize_step(step) for step in plan.steps]
         left_out = [{"line": amount.line, "name": amount.name, "amount": amount.amount} for amount in plan.left_out]
         echo_json({"lines": lines, "left_out": left_out, "promoted": promoted_names, "is_dry_run": arguments.dry_run})
     else:
         _print_import_steps(context, plan, preview.currency)
+        _print_figures(understood, preview.currency)
         _print_import_summary(plan, promoted_names, is_dry_run=arguments.dry_run)
+        if totals := format_import_totals(preview):
+            echo(totals)
+
+    if plan.is_partial and not arguments.dry_run:
+        raise DoneInPartError
+
+
+def _answer_columns(
+    tickets: TicketsService, understood: UnderstoodParticipants, arguments: argparse.Namespace
+) -> UnderstoodParticipants:
+    """Apply ``--map``, ``--figure`` and ``--value``, each of which may raise questions for the next."""
+    from secretariat.importing.figure_columns import parse_figure_answers
+    from secretariat.importing.values import parse_value_answers
+
+    def add_columns(before: UnderstoodParticipants, columns: dict[int, str]) -> UnderstoodParticipants:
+        command = replace(before.command, columns={**before.command.columns, **columns})
+        return tickets.understand_participants(command) if columns else before
+
+    if understood.layout is not None:
+        name = arguments.source or _("Pasted text")
+        understood = add_columns(understood, _parse_columns(understood.layout, Path(name).name, arguments.mapping))
+    understood = add_columns(understood, parse_figure_answers(understood.figures, arguments.figures))
+
+    values = dict(understood.command.values)
+    for question in understood.questions:
+        with suppress(UserError):  # the open questions are listed together, later
+            values |= parse_value_answers([question], arguments.value)
+    if values == understood.command.values:
+        return understood
+    return tickets.understand_participants(replace(understood.command, values=values))
+
+
+def _answer_lines(
+    understood: UnderstoodParticipants, options: list[str], *, takes_proposals: bool
+) -> ImportParticipants:
+    """Return the command with the answers of ``--line``, in their order, then the proposals that ``--yes`` takes."""
+    from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
+
+    answers = understood.command.answers
+    plan = understood.plan
+    for option in options:
+        line_id, _sign, answer = option.rpartition("=")
+        step = next((step for step in plan.steps if step.id == line_id), None)
+        if step and step.can_tick and answer in ("yes", "no"):
+            answers = replace(answers, ticked={**answers.ticked, line_id: answer == "yes"})
+        elif step and answer in map(str, range(1, len(step.choices) + 1)):
+            answers = answers.with_choice(step, int(answer))
+        else:
+            raise UserError(N_("“{text}” answers no question. Use --dry-run to list them."), text=option)
+        plan = plan_participant_import(understood.context, answers)
+
+    for step in plan.steps:
+        if takes_proposals and step.has_proposal:
+            answers = answers.with_choice(step, 1)
+    return replace(understood.command, answers=answers)
+
+
+def _check_answered(understood: UnderstoodParticipants, currency: str) -> None:
+    """Raise unless the list has names and its columns and values are understood; else print every open question."""
+    from secretariat.importing.figure_columns import check_figures_answered
+    from secretariat.importing.values import parse_value_answers
+
+    if understood.refusal:
+        raise understood.refusal
+    if not understood.context.lines:
+        raise UserError(N_("No name was found in this list. Write one name per line."))
+
+    refusals = []
+    try:
+        check_figures_answered(understood.figures, currency)
+    except UserError as error:
+        refusals.append(str(error))
+    try:
+        parse_value_answers(understood.open_values, ())
+    except UserError as error:
+        refusals.append(str(error))
+
+    if refusals:
+        echo_error("\n".join((*refusals, *_format_line_questions(understood.plan, currency))))
+        raise CommandFailedError
+
+
+def _format_line_questions(plan: ParticipantImportPlan, currency: str) -> list[str]:
+    """Return each open question about a line, with the option that answers it."""
+    from secretariat.features.events.rules.participant_import.planned_action_labels import (
+        format_candidate,
+        format_step_action,
+    )
+
+    texts = []
+    for step in plan.steps:
+        if step.is_open:
+            numbered = enumerate((join_details(*format_candidate(choice, step)) for choice in step.choices), 1)
+            choices = "yes, no" if step.awaits_tick else ", ".join(f"{number} ({title})" for number, title in numbered)
+            texts.append(
+                f'{join_details(step.name, format_step_action(step, currency))}\n  --line "{step.id}=…"  {choices}'
+            )
+    if any(step.line.repeats_payment for step in plan.steps):
+        texts.append(_("If these are other payments: --again."))
+    return texts
+
+
+def _print_figures(understood: UnderstoodParticipants, currency: str) -> None:
+    for column in understood.figures:
+        meaning = next(choice.title for choice in column.choices if choice.key == column.meaning)
+        echo(join_details(column.header, column.format_total(currency), _(meaning)))
 
 
 def _print_import_steps(context: CommandContext, plan: ParticipantImportPlan, currency: str) -> None:
@@ -113,7 +233,7 @@ def _print_import_steps(context: CommandContext, plan: ParticipantImportPlan, cu
     for step in plan.steps:
         action = planned_action_labels.format_step_action(step, currency)
         if step.is_left_unticked:
-            hint = _("to be ticked in the window")
+            hint = _("not ticked")
             action += f" ({hint})"
         firm = planned_action_labels.format_step_firm(step)
         reason = planned_action_labels.format_match_reason(step)
@@ -149,24 +269,23 @@ def _print_import_summary(plan: ParticipantImportPlan, promoted_names: list[str]
         echo(ngettext("The place goes to {names}", "The places go to {names}", len(promoted_names), names=names))
 
 
-def _apply_columns(file: ParticipantFile, options: list[str]) -> ParticipantFile:
-    """Apply the ``--map`` options. Raises ``UserError`` if a column is missing or still in doubt."""
+def _parse_columns(layout: ParticipantLayout, name: str, options: list[str]) -> dict[int, str]:
+    """Return the answers of the ``--map`` options. Raises ``UserError`` if a column is missing or still in doubt."""
     from secretariat.features.events.rules.participant_import.columns import IDENTIFYING_COLUMNS
-    from secretariat.features.events.rules.participant_import.fields import PARTICIPANT_FIELDS, ParticipantColumn
-    from secretariat.importing.fields import ColumnMatch
+    from secretariat.features.events.rules.participant_import.fields import PARTICIPANT_FIELDS
     from secretariat.importing.proposal import ColumnProposal, UnclearColumnsError
 
-    matches = [ColumnMatch(role.value, is_sure=index not in file.doubtful) for index, role in enumerate(file.roles)]
-    proposal = ColumnProposal(file.table.headers, (), PARTICIPANT_FIELDS, matches).point_at(parse_map_option(options))
+    proposal = ColumnProposal(layout.table.headers, (), PARTICIPANT_FIELDS, layout.matches)
+    pointed = proposal.point_at(parse_map_option(options))
     try:
-        roles = tuple(map(ParticipantColumn, proposal.require(sure=file.roles)))
+        keys = pointed.require(sure=layout.roles)
     except UnclearColumnsError as error:
         raise add_map_hint(error) from None
 
-    if IDENTIFYING_COLUMNS.isdisjoint(roles) or not (file.has_known_headers or options):
+    if IDENTIFYING_COLUMNS.isdisjoint(keys) or not (layout.has_known_headers or options):
         message = N_("“{file}” has no column of names. Rename a column “Name” or “E-mail”.")
-        raise add_map_hint(UserError(message, file=file.name))
-    return replace(file, roles=roles)
+        raise add_map_hint(UserError(message, file=name))
+    return layout.list_answers(keys)
 
 
 def _serialize_step(step: ParticipantImportStep) -> dict[str, Any]:
@@ -181,6 +300,7 @@ def _serialize_step(step: ParticipantImportStep) -> dict[str, Any]:
         "answer": step.line.status,
         "deed": step.action,
         "is_done": step.is_ticked,
+        "is_open": step.is_open,
         "price": registration.price if registration else None,
         "paid": registration.paid if registration else None,
     }

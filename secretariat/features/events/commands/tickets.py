@@ -15,12 +15,11 @@ from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.structs import Struct, set_frozen_field
 from secretariat.core.text_normalization import collapse_spaces, name_key
-from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
 from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportAnswers
 from secretariat.features.events.rules.tickets import TicketChoice
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.formats.table_types import ParsedTable
-from secretariat.importing.payment_questions import NONE_DEPOSITED, PaymentAnswers
+from secretariat.importing.payment_questions import PaymentAnswers
 from secretariat.importing.values import ValueAnswers
 
 _NEGATIVE_PRICE_ERROR = N_("A price cannot be negative.")
@@ -28,23 +27,16 @@ _NEGATIVE_PRICE_ERROR = N_("A price cannot be negative.")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ParticipantFile:
-    """Hold a parsed participants file and the role of each column; ``has_known_headers`` if the headers gave them.
-
-    ``doubtful`` are the positions of the columns that decide something and that the user should check.
-    """
+    """A file of participants, read as a table."""
 
     name: str
     table: ParsedTable = field(repr=False)
-    roles: tuple[ParticipantColumn, ...]
-    has_known_headers: bool = True
-    doubtful: tuple[int, ...] = ()
 
 
 class ImportParticipants(Struct, frozen=True, kw_only=True):
     """Register the people of a file, a pasted text or both; lines that still need a decision are skipped.
 
-    ``values`` answers the questions about unknown values. ``pasted_roles`` gives the roles that the user chose for
-    pasted cells, by their headers.
+    ``columns`` and ``values`` say what the columns and the unknown values of the table are.
     """
 
     event_id: int
@@ -52,9 +44,9 @@ class ImportParticipants(Struct, frozen=True, kw_only=True):
     text: str = ""
     answers: ParticipantImportAnswers = msgspec.field(default_factory=ParticipantImportAnswers)
     values: ValueAnswers = msgspec.field(default_factory=dict)
-    pasted_roles: Mapping[tuple[str, ...], tuple[ParticipantColumn, ...]] = msgspec.field(default_factory=dict)
+    columns: Mapping[int, str] = msgspec.field(default_factory=dict)
     records_payments: bool = True
-    payments: PaymentAnswers = msgspec.field(default_factory=lambda: PaymentAnswers(deposited_until=NONE_DEPOSITED))
+    payments: PaymentAnswers = msgspec.field(default_factory=PaymentAnswers)
 
 
 class RenameReason(enum.StrEnum):

@@ -25,7 +25,7 @@ def flag_repeated_payments(
     session: Session, context: ParticipantImportContext, answers: ParticipantImportAnswers
 ) -> ParticipantImportContext:
     """Return the context in which the lines whose new payment may be a recorded one are marked."""
-    if not any(match.line.paid or match.line.is_settled for match in context.lines):
+    if answers.are_other_payments or not any(match.line.paid or match.line.is_settled for match in context.lines):
         return context
 
     # The money of an order that a list of payments has named is taken from that list.

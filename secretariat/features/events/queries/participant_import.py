@@ -3,28 +3,22 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, timedelta
-from itertools import accumulate
 from typing import Any, NamedTuple
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import and_, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import name_key
 from secretariat.features.dues.models import OrderItem
-from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.queries.events import load_zone_and_currency
-from secretariat.features.events.queries.participant_duplicates import flag_repeated_payments
 from secretariat.features.events.queries.registrations import load_registration_rows
-from secretariat.features.events.queries.tickets import load_event_prices, load_price_categories
+from secretariat.features.events.queries.tickets import load_price_categories
 from secretariat.features.events.rows.events import RegistrationRow
-from secretariat.features.events.rules.events import RegistrationState, can_promote_waiting
-from secretariat.features.events.rules.participant_import.columns import detect_participant_columns
+from secretariat.features.events.rows.participant_import import EventTotals
+from secretariat.features.events.rules.events import OCCUPYING_STATES, RegistrationState
 from secretariat.features.events.rules.participant_import.directory_index import (
     DirectoryIndex,
     IndexedFirm,
@@ -36,32 +30,20 @@ from secretariat.features.events.rules.participant_import.match_types import (
     ParticipantMatch,
     ParticipantMatchReason,
 )
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
-from secretariat.features.events.rules.participant_import.person_matching import match_participants
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportContext,
     PlannedRegistration,
 )
 from secretariat.features.events.rules.participant_import.table_parser import (
     ParticipantTableContext,
-    parse_participant_table,
 )
-from secretariat.features.events.rules.participant_import.text_parser import (
-    assign_content_ids,
-    parse_participant_text,
-    parse_pasted_cells,
-)
-from secretariat.features.events.rules.tickets import (
-    ZERO,
-    ParticipantPriceCategory,
-)
+from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCategory
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.queries.former_identities import load_former_identities
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.members import Gender, PartyKind, infer_gender
-from secretariat.importing.values import ValueQuestion
 
 _VISIT_HISTORY = timedelta(days=365)
 
@@ -131,38 +113,29 @@ def load_directory_index(session: Session) -> DirectoryIndex:
 
 
 def load_participant_import_context(
-    session: Session, event: Event, command: ImportParticipants, now: datetime
+    session: Session, event: Event, matches: Sequence[ParticipantMatch], known: ParticipantTableContext
 ) -> ParticipantImportContext:
-    """Parse a participant list, match it with the directory, and load the event's current state.
-
-    Raises ``UserError`` if the list is not usable for this event.
-    """
-    index = load_directory_index(session)
-    prices = load_event_prices(session, event)
-    _zone, currency_code = load_zone_and_currency(session)
-    currency = get_currency(currency_code)
-    local_now = now.astimezone(ZoneInfo(event.time_zone))
-
-    table_context = ParticipantTableContext(event.title, prices, currency, local_now, command.values)
-    lines, questions = _parse_lines(command, table_context, index)
-    matches = match_participants(lines, index)
-
+    """Load as plain values the event's places and orders, and the rates of the people whom a list may name."""
+    visits = _load_visit_counts(session, known.now)
     context = ParticipantImportContext(
-        lines=matches,
-        questions=questions,
+        lines=[_sort_namesakes_by_visits(match, visits) for match in matches],
         registrations=_load_registration_snapshots(session, event.id),
-        prices=prices,
-        capacity=event.capacity,
-        is_over=now >= event.ends_at,
-        today=local_now.date(),
-        promotes_waiting=can_promote_waiting(event.state, event.starts_at, now),
+        prices=known.prices,
+        decimals=known.currency.decimals,
+        is_over=known.now >= event.ends_at,
+        today=known.now.date(),
+        visits=visits,
     )
+    return replace(context, price_categories=_load_candidate_price_categories(session, event, context))
 
-    price_categories = _load_candidate_price_categories(session, event, context)
-    visits = _load_visit_counts(session, now)
-    matches = [_sort_namesakes_by_visits(match, visits) for match in matches]
-    context = replace(context, lines=matches, price_categories=price_categories, visits=visits)
-    return flag_repeated_payments(session, context, command.answers)
+
+def load_event_totals(session: Session, event_id: int) -> EventTotals:
+    rows = load_registration_rows(session, event_id)
+    return EventTotals(
+        places=sum(row.state in OCCUPYING_STATES for row in rows),
+        asked=sum((row.price for row in rows if row.is_charged), ZERO),
+        received=sum((row.paid + row.held for row in rows), ZERO),
+    )
 
 
 def _load_candidate_price_categories(
@@ -223,33 +196,6 @@ def _sort_namesakes_by_visits(match: ParticipantMatch, visits: Mapping[int | Non
     return match._replace(
         choices=tuple(sorted(match.choices, key=lambda candidate: -visits.get(candidate.person_id, 0)))
     )
-
-
-def _parse_lines(
-    command: ImportParticipants, context: ParticipantTableContext, index: DirectoryIndex
-) -> tuple[list[ParticipantLine], list[ValueQuestion]]:
-    """Parse the file, then the pasted text, and return their lines with the questions about unknown values."""
-    lines: list[ParticipantLine] = []
-    questions: list[ValueQuestion] = []
-    if command.file:
-        lines, questions = parse_participant_table(command.file.table, command.file.roles, context)
-
-    cells = parse_pasted_cells(command.text)
-    if cells is None:
-        return lines + parse_participant_text(command.text, index), questions
-
-    roles = command.pasted_roles.get(cells.headers) or detect_participant_columns(cells).roles
-    pasted_lines, pasted_questions = parse_participant_table(cells, roles, context)
-
-    # Give each pasted line the span of characters that it covers in the text.
-    line_starts = [0, *accumulate(len(line) + 1 for line in command.text.split("\n"))]
-    located = [
-        replace(line, span=(line_starts[line.number - 1], line_starts[line.number] - 1)) for line in pasted_lines
-    ]
-
-    known_keys = {question.key for question in questions}
-    questions += (question for question in pasted_questions if question.key not in known_keys)
-    return lines + assign_content_ids(located), questions
 
 
 def _load_registration_snapshots(session: Session, event_id: int) -> list[PlannedRegistration]:

@@ -1,4 +1,4 @@
-"""Store the registrations and the new contacts that a participant import has planned."""
+"""Save the persons, places and payments of a participant list, in bulk. A preview rehearses the same code."""
 
 from __future__ import annotations
 
@@ -12,35 +12,25 @@ from secretariat.core.text_normalization import collapse_spaces, name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules.events import RegistrationState
-from secretariat.features.events.rules.participant_import.match_types import ParticipantCandidateKind
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
-from secretariat.features.events.rules.participant_import.plan_types import (
-    ADDING_ACTIONS,
-    ParticipantImportStep,
-    PlannedRegistration,
-    RegistrationKey,
-)
+from secretariat.features.events.rules.participant_import.plain_lines import ListedContact, PlainParticipantLines
+from secretariat.features.events.rules.participant_import.plan_types import PlannedRegistration, RegistrationKey
+from secretariat.features.events.service.new_registrations import reopen_registration
 from secretariat.features.events.ticket_ledger import TicketLedger
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_contact_values, build_person_values
-from secretariat.features.members.rules.name_parsing import split_full_name
 
 
-def write_planned_registrations(
-    unit: WriteUnit,
-    event: Event,
-    steps: Sequence[ParticipantImportStep],
-    today: date,
-    paid_days: Mapping[RegistrationKey, date],
+def save_participants(
+    unit: WriteUnit, event: Event, lines: PlainParticipantLines, today: date
 ) -> dict[RegistrationKey, int]:
-    """Store each registration as its last step leaves it; return the registration ids by key."""
-    registrations = {step.registration.key: step.registration for step in steps if step.registration is not None}
-    person_ids = _write_contacts(unit, [step for step in steps if step.action in ADDING_ACTIONS], today)
+    """Save the lines of a list, and return the ids of its registrations by key."""
+    person_ids = _write_contacts(unit, lines.contacts, today)
 
     ids: dict[RegistrationKey, int] = {}
     new: dict[RegistrationKey, dict[str, Any]] = {}
-    for key, registration in registrations.items():
+    for registration in lines.places:
+        key = registration.key
         values = _build_column_values(registration)
         if key in person_ids:
             values["person_id"] = person_ids[key]
@@ -51,16 +41,25 @@ def write_planned_registrations(
             _update_registration(unit, unit.get(Registration, registration.id), values)
             ids[key] = registration.id
 
+    # A new debt is dated from its first payment at once, so that it need not be redated.
+    paid_days: dict[RegistrationKey, date] = {}
+    for payment in lines.payments:
+        if payment.sold_for:
+            paid_days[payment.place_key] = min(payment.paid_on, paid_days.get(payment.place_key, date.max))
+
     inserted_ids = TicketLedger(unit).insert_registrations(list(new.values()), [paid_days.get(key) for key in new])
     ids.update(zip(new, inserted_ids, strict=True))
+    if lines.payments:
+        # Imported here, because every screen of events loads this module.
+        from secretariat.features.events.service.ticket_orders import TicketListRecorder
+
+        TicketListRecorder(unit, event.id, ids).record(lines.payments, lines.valid_references)
     return ids
 
 
 def _update_registration(unit: WriteUnit, row: Registration, values: Mapping[str, Any]) -> None:
-    """Give a stored registration new column values. A cancelled one that comes back counts as registered now."""
     if row.state is RegistrationState.CANCELLED and values["state"] is not RegistrationState.CANCELLED:
-        row.registered_at = unit.now
-        row.is_walk_in = False
+        reopen_registration(unit, row)
     if values["state"] is not RegistrationState.PRESENT:
         row.arrived_at = None
     for name, value in values.items():
@@ -89,13 +88,8 @@ def _build_column_values(registration: PlannedRegistration) -> dict[str, Any]:
     }
 
 
-def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], today: date) -> dict[RegistrationKey, int]:
+def _write_contacts(unit: WriteUnit, new: Sequence[ListedContact], today: date) -> dict[RegistrationKey, int]:
     """Create the new contacts, without a role; return their person ids by registration key."""
-    new = [
-        (step.registration, step.line)
-        for step in steps
-        if step.registration and step.registration.participant.kind is ParticipantCandidateKind.NEW_CONTACT
-    ]
     if not new:
         return {}
 
@@ -105,23 +99,14 @@ def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], tod
     person_ids = {}
     people = []
     contacts = []
-    for person_id, (registration, line) in zip(unit.allocate_ids(Party, len(new)), new, strict=True):
-        firm_id = registration.participant.organisation_id
-        assert firm_id is not None  # a new contact is only proposed for a known organisation
-        contact = _build_contact(line)
+    for person_id, line in zip(unit.allocate_ids(Party, len(new)), new, strict=True):
+        firm_id = line.organisation_id
+        contact = NewContact(first_name=line.first_name, last_name=line.last_name, email=line.email)
         positions[firm_id] = positions.get(firm_id, -1) + 1
-        person_ids[registration.key] = person_id
+        person_ids[line.place_key] = person_id
         people.append(build_person_values(person_id, contact))
         contacts.append(build_contact_values(firm_id, person_id, contact, positions[firm_id], today))
 
     unit.insert_rows(Party, people)
     unit.insert_rows(Contact, contacts)
     return person_ids
-
-
-def _build_contact(line: ParticipantLine) -> NewContact:
-    if line.is_from_table:  # its columns identify the last name
-        first_name = line.name.removesuffix(line.last_name).strip()
-        return NewContact(first_name=first_name, last_name=line.last_name, email=line.own_email)
-    name = split_full_name(line.name)
-    return NewContact(first_name=name.first_name, last_name=name.last_name, email=line.own_email)

@@ -84,14 +84,19 @@ def prepare_registration(unit: WriteUnit, event: Event, command: RegisterPartici
     if former is None:
         return row
 
-    former.registered_at = unit.now
-    former.is_walk_in = False
+    reopen_registration(unit, former)
     former.person_id = row.person_id or former.person_id
     former.organisation_id = row.organisation_id or former.organisation_id
     former.organisation_name = row.organisation_name or former.organisation_name
     former.email = row.email or former.email
     former.note = row.note or former.note
     return former
+
+
+def reopen_registration(unit: WriteUnit, row: Registration) -> None:
+    """Make a cancelled registration that comes back count as registered now."""
+    row.registered_at = unit.now
+    row.is_walk_in = False
 
 
 def find_duplicate_registration(unit: WriteUnit, event: Event, row: Registration) -> RegistrationRow | None:

@@ -3,8 +3,7 @@
 See docs/design/imports.md#online-orders.
 """
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Iterable, Mapping, Sequence
 
 from sqlalchemy import select
 
@@ -14,12 +13,9 @@ from secretariat.features.dues.importing.order_lists import RefundDates, save_or
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import load_paid_references
 from secretariat.features.events.models import Registration
-from secretariat.features.events.rules.participant_import.participant_line import TicketOrderState
-from secretariat.features.events.rules.participant_import.plan_types import (
-    ParticipantImportContext,
-    ParticipantImportStep,
-    RegistrationKey,
-)
+from secretariat.features.events.rules.participant_import.plain_lines import ListedTicketPayment
+from secretariat.features.events.rules.participant_import.plan_types import RegistrationKey
+from secretariat.features.events.rules.tickets import TicketPaymentEntry
 from secretariat.features.events.ticket_ledger import ANY_TICKET_SITE, TicketLedger, TicketMoney
 from secretariat.features.ledger.bank_matches import acquire_bank_lock
 from secretariat.features.ledger.models import Transaction
@@ -29,116 +25,105 @@ from secretariat.features.ledger.receiving import get_or_create_online_account_i
 class TicketListRecorder:
     """Record the payments and refunds of a list whose registrations are saved; ``ids`` gives these by key."""
 
-    def __init__(
-        self, unit: WriteUnit, event_id: int, context: ParticipantImportContext, ids: Mapping[RegistrationKey, int]
-    ) -> None:
+    def __init__(self, unit: WriteUnit, event_id: int, ids: Mapping[RegistrationKey, int]) -> None:
         self._unit = unit
         self._event_id = event_id
-        self._context = context
         self._ids = ids
         self._ledger = TicketLedger(unit)
         self._refund_dates = RefundDates(unit)
-        self._payment_ids: dict[str, int] = {}  # by step id
+        self._payment_ids: dict[int, int] = {}  # by the rank of the line
 
-    def record(self, steps: Sequence[ParticipantImportStep]) -> None:
-        """Record the money of the steps as payments, refunds and order items."""
-        sold = [step for step in steps if step.sold_for and step.line.is_online and step.line.reference]
+    def record(self, lines: Sequence[ListedTicketPayment], valid_references: Iterable[str]) -> None:
+        """Record the lines as payments, refunds and order items."""
+        sold = {rank: line for rank, line in enumerate(lines) if line.sold_for and line.is_online and line.reference}
         paid_references: set[str] = set()
         if sold:
             acquire_bank_lock(self._unit)
             paid_references = load_paid_references(self._unit.session)
-        paid_step_ids = {step.id for step in sold if step.line.reference in paid_references}
+        paid_ranks = {rank for rank, line in sold.items() if line.reference in paid_references}
 
         # Until the list of payments names an order, its tickets count as paid on its day.
         entries = {}
         refunded_item_ids = set()
-        for step in steps:
-            if step.replaced_payment is not None:
-                self._adopt_typed_payment(step)
-            elif item_id := self._find_refunded_item_id(step):
+        for rank, line in enumerate(lines):
+            if line.typed_payment is not None:
+                self._adopt_typed_payment(line, line.typed_payment)
+                self._payment_ids[rank] = line.typed_payment.id
+            elif item_id := self._find_refunded_item_id(line):
                 refunded_item_ids.add(item_id)
-            elif step.money and step.id not in paid_step_ids:
-                entries[step.id] = self._build_money(step)
+            elif line.amount and rank not in paid_ranks:
+                entries[rank] = self._build_money(line)
         self._payment_ids.update(zip(entries, self._ledger.insert_money(list(entries.values())), strict=True))
 
         item_ids = self._insert_items(sold)
-        if paid_step_ids or refunded_item_ids:
+        if paid_ranks or refunded_item_ids:
             recorder = OrderRecorder(self._unit)
-            recorder.record_tickets_list({item_ids[step_id] for step_id in paid_step_ids}, refunded_item_ids)
+            recorder.record_tickets_list({item_ids[rank] for rank in paid_ranks}, refunded_item_ids)
             self._unit.notices.extend(recorder.notes + recorder.advice)
 
         if sold or refunded_item_ids:
-            lines = (match.line for match in self._context.lines)
-            save_order_list(self._unit, (line.reference for line in lines if line.order is TicketOrderState.STANDS))
+            save_order_list(self._unit, valid_references)
 
         # A list may be imported long after its orders, and no commit step sees payments that are inserted in bulk.
-        if any(step.sold_for for step in steps):
+        if any(line.sold_for for line in lines):
             places = self._unit.session.scalars(select(Registration.receivable_id).filter_by(event_id=self._event_id))
             self._ledger.date_debts(set(filter(None, places)))
 
-    def _get_registration_id(self, step: ParticipantImportStep) -> int:
-        assert step.registration is not None
-        return self._ids[step.registration.key]
-
-    def _build_money(self, step: ParticipantImportStep) -> TicketMoney:
-        assert step.registration is not None
-        line = step.line
-        day = self._context.get_order_date(line)
-        if step.money < 0 and not step.registration.get_refund_day(line):
-            paid_on = step.registration.first_paid_on or line.ordered_on or day
-            day = self._refund_dates.ask(line.reference, step.name, -step.money, paid_on)
+    def _build_money(self, line: ListedTicketPayment) -> TicketMoney:
+        day = line.paid_on
+        if not line.is_dated:
+            day = self._refund_dates.ask(line.reference, line.name, -line.amount, day)
 
         return TicketMoney(
-            registration_id=self._get_registration_id(step),
-            amount=step.money,
-            paid_on=min(day, self._context.today),
+            registration_id=self._ids[line.place_key],
+            amount=line.amount,
+            paid_on=day,
             method=line.method,
             is_online=line.is_online,
             ticket=line.ticket,
             reference=line.reference,
         )
 
-    def _adopt_typed_payment(self, step: ParticipantImportStep) -> None:
-        """Link a payment that was typed by hand to the step's ticket, and move it to the online account if possible."""
-        assert step.replaced_payment is not None
-        payment = self._unit.get(Transaction, step.replaced_payment.id)
-        payment.ticket = step.line.ticket
-        payment.reference = payment.reference or step.line.reference
-        self._payment_ids[step.id] = payment.id
+    def _adopt_typed_payment(self, line: ListedTicketPayment, typed: TicketPaymentEntry) -> None:
+        """Link a payment that was typed by hand to the line's ticket, and move it to the online account if possible."""
+        payment = self._unit.get(Transaction, typed.id)
+        payment.ticket = line.ticket
+        payment.reference = payment.reference or line.reference
 
         is_open = payment.paid_on >= self._ledger.open_on
-        if step.line.is_online and step.replaced_payment.is_editable and payment.account_id and is_open:
+        if line.is_online and typed.is_editable and payment.account_id and is_open:
             payment.account_id = get_or_create_online_account_id(self._unit, ANY_TICKET_SITE)
 
-    def _find_refunded_item_id(self, step: ParticipantImportStep) -> int | None:
-        """Return the item that a step refunds whole. A negative line has its own date and amount, so it has none."""
-        if step.money >= 0 or step.line.is_given_back or step.registration is None or step.registration.refunds:
+    def _find_refunded_item_id(self, line: ListedTicketPayment) -> int | None:
+        """Return the item that a line refunds whole. A negative line has its own date and amount, so it has none."""
+        if not line.ends_ticket:
             return None
-        place = self._unit.get(Registration, self._get_registration_id(step))
-        query = select(OrderItem.id).filter_by(receivable_id=place.receivable_id, ticket=step.line.ticket)
+        place = self._unit.get(Registration, self._ids[line.place_key])
+        query = select(OrderItem.id).filter_by(receivable_id=place.receivable_id, ticket=line.ticket)
         return self._unit.session.scalar(query.where(~OrderItem.is_refunded))
 
-    def _insert_items(self, steps: Sequence[ParticipantImportStep]) -> dict[str, int]:
-        """Store the tickets that steps sell, and return the ids of the items by step id."""
-        if not steps:
+    def _insert_items(self, sold: Mapping[int, ListedTicketPayment]) -> dict[int, int]:
+        """Store the tickets that lines sell, and return the ids of the items. Both are by the rank of the line."""
+        if not sold:
             return {}
 
         session = self._unit.session
-        sold_ids = set(map(self._get_registration_id, steps))
+        sold_ids = {self._ids[line.place_key] for line in sold.values()}
         without_debt = session.scalars(select(Registration).filter_by(event_id=self._event_id, receivable_id=None))
         self._ledger.create_receivables([place for place in without_debt if place.id in sold_ids])
         places = select(Registration.id, Registration.receivable_id).filter_by(event_id=self._event_id)
         receivable_ids = dict(session.execute(places).all())
 
-        rows: dict[str, dict[str, Any]] = {}
-        for step in steps:
-            rows[step.id] = {
-                "reference": step.line.reference,
-                "ticket": step.line.ticket,
-                "ordered_on": self._context.get_order_date(step.line),
-                "method": step.line.method,
-                "amount": step.sold_for,
-                "receivable_id": receivable_ids[self._get_registration_id(step)],
-                "payment_id": self._payment_ids.get(step.id),
+        rows = [
+            {
+                "reference": line.reference,
+                "ticket": line.ticket,
+                "ordered_on": line.paid_on,
+                "method": line.method,
+                "amount": line.sold_for,
+                "receivable_id": receivable_ids[self._ids[line.place_key]],
+                "payment_id": self._payment_ids.get(rank),
             }
-        return dict(zip(rows, self._unit.insert_rows(OrderItem, list(rows.values())), strict=True))
+            for rank, line in sold.items()
+        ]
+        return dict(zip(sold, self._unit.insert_rows(OrderItem, rows), strict=True))

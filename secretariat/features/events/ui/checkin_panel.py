@@ -19,10 +19,8 @@ from secretariat.core.name_matching import NameChoice, match_names
 from secretariat.core.roles import Permission
 from secretariat.core.signed_qr_codes import is_card_number, is_scanned_code
 from secretariat.features.events.commands.events import RegisterParticipant
-from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.rows.events import EventCardHolder, EventDetail, ParticipantSuggestion, RegistrationRow
 from secretariat.features.events.rules.events import EventState, EventStatus, RegistrationState
-from secretariat.features.events.rules.participant_import.match_types import ParticipantCandidateKind
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
 from secretariat.features.events.ui import checkin_messages
 from secretariat.features.events.ui.checkin_controller import EventCheckInController
@@ -364,15 +362,11 @@ class EventCheckInPanel(QWidget):
         self._searched_text = text
 
         # « Name, organisation » may be a new contact, which opens the import dialog; check-in leaves no time for it.
-        command = None
-        if "," in text and not self.is_check_in and self.can_import and self._detail is not None:
-            command = ImportParticipants(event_id=self._detail.row.id, text=text)
+        may_import = "," in text and not self.is_check_in and self.can_import and self._detail is not None
 
         def find_choices(_progress: object) -> Sequence[ParticipantSuggestion] | None:
-            if command is not None:
-                matches = app.tickets.preview_import(command).context.lines
-                if any(match.best_choice.kind is ParticipantCandidateKind.NEW_CONTACT for match in matches):
-                    return None
+            if may_import and app.tickets.names_new_contact(text):
+                return None
             return app.events.search_people(_get_typed_name(text))
 
         act(self._context, find_choices, on_done=self._on_search_done)

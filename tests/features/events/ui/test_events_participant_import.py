@@ -413,3 +413,36 @@ def test_choosing_an_encoding_reads_the_participants_again(screen: Screen, tmp_p
     assert dialog.encoding.isVisible()
     assert "Hélène" in repr(dialog.plan.steps)
     dialog.reject()
+
+
+def test_column_of_figures_and_a_payment_left_out_wait_for_an_answer(
+    screen: Screen, user: SimulatedUser, app: Application, tmp_path: Path
+) -> None:
+    lines = ("Nom;Couverts;Total;Payé", "Hélène Lefèvre;2;150,50;oui", ";1;10;oui", "Zoé Berthier;1;90;non")
+    dialog = drop(write_ticket_file(tmp_path, *lines), screen.page.panel, user)
+    assert dialog.figures.choosers[1].hasFocus()
+    assert not dialog.record.isEnabled()
+
+    dialog.figures.choosers[1].choose("quantity")
+    user.wait()
+    assert " ".join(dialog.totals.whole_text().split()).endswith("3 places, 240,50 € demandés, 150,50 € reçus")
+    assert not dialog.record.isEnabled()
+    assert_no_cut_text(dialog, allow_elided=True)
+    assert_within_reach(dialog)
+
+    user.click(dialog.accepts_losses)
+    user.press("Ctrl+Return")
+    assert sum(row.paid for row in app.events.registrations(1)) == 150.5
+
+
+@pytest.mark.parametrize("size", [(1366, 719), (911, 485)])
+def test_many_questions_leave_room_for_the_list(
+    screen: Screen, user: SimulatedUser, tmp_path: Path, size: tuple[int, int]
+) -> None:
+    screen.page.resize(*size)
+    lines = ("Nom;Adultes;Enfants;Total dû;Payé;Mode;Tombola", "Luc Roy;2;1;200;200;chèque;4")
+    dialog = drop(write_ticket_file(tmp_path, *lines), screen.page.panel, user)
+    assert dialog.payments.deposited.isVisible()
+    assert not dialog.figures.choosers[6].visibleRegion().isEmpty()
+    assert dialog.table.viewport().height() >= dialog.table.rowHeight(0)
+    user.press("Esc")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import islice
@@ -17,13 +16,15 @@ from secretariat.features.events.rules.participant_import.deciding_values import
     read_participation,
 )
 from secretariat.features.events.rules.participant_import.fields import (
+    COUNT_COLUMNS,
     PARTICIPANT_FIELDS,
     SITE_FIELD,
     STATUS_LIKE_FIELD,
     ParticipantColumn,
 )
+from secretariat.features.events.rules.participant_import.payment_values import is_payment_mark
 from secretariat.formats.table_types import ParsedTable, Row
-from secretariat.importing.cells import SAMPLE_ROW_COUNT
+from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_mostly
 from secretariat.importing.fields import ColumnMatch, Subject
 from secretariat.importing.headers import get_vocabulary, normalize_header
 from secretariat.importing.matcher import match_columns
@@ -33,19 +34,23 @@ IDENTIFYING_COLUMNS = frozenset(
 )
 """A list needs one of these columns to identify its participants."""
 
-_DECIDING_COLUMNS = frozenset({ParticipantColumn.ATTENDS, ParticipantColumn.QUANTITY, ParticipantColumn.COMPANIONS})
-_PRICE_HEADERS = frozenset({"prix", "prixttc", "prixunitaire", "price", "montant", "montantttc", "amount"})
-_MONEY_WORDS = frozenset({"prix", "price", "montant", "amount", "somme", "ttc", "paye", "paid", "paiement", "payment"})
-_AMOUNT = re.compile(r"-?[€ ]*\d[\d\s.,]*(?:€|eur)?|gratuit|free", re.IGNORECASE)
+_DECIDING_COLUMNS = frozenset({ParticipantColumn.ATTENDS, *COUNT_COLUMNS})
+_TITLED_FIGURES = frozenset(map(ParticipantColumn, ("quantity", "companions", "paid", "amount", "discount", "fees")))
+_PAYMENT_WORDS = frozenset({"paye", "payee", "regle", "reglee", "paid", "paiement", "payment", "encaisse"})
+_EXPORT_TITLES = frozenset({"prixapayer", "modedinscription"})  # of this program's list of participants
 _FIELDS = (*PARTICIPANT_FIELDS, SITE_FIELD, STATUS_LIKE_FIELD)
 
 
 class ParticipantColumns(NamedTuple):
-    """Hold the role of each column, whether headers identify the people, and the positions of the columns to check."""
+    """The role of each column, whether headers identify the people, and the positions of the columns to check.
+
+    ``sure_figures`` are the positions of the columns that keep their role if they hold sums or counts.
+    """
 
     roles: tuple[ParticipantColumn, ...]
     has_known_headers: bool
     doubtful: tuple[int, ...]
+    sure_figures: frozenset[int]
 
 
 def detect_participant_columns(table: ParsedTable) -> ParticipantColumns:
@@ -66,10 +71,27 @@ def detect_participant_columns(table: ParsedTable) -> ParticipantColumns:
         if _is_answer_contradicted(table, matches, answer_index):
             doubtful.add(answer_index)
 
-    unread_statuses = _assign_unread_statuses(roles, matches, rows)
-    doubtful |= unread_statuses
-    _assign_price(roles, headers, table)
-    return ParticipantColumns(tuple(roles), _identifies_people(matches), tuple(sorted(doubtful)))
+    doubtful |= _assign_unread_statuses(roles, matches, rows)
+    doubtful |= _assign_payment_marks(roles, headers, matches, rows)
+    sure_figures = {index for index in range(len(roles)) if _is_sure_figure(index, roles, headers, matches)}
+    if _EXPORT_TITLES.issubset(map(normalize_header, headers)):
+        sure_figures = set(range(len(roles)))
+    return ParticipantColumns(
+        tuple(roles), _identifies_people(matches), tuple(sorted(doubtful)), frozenset(sure_figures - doubtful)
+    )
+
+
+def _is_sure_figure(
+    index: int, roles: Sequence[ParticipantColumn], headers: Sequence[str], matches: Sequence[ColumnMatch]
+) -> bool:
+    role = roles[index]
+    if role is ParticipantColumn.NOTHING:
+        is_fee = not {"fees", "processing"}.isdisjoint(split_words(headers[index]))
+        may_be_in_payment = is_fee and ParticipantColumn.PAID in roles and ParticipantColumn.FEES not in roles
+        return matches[index].topic == SITE_FIELD.key and not may_be_in_payment
+    if role is ParticipantColumn.OPTION_AMOUNT:  # in a hand-made list, « Montant repas » may be the whole price
+        return ParticipantColumn.ORDER in roles
+    return role in _TITLED_FIGURES
 
 
 def _is_answer_contradicted(table: ParsedTable, matches: Sequence[ColumnMatch], answer_index: int) -> bool:
@@ -82,33 +104,26 @@ def _is_answer_contradicted(table: ParsedTable, matches: Sequence[ColumnMatch], 
     return False
 
 
-def _assign_price(roles: list[ParticipantColumn], headers: Sequence[str], table: ParsedTable) -> None:
-    """Give the role of ticket price to a bare « Prix », in a list with orders or statuses and no other amount.
+def _assign_payment_marks(
+    roles: list[ParticipantColumn],
+    headers: Sequence[str],
+    matches: Sequence[ColumnMatch],
+    rows: Sequence[Sequence[str]],
+) -> set[int]:
+    """Give the role of payment to a column of yes and no about paying, unless one has it. Return it if it is unsure."""
+    marked = [
+        index
+        for index, header in enumerate(headers)
+        if roles[index] is ParticipantColumn.PAID or not _PAYMENT_WORDS.isdisjoint(split_words(header))
+        if roles[index] in (ParticipantColumn.PAID, ParticipantColumn.QUESTION, ParticipantColumn.NOTHING)
+        if are_mostly(is_payment_mark, [row[index] for row in rows if row[index]])
+    ]
+    is_read = any(roles[index] is ParticipantColumn.PAID for index in marked)
+    if not marked or is_read or ParticipantColumn.ORDER in roles:
+        return set()
 
-    Changes ``roles`` in place. Beside a column of amounts paid, the price would hide the partial payments.
-    """
-    has_amount = ParticipantColumn.AMOUNT in roles or ParticipantColumn.PAID in roles
-    if has_amount or {ParticipantColumn.ORDER, ParticipantColumn.STATUS}.isdisjoint(roles):
-        return
-
-    for index, header in enumerate(headers):
-        cells = (row.cells[index] for row in table.rows if row.cells[index])
-        if normalize_header(header) in _PRICE_HEADERS and all(map(_AMOUNT.fullmatch, cells)):
-            roles[index] = ParticipantColumn.AMOUNT
-            return
-
-
-def find_unread_money(table: ParsedTable, roles: Sequence[ParticipantColumn]) -> str:
-    """Return the header of a column about money in a table that gives no payment otherwise; else an empty string."""
-    if ParticipantColumn.PAID in roles or {ParticipantColumn.AMOUNT, ParticipantColumn.ORDER} <= set(roles):
-        return ""
-
-    for index, header in enumerate(table.headers):
-        is_about_money = "€" in header or not _MONEY_WORDS.isdisjoint(split_words(header))
-        is_unread = roles[index] is ParticipantColumn.QUESTION
-        if is_about_money and is_unread and any(row.cells[index] for row in table.rows):
-            return header
-    return ""
+    roles[marked[0]] = ParticipantColumn.PAID
+    return set() if matches[marked[0]].topic == ParticipantColumn.PAID else {marked[0]}
 
 
 def _assign_unread_statuses(

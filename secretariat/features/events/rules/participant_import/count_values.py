@@ -2,26 +2,23 @@
 
 from __future__ import annotations
 
-import re
-
+from secretariat.core.errors import UserError
+from secretariat.formats.cell_readers import read_count
 from secretariat.importing.values import ValueChoice, normalize_value
 
 MAX_PLACES = 50
 
-_COUNT = re.compile(
-    r"\+? ?(?P<count>\d{1,2})(?:[.,]0+)? ?(?:pers\.?|(?:personne|place|accompagnant|invit[ée]|adulte)s?)?", re.I
-)
 # The words for each number, from zero up.
 _NUMBER_WORDS = ("zero aucun aucune", "un une one", "deux two", "trois three", "quatre four", "cinq five", "six")
 
 
-def read_count(cell: str) -> int | None:
-    """Return the number in a cell such as « 2 » or « 2 personnes »; None for other text or more than ``MAX_PLACES``."""
-    match = _COUNT.fullmatch(cell)
-    if match is None:
+def find_count(cell: str) -> int | None:
+    """Return the number of people in a cell; None for other text or more than ``MAX_PLACES``."""
+    try:
+        count = read_count(cell)
+    except UserError:
         return None
-    count = int(match["count"])
-    return count if count <= MAX_PLACES else None
+    return count if count is not None and count <= MAX_PLACES else None
 
 
 def _build_count_choices(*, zero: tuple[str, ...], one: tuple[str, ...]) -> tuple[ValueChoice, ...]:
@@ -38,4 +35,4 @@ COMPANION_CHOICES = _build_count_choices(zero=("", "-", "non", "no", "seul", "se
 
 
 def is_number_of_people(cell: str) -> bool:
-    return read_count(cell) is not None or any(normalize_value(cell) in choice.texts for choice in PLACE_CHOICES)
+    return find_count(cell) is not None or any(normalize_value(cell) in choice.texts for choice in PLACE_CHOICES)

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
 from datetime import date
 
 from secretariat.core.text_normalization import split_words
+from secretariat.features.events.rules.participant_import.columns import detect_participant_columns
 from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
 from secretariat.formats.table_types import ParsedTable
 
@@ -14,8 +14,9 @@ _MIN_WORD_LENGTH = 3
 _DATE_SCORE = 2  # a matching date counts as this many title words
 
 
-def extract_event_hints(file_name: str, table: ParsedTable, roles: Sequence[ParticipantColumn]) -> str:
+def extract_event_hints(file_name: str, table: ParsedTable) -> str:
     """Return the words that may identify a file's event: file name, table title and event columns."""
+    roles = detect_participant_columns(table).roles
     event_roles = (ParticipantColumn.EVENT, ParticipantColumn.EVENT_DAY)
     event_columns = [index for index, role in enumerate(roles) if role in event_roles]
     cells = [table.first_filled[index].cells[index] for index in event_columns if index in table.first_filled]

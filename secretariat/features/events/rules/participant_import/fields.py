@@ -41,7 +41,9 @@ class ParticipantColumn(TextChoices):
     TICKET = "ticket", N_("Number of the ticket")
     QUANTITY = "quantity", N_("Number of places")
     COMPANIONS = "companions", N_("Number of companions")
-    AMOUNT = "amount", N_("Ticket price")
+    AMOUNT = "amount", N_("Price of one place")
+    TOTAL = "total", N_("Total to pay for the line")
+    BALANCE = "balance", N_("Left to pay")
     OPTION_AMOUNT = "option_amount", N_("Option price")
     DISCOUNT = "discount", N_("Amount of the promo code")
     PROMO_CODE = "promo_code", N_("Promo code")
@@ -51,6 +53,9 @@ class ParticipantColumn(TextChoices):
     PAYER_EMAIL = "payer.email", N_("Payer’s e-mail")
     EVENT = "event", N_("Event title")
     EVENT_DAY = "event_day", N_("Date of the event")
+
+
+COUNT_COLUMNS = (ParticipantColumn.QUANTITY, ParticipantColumn.COMPANIONS)
 
 
 def _declare(role: ParticipantColumn, headers: str = "", *, is_strict: bool = True, **options: Any) -> ImportField:
@@ -140,6 +145,7 @@ PARTICIPANT_FIELDS: tuple[ImportField, ...] = (
     _declare(
         ParticipantColumn.METHOD,
         "moyen paiement, mode paiement, mode reglement, order type, type commande, payment type",
+        vague_headers=("mode", "moyen"),
     ),
     _declare(ParticipantColumn.NOTE, "notes, remarques, commentaires, commentaires hors ligne, observations"),
     _declare(
@@ -195,14 +201,12 @@ PARTICIPANT_FIELDS: tuple[ImportField, ...] = (
         shape=lambda cell: is_number_of_people(cell) or cells.is_yes_no(cell),
     ),
     _declare(ParticipantColumn.AMOUNT, "montant tarif, ticket price, prix billet"),
+    _declare(ParticipantColumn.TOTAL),
+    _declare(ParticipantColumn.BALANCE),
     _declare(ParticipantColumn.OPTION_AMOUNT, prefix="montant", is_repeatable=True),
     _declare(ParticipantColumn.DISCOUNT, "montant code promo"),
     _declare(ParticipantColumn.PROMO_CODE, "code promo, promo code, discount code, discount, code reduction"),
-    _declare(
-        ParticipantColumn.FEES,
-        "fees paid, frais payes, eventbrite fees, eventbrite payment processing",
-        is_repeatable=True,
-    ),
+    _declare(ParticipantColumn.FEES, "fees paid, frais payes"),
     _declare(ParticipantColumn.PAYER_LAST_NAME),
     _declare(ParticipantColumn.PAYER_FIRST_NAME),
     _declare(ParticipantColumn.PAYER_EMAIL),
@@ -225,7 +229,7 @@ SITE_FIELD = ImportField(
     title=N_("Leave this column out"),
     headers=(
         *("price tier", "ticket tier", "group", "currency", "devise", "tax paid", "affiliate", "id", "heure debut"),
-        *("civilite", "prefix", "suffix", "prix a payer", "reste", "reste a payer", "inscrit par", "attestation"),
+        *("civilite", "prefix", "suffix", "inscrit par", "attestation"),
         *("recu", "numero recu", "billet", "mode inscription", "secret", "secret billet", "ticket secret"),
     ),
     keywords=_split("homes billing shipping works purchaser seating events eventbrite"),  # « homes » is a whole word

@@ -6,13 +6,14 @@ from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
+from itertools import groupby
 
 from secretariat.core.name_comparison import NamesakeGroups
 from secretariat.core.text_normalization import name_key
 from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.events.rules.participant_import.directory_index import may_be_same_firm
 from secretariat.features.events.rules.participant_import.later_answers import find_replaced_answers
-from secretariat.features.events.rules.participant_import.left_out_payments import iter_left_out
+from secretariat.features.events.rules.participant_import.left_out_payments import is_no_payment, iter_left_out
 from secretariat.features.events.rules.participant_import.match_types import (
     FIRM_QUESTIONS,
     ParticipantCandidate,
@@ -26,7 +27,6 @@ from secretariat.features.events.rules.participant_import.participant_line impor
     format_companion_name,
     parse_companion_host,
 )
-from secretariat.features.events.rules.participant_import.place_allocation import allocate_places
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportAnswers,
@@ -37,6 +37,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     RegistrationKey,
 )
 from secretariat.features.events.rules.participant_import.planned_payments import add_payment, plan_partial_refund
+from secretariat.features.events.rules.participant_import.row_shares import RowPlace, share_row
 from secretariat.features.events.rules.tickets import (
     ZERO,
     ParticipantPriceCategory,
@@ -61,21 +62,24 @@ def plan_participant_import(
 ) -> ParticipantImportPlan:
     """Build the import plan of a participant list.
 
-    Only a person's latest answer counts. Active orders are handled first, oldest first, and take the remaining places.
+    Only a person's latest answer counts. Active orders are handled first, oldest first.
     """
     planner = _ParticipantImportPlanner(context, answers)
     replaced = find_replaced_answers(context.lines, answers)
     latest = [match for match in context.lines if match.line.id not in replaced]
 
-    active = [match for match in latest if match.line.is_active]
+    active = planner.share_rows([match for match in latest if match.line.is_active])
     active.sort(key=lambda match: (match.line.ordered_at is None, match.line.ordered_at))
     steps = [planner.plan_active_order(match) for match in active]
     steps += [planner.plan_ended_order(match) for match in latest if not match.line.is_active]
 
     steps += planner.plan_dropped_companions(steps)
     steps += replaced.values()
-    plan = allocate_places(context, steps)
-    return replace(plan, left_out=tuple(iter_left_out(context, plan.steps)))
+    return ParticipantImportPlan(
+        steps=tuple(steps),
+        left_out=tuple(iter_left_out(context, steps)),
+        drops_payments=any(iter_left_out(context, [step for step in steps if not is_no_payment(step)])),
+    )
 
 
 @dataclass
@@ -98,6 +102,32 @@ class _ParticipantImportPlanner:
             self._index_registration(registration)
         lines = (match.line for match in self.context.lines)
         self._ended_tickets = {line.ticket for line in lines if not line.is_active and not line.kept}
+
+    def share_rows(self, matches: Sequence[ParticipantMatch]) -> list[ParticipantMatch]:
+        """Return the matches with the amounts of each row shared among its places."""
+        unclaimed = {known.key: max(ZERO, known.paid_before_refunds) for known in self.context.registrations}
+        companions = defaultdict(list)
+        for known in self.context.registrations:
+            if host := parse_companion_host(known.participant.name):
+                companions[name_key(host)].append(known)
+
+        shared = []
+        for row, group in groupby(matches, key=lambda match: match.line.row):
+            row_matches = list(group)
+            if row and not row_matches[0].line.is_sold_ticket:
+                places = list(map(self._find_row_place, row_matches))
+                host_line = places[0].line
+                keys = {place.known.key for place in places if place.known}
+                former = [known for known in companions[name_key(host_line.name)] if known.key not in keys]
+                lines = share_row(self.context, places, former if host_line.counts_places else [], unclaimed)
+                row_matches = [match._replace(line=line) for match, line in zip(row_matches, lines, strict=True)]
+            shared += row_matches
+        return shared
+
+    def _find_row_place(self, match: ParticipantMatch) -> RowPlace:
+        step, registration = self._identify(match)
+        category = self.context.get_price_category(step.participant or match.best_choice, match.line)
+        return RowPlace(match.line, category, registration)
 
     def plan_active_order(self, match: ParticipantMatch) -> ParticipantImportStep:
         """Return the import step for a line whose ticket order is still valid."""
@@ -339,9 +369,9 @@ class _ParticipantImportPlanner:
             participant=candidate,
             email=email,
             is_payers_email=email == line.email and line.is_payers_email,
-            state=RegistrationState.REGISTERED,
+            state=_WAITING if line.is_waiting else RegistrationState.REGISTERED,
             price=price,
-            price_source=PriceSource.RATE if line.amount is None else PriceSource.ORDER,
+            price_source=self.context.find_price_source(line, price_category),
             ticket_type=ticket_type,
             ticket=line.ticket,
             options=line.options,
@@ -362,7 +392,7 @@ class _ParticipantImportPlanner:
                 by_hand=before.by_hand,
             )
 
-        action = ParticipantImportAction.REGISTER
+        action = ParticipantImportAction.WAIT if line.is_waiting else ParticipantImportAction.REGISTER
         if self.context.is_over and line.came is not False and not line.is_waiting:
             action = ParticipantImportAction.PRESENT
             registration = replace(registration, state=RegistrationState.PRESENT)
@@ -406,7 +436,12 @@ class _ParticipantImportPlanner:
             after = replace(after, ticket=line.ticket)
             # A price entered by hand is kept.
             if registration.ticket or registration.price in (prices.member, prices.guest):
-                step, after = self._price_from_ticket(step, after)
+                step, after = self._price_from_line(step, after)
+        elif line.states_price and not line.ticket and registration.price_source is not PriceSource.HAND:
+            repriced_step, repriced = self._price_from_line(step, after)
+            if repriced.price != after.price:
+                step = repriced_step
+                after = repriced
 
         is_present = (
             self.context.is_over and _proves_attendance(step) and registration.state is not RegistrationState.PRESENT
@@ -433,14 +468,17 @@ class _ParticipantImportPlanner:
             action = ParticipantImportAction.UPDATE
         return replace(step, action=action)
 
-    def _price_from_ticket(
+    def _price_from_line(
         self, step: ParticipantImportStep, registration: PlannedRegistration
     ) -> tuple[ParticipantImportStep, PlannedRegistration]:
-        """Return the step and the registration once the price of the line's ticket has replaced the earlier one."""
+        """Return the step and the registration once the line's price has replaced the earlier one."""
         line = step.line
         price_category = self.context.get_price_category(registration.participant, line)
-        price, ticket_type = self.context.compute_price(replace(line, options=registration.options), price_category)
-        price_source = registration.price_source if line.amount is None else PriceSource.ORDER
+        line = replace(line, options=registration.options)
+        price, ticket_type = self.context.compute_price(line, price_category)
+        price_source = registration.price_source
+        if line.amount is not None or line.total is not None:
+            price_source = self.context.find_price_source(line, price_category)
         registration = replace(registration, price=price, ticket_type=ticket_type, price_source=price_source)
         return self._flag_unexpected_price(step, price_category, ticket_type), registration
 
@@ -501,12 +539,13 @@ class _ParticipantImportPlanner:
         if step.action is ParticipantImportAction.ALREADY:
             return step
 
-        is_ticked = self.answers.ticked.get(step.line.id, is_ticked_by_default)
+        is_ticked = self.answers.ticked.get(step.line.id, is_ticked_by_default and not step.questions_price)
+        awaits_tick = not is_ticked and step.line.id not in self.answers.ticked and unticked_action is None
         if is_ticked:
             self._index_registration(step.registration)
         elif unticked_action is not None:
             step = replace(step, action=unticked_action)
-        return replace(step, can_tick=True, is_ticked=is_ticked)
+        return replace(step, can_tick=True, is_ticked=is_ticked, awaits_tick=awaits_tick)
 
     def _index_registration(self, registration: PlannedRegistration) -> None:
         if registration.key not in self.registrations:

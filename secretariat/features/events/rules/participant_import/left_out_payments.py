@@ -29,7 +29,7 @@ def iter_left_out(context: ParticipantImportContext, steps: Sequence[Participant
     tickets = {ticket for registration in registrations.values() for ticket in registration.by_ticket}
     received: dict[str, Decimal] = defaultdict(Decimal)  # by name key
     for registration in registrations.values():
-        received[name_key(registration.participant.name)] += registration.paid
+        received[name_key(registration.participant.name)] += registration.paid_before_refunds
     paid_names = {name for name, amount in received.items() if amount > 0}
 
     refunded = {step.line.ticket for step in steps if step.line.order is TicketOrderState.REFUNDED}
@@ -57,6 +57,12 @@ def iter_left_out(context: ParticipantImportContext, steps: Sequence[Participant
             yield LeftOutAmount(line.number, step.name, amount, _find_shared_reason(line))
 
 
+def is_no_payment(step: ParticipantImportStep) -> bool:
+    """Return whether a step's amount is surely no further money: an online order that failed, or a repeated ticket."""
+    is_repeat = step.action is ParticipantImportAction.TWICE and bool(step.line.ticket)
+    return is_repeat or (step.line.is_online and step.line.order is TicketOrderState.CANCELLED)
+
+
 def _is_other_money(step: ParticipantImportStep) -> bool:
     """Return whether a step records nothing, although what its place has received came by other means."""
     return not step.money and step.before is not None and step.before.is_paid_by_other_means(step.line)
@@ -64,7 +70,7 @@ def _is_other_money(step: ParticipantImportStep) -> bool:
 
 def _find_shared_reason(line: ParticipantLine) -> str:
     if line.repeats_payment:
-        return _("Some payments seem to be recorded already. Enter those that are not.")
+        return _("Some payments seem to be recorded already.")
     if line.order is TicketOrderState.ELSEWHERE:
         return _("Some lines are for another event.")
     if line.order is TicketOrderState.CANCELLED:

@@ -68,6 +68,7 @@ class ParticipantLine(Struct, frozen=True, kw_only=True):
     member_number: str = ""
     colleagues: tuple[str, ...] = ()  # the people whose colleague this one is said to be
     is_companion: bool = False
+    row: int = 0  # the same for all the places of one row of a table
     counts_places: bool = False  # the list says how many people come with this one
 
     # The order or the answer.
@@ -89,7 +90,11 @@ class ParticipantLine(Struct, frozen=True, kw_only=True):
     )  # the option prices by name, before ``discount``
     discount: Decimal = ZERO
     is_final_price: bool = False  # a discount may already be deducted from ``amount``
-    is_paid: bool = False
+    # Until ``share_row``, the first line of a row has these three for all its places.
+    total: Decimal | None = None  # the price that the list asks, options included
+    received: Decimal | None = None  # what the list says was paid, whatever the price
+    balance: Decimal | None = None  # what it says is left to pay, instead
+    is_paid: bool = False  # ``amount`` is paid in full
     is_settled: bool = False  # marked as paid without an amount
     is_given_back: bool = False  # the amount was negative
     kept: Decimal = ZERO  # for a negative line whose sale is in the same list, the part of the sale that stays paid
@@ -131,7 +136,19 @@ class ParticipantLine(Struct, frozen=True, kw_only=True):
     @property
     def paid(self) -> Decimal:
         """Return the amount paid according to the list, options and discount included."""
+        if self.received is not None:
+            return self.received
         return max(ZERO, self.amount_with_options - self.discount) if self.is_paid else ZERO
+
+    @property
+    def is_sold_ticket(self) -> bool:
+        """Return whether the line is a ticket whose amounts are all its own."""
+        return bool(self.ticket) and self.total is None and self.received is None and self.balance is None
+
+    @property
+    def states_price(self) -> bool:
+        """Return whether the list's price replaces the event's. That of a ticket site is only compared with it."""
+        return self.total is not None or (self.amount is not None and not self.ticket)
 
     def has_other_means(self, method: PaymentMethod) -> bool:
         """Return whether the line's payment is known to be by another means."""

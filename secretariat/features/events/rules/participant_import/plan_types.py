@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date, datetime
 from decimal import Decimal
 
@@ -27,7 +28,6 @@ from secretariat.features.events.rules.tickets import (
     TicketPaymentEntry,
 )
 from secretariat.importing.left_out import LeftOutAmount
-from secretariat.importing.values import ValueQuestion
 
 RegistrationKey = int | str
 """The id of an existing registration, or that of the line which creates one."""
@@ -113,6 +113,11 @@ class PlannedRegistration(Struct, frozen=True, kw_only=True):
         return None
 
     @property
+    def paid_before_refunds(self) -> Decimal:
+        """Return what the place has received, which a list that knows of no refund still says."""
+        return self.paid - sum(refund.amount for refund in self.refunds)
+
+    @property
     def is_imported(self) -> bool:
         return self.channel is RegistrationChannel.FILE
 
@@ -126,18 +131,15 @@ class ParticipantImportContext(Struct, frozen=True, kw_only=True):
     """Hold the matched lines of a participant list and the event's state as of ``today``.
 
     ``price_categories`` is keyed by (party id, order date), guests omitted. ``visits`` counts the events that each
-    person attended in the last year. ``promotes_waiting`` is False once the event has started. ``questions`` are the
-    unknown values of the list, answered or not.
+    person attended in the last year. ``decimals`` are those of the currency.
     """
 
     lines: Sequence[ParticipantMatch]
-    questions: Sequence[ValueQuestion] = ()
     registrations: Sequence[PlannedRegistration] = ()
     prices: EventPrices = msgspec.field(default_factory=EventPrices)
-    capacity: int | None = None
+    decimals: int = 2
     today: date
     is_over: bool = False
-    promotes_waiting: bool = True
     price_categories: Mapping[tuple[int | None, date], ParticipantPriceCategory] = msgspec.field(default_factory=dict)
     visits: Mapping[int | None, int] = msgspec.field(default_factory=dict)
 
@@ -166,11 +168,15 @@ class ParticipantImportContext(Struct, frozen=True, kw_only=True):
         is_of_site = not (prices.member or prices.guest) or bool(is_named and line.ticket)
         if event_ticket_type := prices.find_ticket_type(line.ticket_type):
             ticket_type = event_ticket_type.name
-        elif is_of_site and line.amount is not None and line.amount not in (prices.member, prices.guest):
-            base_price = line.amount
+        elif is_of_site and (line.total or line.amount) not in (None, prices.member, prices.guest):
+            base_price = line.amount or ZERO
             ticket_type = line.ticket_type
 
-        if line.amount is not None and _is_priced_by_order(line):
+        if line.total is not None:
+            return line.total, ticket_type
+        if line.amount is not None and line.states_price:
+            base_price = line.amount
+        elif line.amount is not None and _is_priced_by_order(line):
             # The list of members may come later, so who is a member must not change the price.
             is_raised = self.is_member_at_guest_price(line, price_category)
             base_price = line.amount if is_raised else min(base_price, line.amount)
@@ -181,6 +187,14 @@ class ParticipantImportContext(Struct, frozen=True, kw_only=True):
         }
         options_price = prices.compute_options_price(unpriced_options) + sum(line.extras.values(), ZERO)
         return max(ZERO, base_price + options_price - line.discount), ticket_type
+
+    def find_price_source(self, line: ParticipantLine, price_category: ParticipantPriceCategory) -> PriceSource:
+        """Return what sets a line's price. As in the form, a listed price that is the event's keeps following it."""
+        if not line.states_price:
+            return PriceSource.RATE if line.amount is None else PriceSource.ORDER
+        price, ticket_type = self.compute_price(line, price_category)
+        rate = self.prices.compute_price(price_category, ticket_type, line.options)
+        return PriceSource.RATE if price == rate and not line.ticket else PriceSource.ORDER
 
     def is_member_at_guest_price(self, line: ParticipantLine, price_category: ParticipantPriceCategory) -> bool:
         """Return whether an order charged a member more than her price, and no more than a guest's."""
@@ -210,12 +224,20 @@ class ParticipantImportAnswers(Struct, frozen=True, kw_only=True):
     """Hold the user's decisions by line id.
 
     ``chosen`` gives the key of the candidate picked, ``twice`` the same for a duplicate name, and ``ticked`` whether
-    the line is applied.
+    the line is applied. With ``are_other_payments``, those that seem to be recorded already are imported too.
     """
 
     chosen: Mapping[str, str] = msgspec.field(default_factory=dict)
     twice: Mapping[str, str] = msgspec.field(default_factory=dict)
     ticked: Mapping[str, bool] = msgspec.field(default_factory=dict)
+    are_other_payments: bool = False
+
+    def with_choice(self, step: ParticipantImportStep, number: int) -> ParticipantImportAnswers:
+        """Return these answers with the choice ``number``, from 1, for a step."""
+        choice = {step.id: step.choices[number - 1].key}
+        if step.is_twice:
+            return replace(self, twice={**self.twice, **choice})
+        return replace(self, chosen={**self.chosen, **choice})
 
 
 class ParticipantImportStep(Struct, frozen=True, kw_only=True):
@@ -241,10 +263,31 @@ class ParticipantImportStep(Struct, frozen=True, kw_only=True):
     is_twice: bool = False
     can_tick: bool = False
     is_ticked: bool = False
+    awaits_tick: bool = False  # it is not ticked by default, and the user has not answered
 
     @property
     def id(self) -> str:
         return self.line.id
+
+    @property
+    def is_open(self) -> bool:
+        """Return whether the line is left out until the user answers."""
+        return self.awaits_tick or self.action is ParticipantImportAction.CHOOSE
+
+    @property
+    def has_proposal(self) -> bool:
+        """Return whether the line needs a choice of which the first is likely, unlike one between namesakes."""
+        is_even = self.is_twice or self.reason is ParticipantMatchReason.NAMESAKES
+        return self.action is ParticipantImportAction.CHOOSE and self.line.is_active and not is_even
+
+    @property
+    def questions_price(self) -> bool:
+        """Return whether the step lowers the price of a place, or raises one that no list had set."""
+        before = self.before
+        if before is None or self.registration is None or before.state not in CHARGED_STATES or not self.line.is_active:
+            return False
+        rise = self.registration.price - before.price
+        return rise < 0 or (rise > 0 and self.line.states_price and before.price_source is PriceSource.RATE)
 
     @property
     def is_ticked_withdrawal(self) -> bool:
@@ -268,12 +311,23 @@ class ParticipantImportStep(Struct, frozen=True, kw_only=True):
 
 
 class ParticipantImportPlan(Struct, frozen=True, kw_only=True):
-    """Hold the import steps in order, the places ``taken`` without them and the places ``added``."""
+    """The import steps in order, and the amounts that they do not record.
+
+    ``drops_payments`` is False if these are only cancelled online orders and repeats of a ticket.
+    """
 
     steps: tuple[ParticipantImportStep, ...] = ()
-    taken: int = 0
-    added: int = 0
     left_out: tuple[LeftOutAmount, ...] = ()
+    drops_payments: bool = False
+
+    @property
+    def nameless_places(self) -> int:
+        return sum(step.action is ParticipantImportAction.NOBODY and step.line.counts_places for step in self.steps)
+
+    @property
+    def is_partial(self) -> bool:
+        """Return whether a sum, a place or a change of the list is not imported."""
+        return self.drops_payments or bool(self.nameless_places) or any(step.is_open for step in self.steps)
 
     @property
     def ticked(self) -> tuple[ParticipantImportStep, ...]:

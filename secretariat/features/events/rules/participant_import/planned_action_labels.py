@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.features.events.rules.events import RegistrationState
-from secretariat.features.events.rules.participant_import.match_types import FIRM_QUESTIONS, ParticipantMatchReason
+from secretariat.features.events.rules.participant_import.match_types import (
+    FIRM_QUESTIONS,
+    ParticipantCandidate,
+    ParticipantCandidateKind,
+    ParticipantMatchReason,
+)
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportStep,
@@ -38,6 +43,10 @@ def format_step_action(step: ParticipantImportStep, currency: str) -> str:
             return _("Already waiting")
         return pgettext("she", "Already registered") if is_feminine else pgettext("he", "Already registered")
 
+    if step.questions_price and step.before and step.registration:
+        former = format_money(step.before.price, currency)
+        return _("Price: {new} instead of {former}", new=format_money(step.registration.price, currency), former=former)
+
     verb = _format_verb(step, is_feminine=is_feminine)
     if has_balance(step):
         template = _("{verb}, {amount} left") if step.left > 0 else _("{verb}, {amount} to refund")
@@ -69,7 +78,7 @@ def has_balance(step: ParticipantImportStep) -> bool:
 
     False if the line mentions no payment: the price is then simply due.
     """
-    mentions_payment = step.line.amount is not None or step.line.is_settled
+    mentions_payment = step.line.amount is not None or step.line.received is not None or step.line.is_settled
     return mentions_payment and step.can_tick and bool(step.left)
 
 
@@ -92,6 +101,25 @@ def format_firm_question(step: ParticipantImportStep) -> str:
     if step.action is not ParticipantImportAction.CHOOSE or step.reason not in FIRM_QUESTIONS or step.is_twice:
         return ""
     return _("From {firm}?", firm=step.choices[0].organisation_name)
+
+
+def format_candidate(candidate: ParticipantCandidate, step: ParticipantImportStep) -> tuple[str, str]:
+    """Return the title and the detail of one choice for a line."""
+    if candidate.kind is ParticipantCandidateKind.KNOWN:
+        if candidate.name == step.line.name and candidate.organisation_name:
+            return candidate.organisation_name, candidate.function
+        return candidate.name, join_details(candidate.organisation_name, candidate.function)
+    if candidate.kind is ParticipantCandidateKind.NEW_CONTACT:
+        return _("New contact"), candidate.organisation_name
+    if candidate.kind is ParticipantCandidateKind.SAME:
+        return _("The same person"), _("One place only")
+    if candidate.kind is ParticipantCandidateKind.OTHER:
+        return _("One more person"), candidate.name
+    if step.reason in FIRM_QUESTIONS and candidate is step.choices[-1]:
+        return _("No, a guest"), candidate.organisation_name
+    has_namesakes = any(choice.kind is ParticipantCandidateKind.KNOWN for choice in step.choices)
+    title = _("Somebody else") if has_namesakes else _("For this event only")
+    return title, candidate.organisation_name
 
 
 def format_step_firm(step: ParticipantImportStep) -> str:

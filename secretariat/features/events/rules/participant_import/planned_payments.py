@@ -11,9 +11,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportStep,
     PlannedRegistration,
 )
-from secretariat.features.events.rules.tickets import (
-    ZERO,
-)
+from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 
@@ -30,7 +28,7 @@ def add_payment(
     if line.ticket:
         money = ZERO if line.ticket in registration.by_ticket else listed_amount
     else:
-        money = max(ZERO, listed_earlier + listed_amount - registration.paid)
+        money = max(ZERO, listed_earlier + listed_amount - registration.paid_before_refunds)
         # The means of an imported payment may have been corrected since, and the same list must not add it again.
         is_another = registration.is_paid_by_other_means(line) and not registration.is_imported
         if not money and is_another and listed_amount <= registration.left:

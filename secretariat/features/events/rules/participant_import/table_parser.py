@@ -8,21 +8,18 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, time
 from decimal import Decimal
-from itertools import combinations
 from typing import NamedTuple
 
-from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.money import Currency, check_amount
 from secretariat.core.name_comparison import is_same_name
 from secretariat.core.text_normalization import collapse_spaces, name_key, split_words
-from secretariat.core.total_row_detection import is_likely_total
 from secretariat.features.events.rules.participant_import.count_values import (
     COMPANION_CHOICES,
     PLACE_CHOICES,
-    read_count,
+    find_count,
 )
 from secretariat.features.events.rules.participant_import.deciding_values import (
     ANSWER_CHOICES,
@@ -32,17 +29,24 @@ from secretariat.features.events.rules.participant_import.deciding_values import
     is_paid_status,
     is_waiting_list,
 )
-from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
+from secretariat.features.events.rules.participant_import.fields import COUNT_COLUMNS, ParticipantColumn
+from secretariat.features.events.rules.participant_import.figure_titles import are_ticks, find_counted_ticket_type
+from secretariat.features.events.rules.participant_import.layout import ParticipantLayout
 from secretariat.features.events.rules.participant_import.participant_line import (
     TICKET_RANK_SEPARATOR,
     ParticipantLine,
     TicketOrderState,
     clean_participant_name,
     format_companion_name,
-    is_summary_label,
     parse_email_or_note,
 )
-from secretariat.features.events.rules.participant_import.payment_values import METHODS_BY_WORD, PAID, PAYMENT_CHOICES
+from secretariat.features.events.rules.participant_import.payment_values import (
+    BALANCE_CHOICES,
+    METHODS_BY_WORD,
+    PAID,
+    PAYMENT_CHOICES,
+)
+from secretariat.features.events.rules.participant_import.row_shares import split_amount
 from secretariat.features.events.rules.participant_import.ticket_lines import (
     ORDER_MARK,
     apply_refund_lines,
@@ -51,18 +55,11 @@ from secretariat.features.events.rules.participant_import.ticket_lines import (
 from secretariat.features.events.rules.tickets import ZERO, EventPrices
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.name_parsing import detect_name_order, split_full_name
-from secretariat.formats.cell_readers import detect_decimal_mark
-from secretariat.formats.list_limits import check_name_lengths
-from secretariat.formats.statements.cell_parsing import (
-    DAY_FIRST,
-    detect_date_order,
-    parse_amount_cell,
-    parse_date_cell,
-)
-from secretariat.formats.table_types import ParsedTable, Row
+from secretariat.formats.cell_readers import detect_decimal_mark, read_amount, read_date
+from secretariat.formats.statements.cell_parsing import DAY_FIRST, detect_date_order
+from secretariat.formats.table_types import Row
 from secretariat.importing.values import ValueAnswers, ValueQuestion, list_value_questions, read_choice
 
-MAX_PARTICIPANT_LINES = 20_000
 _MAX_CELL_LENGTH = 200
 _FIRST_YEAR = 1971  # spreadsheets write an earlier date for an empty one
 _UNNAMED = "inforequested"  # what Eventbrite writes for the name of somebody whom the buyer did not name
@@ -71,6 +68,7 @@ _TIME = re.compile(
     r"[ T](?P<hour>[01]?\d|2[0-3])[:h](?P<minute>[0-5]\d)(?::(?P<second>[0-5]\d))? ?(?P<half>[ap]m)?", re.IGNORECASE
 )
 _ANSWER_COLUMNS = (ParticipantColumn.ATTENDS, ParticipantColumn.STATUS)
+_PRICE_COLUMNS = (ParticipantColumn.AMOUNT, ParticipantColumn.TOTAL, ParticipantColumn.PAID)
 _FLAG_COLUMNS = (ParticipantColumn.REFUNDED, ParticipantColumn.CANCELLED, ParticipantColumn.WAITING)
 _CHOICES_BY_COLUMN = {
     **{role: build_flag_choices(Participation(role.value)) for role in _FLAG_COLUMNS},
@@ -103,28 +101,19 @@ class ParticipantTableContext(NamedTuple):
 
 
 def parse_participant_table(
-    table: ParsedTable, roles: Sequence[ParticipantColumn], context: ParticipantTableContext
+    layout: ParticipantLayout, context: ParticipantTableContext
 ) -> tuple[list[ParticipantLine], list[ValueQuestion]]:
-    """Return one participant line per ticket, and the questions about unknown values, answered or not.
+    """Return one participant line per place, and the questions about unknown values, answered or not.
 
-    ``roles`` gives the role of each column. Raises ``InvalidParticipantListError`` for more than
-    ``MAX_PARTICIPANT_LINES`` rows or an unreadable amount.
+    Raises ``InvalidParticipantListError`` for an unreadable amount.
     """
-    if len(table.rows) > MAX_PARTICIPANT_LINES:
-        raise InvalidParticipantListError(
-            N_("This list has more than {count} lines. Check that it is for a single event."),
-            count=MAX_PARTICIPANT_LINES,
-        )
-
-    reader = _ParticipantTableReader(table, roles, context)
-    titles = {reader.get_cell(row, ParticipantColumn.EVENT) for row in table.rows} - {""}
+    reader = _ParticipantTableReader(layout, context)
+    titles = {reader.get_cell(row, ParticipantColumn.EVENT) for row in layout.rows} - {""}
     event_titles = {"", *_find_closest_titles(context.title, titles)}
 
     lines: list[ParticipantLine] = []
     event_rows = []
-    for row in table.rows:
-        if reader.is_footer(row):
-            continue
+    for row in layout.rows:
         if reader.get_cell(row, ParticipantColumn.EVENT) in event_titles:
             event_rows.append(row)
             lines += reader.parse_row(row)
@@ -136,46 +125,52 @@ def parse_participant_table(
 class _ParticipantTableReader:
     """Read the rows of a table as participant lines. Rows are parsed in order, since companions follow their host."""
 
-    def __init__(
-        self, table: ParsedTable, roles: Sequence[ParticipantColumn], context: ParticipantTableContext
-    ) -> None:
-        self._headers = table.headers
+    def __init__(self, layout: ParticipantLayout, context: ParticipantTableContext) -> None:
+        self._headers = headers = layout.table.headers
+        self._roles = roles = layout.roles
         self._currency = context.currency
         self._now = context.now
         self._answers = context.answers
-        prices = context.prices
-        self._prices = {prices.member, prices.guest, *(ticket_type.price for ticket_type in prices.ticket_types)}
 
-        # Of several columns with the same role, the first is read.
-        self._index_by_role = {role: index for index, role in reversed(list(enumerate(roles)))}
-        self._question_columns = [index for index, role in enumerate(roles) if role is ParticipantColumn.QUESTION]
-        name_roles = (ParticipantColumn.NAME, ParticipantColumn.LAST_NAME, ParticipantColumn.FIRST_NAME)
-        check_name_lengths(table, (index for index, role in enumerate(roles) if role in name_roles))
-        self._fee_columns = [index for index, role in enumerate(roles) if role is ParticipantColumn.FEES]
-        self._counts_places = ParticipantColumn.QUANTITY in roles or ParticipantColumn.COMPANIONS in roles
+        # The columns of one sum or count are added up. Of several others with the same role, the first is read.
+        self._indexes: defaultdict[ParticipantColumn, list[int]] = defaultdict(list)
+        for index, role in enumerate(roles):
+            self._indexes[role].append(index)
+        self._deciding_indexes = [index for index, role in enumerate(roles) if role in _CHOICES_BY_COLUMN]
+        self._paid_amount_indexes = [
+            index
+            for index in self._indexes[ParticipantColumn.PAID]
+            if not are_ticks(row.cells[index] for row in layout.rows)
+        ]
+        self._counted_types = {
+            index: find_counted_ticket_type(headers[index], context.prices)
+            for role in COUNT_COLUMNS
+            for index in self._indexes[role]
+        }
 
         # The column « Montant Déjeuner » holds the price of the option « Déjeuner ».
-        question_indexes = {split_words(table.headers[index]): index for index in self._question_columns}
+        question_indexes = {split_words(headers[index]): index for index in self._indexes[ParticipantColumn.QUESTION]}
         self._question_by_price_column = {
-            index: question_indexes.get(split_words(table.headers[index])[1:], index)
-            for index, role in enumerate(roles)
-            if role is ParticipantColumn.OPTION_AMOUNT
+            index: question_indexes.get(split_words(headers[index])[1:], index)
+            for index in self._indexes[ParticipantColumn.OPTION_AMOUNT]
         }
 
         def collect_cells(*wanted_roles: ParticipantColumn) -> list[str]:
-            cells = (self.get_cell(row, role) for role in wanted_roles for row in table.rows)
-            return [cell for cell in cells if cell]
+            indexes = [index for role in wanted_roles for index in self._indexes[role]]
+            return [cell for index in indexes for row in layout.rows if (cell := _read_cell(row, index))]
 
         # What can only be told from whole columns.
-        self._decimal_mark = detect_decimal_mark(collect_cells(ParticipantColumn.AMOUNT, ParticipantColumn.PAID))
-        self._date_order = detect_date_order(collect_cells(ParticipantColumn.DAY), is_french=True) or DAY_FIRST
-        self._has_orders = ParticipantColumn.ORDER in self._index_by_role
-        self._answer_columns = [role for role in _ANSWER_COLUMNS if collect_cells(role)]
-        self._has_attendance = any(Participation.CAME in self._read_meanings(row) for row in table.rows)
-        name_index = self._index_by_role.get(ParticipantColumn.NAME)
+        self._decimal_mark = detect_decimal_mark(collect_cells(*_PRICE_COLUMNS))
+        date_order = detect_date_order(collect_cells(ParticipantColumn.DAY), is_french=True) or DAY_FIRST
+        self._is_month_first = date_order != DAY_FIRST
+        self._has_orders = ParticipantColumn.ORDER in roles
+        self._answer_indexes = [self._indexes[role][0] for role in _ANSWER_COLUMNS if collect_cells(role)]
+        self._has_attendance = any(
+            Participation.CAME in self._read_meanings(row, self._read_choices(row)) for row in layout.rows
+        )
         self._name_order = detect_name_order(
             collect_cells(ParticipantColumn.NAME, ParticipantColumn.LAST_NAME),
-            "" if name_index is None else table.headers[name_index],
+            next((headers[index] for index in self._indexes[ParticipantColumn.NAME]), ""),
         )
         self._rows_per_order = Counter(collect_cells(ParticipantColumn.ORDER))
 
@@ -185,65 +180,59 @@ class _ParticipantTableReader:
 
     def get_cell(self, row: Row, role: ParticipantColumn) -> str:
         """Return the cleaned text of the row's cell for a role; empty if no column has that role."""
-        if role not in self._index_by_role:
-            return ""
-        return collapse_spaces(row.cells[self._index_by_role[role]])[:_MAX_CELL_LENGTH]
-
-    def is_footer(self, row: Row) -> bool:
-        """Return whether a row holds totals rather than a participant."""
-        cells = (
-            self.get_cell(row, role)
-            for role in (ParticipantColumn.NAME, ParticipantColumn.FIRST_NAME, ParticipantColumn.LAST_NAME)
-        )
-        name = " ".join(cell for cell in cells if any(map(str.isalpha, cell)))
-
-        row_text = " ".join(row.cells)
-        has_amount = any(self.get_cell(row, role) for role in (ParticipantColumn.AMOUNT, ParticipantColumn.PAID))
-        return "@" not in row_text and (is_summary_label(name or row_text) or (has_amount and is_likely_total(name)))
+        indexes = self._indexes[role]
+        return _read_cell(row, indexes[0]) if indexes else ""
 
     def list_questions(self, rows: Sequence[Row]) -> list[ValueQuestion]:
         """Return a question for each value of these rows that decides something and is not understood."""
-        cells_by_role: defaultdict[ParticipantColumn, list[str]] = defaultdict(list)
+        cells_by_index: defaultdict[int, list[str]] = defaultdict(list)
         for row in rows:
-            for role, cell in self._get_deciding_cells(row).items():
-                cells_by_role[role].append(cell)
+            for index, cell in self._get_deciding_cells(row).items():
+                cells_by_index[index].append(cell)
 
         questions = []
-        for role, cells in cells_by_role.items():
-            index = self._index_by_role[role]
-            questions += list_value_questions(index, self._headers[index], cells, _CHOICES_BY_COLUMN[role])
+        for index, cells in sorted(cells_by_index.items()):
+            questions += list_value_questions(
+                index, self._headers[index], cells, _CHOICES_BY_COLUMN.get(self._roles[index], BALANCE_CHOICES)
+            )
         return questions
 
-    def _get_deciding_cells(self, row: Row) -> dict[ParticipantColumn, str]:
-        """Return the cells of a row that are read as a choice, which numbers and amounts are not.
+    def _get_deciding_cells(self, row: Row) -> dict[int, str]:
+        """Return by column the cells of a row that are read as a choice, which numbers and amounts are not.
 
         An empty answer is one of them when other rows have an answer.
         """
-        cells = {role: cell for role in _CHOICES_BY_COLUMN if (cell := self.get_cell(row, role))}
-        if self._answer_columns and cells.keys().isdisjoint(_ANSWER_COLUMNS):
-            cells[self._answer_columns[0]] = ""
+        cells = {}
+        for index in self._deciding_indexes:
+            cell = _read_cell(row, index)
+            is_count = index in self._counted_types and (cell == "-" or find_count(cell) is not None)
+            is_amount = index in self._paid_amount_indexes and self._find_amount(cell) is not None
+            if cell and not is_count and not is_amount:
+                cells[index] = cell
 
-        for role in (ParticipantColumn.QUANTITY, ParticipantColumn.COMPANIONS):
-            if read_count(cells.get(role, "")) is not None:
-                del cells[role]
-        if self._read_cents(cells.get(ParticipantColumn.PAID, "")) is not None:
-            cells.pop(ParticipantColumn.PAID, None)
+        # An empty balance may be nothing left, or nothing paid.
+        if ParticipantColumn.PAID not in self._roles:
+            cells |= {index: "" for index in self._indexes[ParticipantColumn.BALANCE] if not row.cells[index]}
+        if self._answer_indexes and cells.keys().isdisjoint(self._answer_indexes):
+            cells[self._answer_indexes[0]] = ""
         return cells
 
-    def _read_choices(self, row: Row) -> dict[ParticipantColumn, str | None]:
+    def _read_choices(self, row: Row) -> dict[int, str | None]:
         """Return the choice key of each deciding cell of a row; None for a value that has to be asked about."""
-        return {role: self._read_choice(role, cell) for role, cell in self._get_deciding_cells(row).items()}
+        keys = {}
+        for index, cell in self._get_deciding_cells(row).items():
+            choices = _CHOICES_BY_COLUMN.get(self._roles[index], BALANCE_CHOICES)
+            key = read_choice(index, cell, choices, self._answers)
+            # An answer may date from before the user gave the column another field.
+            keys[index] = key if any(choice.key == key for choice in choices) else None
+        return keys
 
-    def _read_choice(self, role: ParticipantColumn, cell: str) -> str | None:
-        choices = _CHOICES_BY_COLUMN[role]
-        key = read_choice(self._index_by_role[role], cell, choices, self._answers)
-        # An answer may date from before the user gave the column another field.
-        return key if any(choice.key == key for choice in choices) else None
-
-    def _read_meanings(self, row: Row) -> set[Participation]:
-        choices = self._read_choices(row)
-        meanings = {Participation(key) for role in _ANSWER_COLUMNS if (key := choices.get(role))}
-        meanings |= {Participation(role.value) for role in _FLAG_COLUMNS if choices.get(role) == role.value}
+    def _read_meanings(self, row: Row, choices: Mapping[int, str | None]) -> set[Participation]:
+        meanings = set()
+        for index, key in choices.items():
+            role = self._roles[index]
+            if key and (role in _ANSWER_COLUMNS or (role in _FLAG_COLUMNS and key == role.value)):
+                meanings.add(Participation(key))
         if is_waiting_list(self.get_cell(row, ParticipantColumn.TARIFF)):
             meanings.add(Participation.WAITING)
 
@@ -253,62 +242,49 @@ class _ParticipantTableReader:
         return meanings
 
     def parse_row(self, row: Row) -> Iterator[ParticipantLine]:
-        """Yield the participant of a row, then a companion for each extra ticket."""
-        line = self._parse_line(row)
+        """Yield the participant of a row, then a companion for each extra place."""
+        choices = self._read_choices(row)
+        ticket_types = self._list_places(row, choices)
+        line = self._parse_line(row, choices, ticket_types)
         if name_key(line.name) in (_UNNAMED, _UNNAMED * 2):  # in one name column, or in both
             line = self._build_companion(line, self._buyers.get(line.reference, line.reference))
         self._buyers.setdefault(line.reference, line.name)
         if not self._has_orders:  # a second answer names the same companions as the first
-            self._companions.pop(line.name, None)
+            self._companions.pop(line.name or line.email, None)
 
-        count = max(1, self._count_places(row))
-        share = line.amount
-        if line.amount is not None and ParticipantColumn.AMOUNT not in self._index_by_role:
-            # The amount paid covers all the tickets. The first one takes what rounding leaves over.
-            smallest_unit = Decimal(1).scaleb(-self._currency.decimals)
-            share = (line.amount / count).quantize(smallest_unit, "ROUND_DOWN")
-            line = replace(line, amount=line.amount - share * (count - 1))
-        yield line
+        if len(ticket_types) < 2 or (line.is_given_back and not line.ticket):
+            yield line
+            return
 
-        for rank in range(1, count):
+        amounts = [line.amount] * len(ticket_types)
+        if line.amount is not None and not self.get_cell(row, ParticipantColumn.AMOUNT):  # it covers all the tickets
+            amounts = [*split_amount(line.amount, [ZERO] * len(ticket_types), self._currency.decimals)]
+        yield replace(line, amount=amounts[0])
+
+        shared = replace(line, total=None, received=None, balance=None, extras={}, options={}, discount=ZERO)
+        for rank in range(1, len(ticket_types)):
             ticket = f"{line.ticket}{TICKET_RANK_SEPARATOR}{rank}" if line.ticket else ""
-            extra_line = replace(line, id=f"{line.id}+{rank}", ticket=ticket, amount=share, extras={}, discount=ZERO)
-            yield replace(self._build_companion(extra_line, line.name), options={})
+            place = replace(
+                shared, id=f"{line.id}+{rank}", ticket=ticket, amount=amounts[rank], ticket_type=ticket_types[rank]
+            )
+            yield self._build_companion(place, line.name or line.email) if line.name or line.email else place
 
-    def _count_places(self, row: Row) -> int:
+    def _list_places(self, row: Row, choices: Mapping[int, str | None]) -> list[str]:
+        """Return the ticket type of each place of a row."""
+        own_type = self.get_cell(row, ParticipantColumn.TARIFF)
         # If each ticket of an order has its own row, the quantity is that of the whole order.
-        is_listed = (
-            ParticipantColumn.TICKET in self._index_by_role
-            and self._rows_per_order[self.get_cell(row, ParticipantColumn.ORDER)] > 1
-        )
-        if is_listed:
-            return 1
+        order_size = self._rows_per_order[self.get_cell(row, ParticipantColumn.ORDER)]
+        if ParticipantColumn.TICKET in self._roles and order_size > 1:
+            return [own_type]
 
-        places = self._read_count(row, ParticipantColumn.QUANTITY)
-        if places is not None:
-            return places
-        return 1 + (self._read_count(row, ParticipantColumn.COMPANIONS) or 0)
-
-    def _read_count(self, row: Row, role: ParticipantColumn) -> int | None:
-        cell = self.get_cell(row, role)
-        if not cell or read_count(cell) is not None:
-            return read_count(cell)
-        return read_count(self._read_choices(row)[role] or "")
-
-    def _subtract_fees(self, row: Row, paid: Decimal) -> Decimal:
-        """Subtract the site's fees if that leaves one of the event's prices, or else a round amount.
-
-        This is a guess, because exports do not state who bore the fees.
-        """
-        fees = [self._parse_amount(row, index) or ZERO for index in self._fee_columns]
-        # The buyer may have borne no fee, two of them, or one.
-        deductions = [ZERO, *(first + second for first, second in combinations(fees, 2)), *fees]
-        nets = [paid - deduction for deduction in deductions if deduction < paid]
-
-        for net in nets:
-            if net / max(1, self._count_places(row)) in self._prices:
-                return net
-        return next((net for net in nets if net % 1 == 0), paid)
+        places = []
+        is_counted = False
+        for index, ticket_type in self._counted_types.items():
+            count = find_count(choices.get(index) or _read_cell(row, index))
+            if count is not None:
+                places += [ticket_type or own_type] * count
+                is_counted = is_counted or self._roles[index] is ParticipantColumn.QUANTITY
+        return places if is_counted else [own_type, *places]
 
     def _build_companion(self, line: ParticipantLine, name: str) -> ParticipantLine:
         self._companions[name] += 1
@@ -317,7 +293,7 @@ class _ParticipantTableReader:
             line, name=placeholder_name, last_name="", member_number="", is_companion=True, is_payers_email=True
         )
 
-    def _parse_line(self, row: Row) -> ParticipantLine:
+    def _parse_line(self, row: Row, choices: Mapping[int, str | None], ticket_types: Sequence[str]) -> ParticipantLine:
         def cell(role: ParticipantColumn) -> str:
             return self.get_cell(row, role)
 
@@ -326,27 +302,22 @@ class _ParticipantTableReader:
         own_email = cell(ParticipantColumn.EMAIL) if name_key(cell(ParticipantColumn.EMAIL)) != _UNNAMED else ""
         email, unusable = parse_email_or_note(own_email or cell(ParticipantColumn.PAYER_EMAIL))
 
-        amount = self._read_price(row)
-        is_refund = self._is_refund(row)
+        is_refund = any((self._add_up(row, role) or 0) < 0 for role in _PRICE_COLUMNS)
         method, is_online = self._read_payment_method(row)
 
-        choices = self._read_choices(row)
-        meanings = self._read_meanings(row)
+        meanings = self._read_meanings(row, choices)
         meaning = max(meanings, key=list(Participation).index, default=Participation.COMING)
         if None in choices.values():
             order = TicketOrderState.UNCLEAR
         elif is_refund:
             order = TicketOrderState.REFUNDED
-        elif not (meanings or self._has_orders or self._count_places(row)):  # an answer of « 0 places »
+        elif not (meanings or self._has_orders or ticket_types):  # an answer of « 0 places »
             order = TicketOrderState.DECLINED
         else:
             order = _ORDER_STATES.get(meaning, TicketOrderState.STANDS)
 
-        is_marked_paid = self._is_marked_paid(row, choices)
-        is_disputed = Participation.DISPUTED in meanings
-        is_owed = is_disputed or Participation.UNPAID in meanings
-
-        return ParticipantLine(
+        line = ParticipantLine(
+            row=row.line,
             id=str(row.line),
             number=row.line,
             name=name,
@@ -356,40 +327,84 @@ class _ParticipantTableReader:
             payer_email=cell(ParticipantColumn.PAYER_EMAIL) or email,
             payer_name=payer,
             member_number=cell(ParticipantColumn.MEMBER_NUMBER),
-            counts_places=self._counts_places,
+            counts_places=bool(self._counted_types),
             is_payers_email=not own_email and bool(payer) and not is_same_name(payer, name),
-            note=self._read_note(row, unusable, is_disputed=is_disputed),
+            note=self._read_note(row, unusable, is_disputed=Participation.DISPUTED in meanings),
             ticket=self._read_ticket(row),
             reference=cell(ParticipantColumn.ORDER),
             ordered_at=self._parse_time(cell(ParticipantColumn.DAY)),
             status=join_details(*map(cell, _ANSWER_COLUMNS)),
-            ticket_type=cell(ParticipantColumn.TARIFF),
-            amount=amount,
+            ticket_type=ticket_types[0] if ticket_types else cell(ParticipantColumn.TARIFF),
             is_final_price=self._has_orders and self._is_final_price(row),
             order=order,
             is_waiting=meaning is Participation.WAITING,
             is_given_back=is_refund,
             extras=self._read_extras(row, is_refund=is_refund),
-            discount=self._parse_amount(row, self._index_by_role.get(ParticipantColumn.DISCOUNT)) or ZERO,
-            is_paid=amount is not None and not is_owed and (is_marked_paid or self._has_payment(row)),
-            is_settled=amount is None and is_marked_paid,
+            discount=abs(self._add_up(row, ParticipantColumn.DISCOUNT) or ZERO),
             method=method,
             is_online=is_online,
             options=self._read_options(row),
             came=Participation.CAME in meanings if self._has_attendance else None,
         )
+        return self._add_money(line, row, choices, meanings, len(ticket_types))
 
-    def _is_marked_paid(self, row: Row, choices: Mapping[ParticipantColumn, str | None]) -> bool:
-        """Return whether the column of payments says so or, if it is empty, the answer or the status."""
-        if self.get_cell(row, ParticipantColumn.PAID):
-            return choices.get(ParticipantColumn.PAID) == PAID.key
-        return any(is_paid_status(self.get_cell(row, role)) for role in _ANSWER_COLUMNS)
+    def _add_money(
+        self,
+        line: ParticipantLine,
+        row: Row,
+        choices: Mapping[int, str | None],
+        meanings: set[Participation],
+        place_count: int,
+    ) -> ParticipantLine:
+        """Return a line with the price and the payment of its row."""
+        mark = self._read_payment_mark(row, choices)
+        is_deferred = not _PAY_LATER.isdisjoint(split_words(self.get_cell(row, ParticipantColumn.METHOD)))
+        is_owed = not meanings.isdisjoint((Participation.DISPUTED, Participation.UNPAID))
+        is_paid_order = self._has_orders and mark is None and not is_deferred
+        is_paid = not is_owed and (bool(mark) or is_paid_order)
+
+        price, total, paid = (self._add_up(row, role) for role in _PRICE_COLUMNS)
+        if paid is not None and paid > 0:  # the association does not receive the site's fees
+            paid = max(ZERO, paid - abs(self._add_up(row, ParticipantColumn.FEES) or ZERO))
+
+        if line.is_given_back:
+            return replace(line, amount=abs(min(price or ZERO, ZERO) or paid or total or ZERO))
+        if self._has_orders and paid is not None:
+            if price is None and total is None:
+                return replace(line, amount=paid, is_paid=is_paid)
+            # Each ticket of an online order may repeat what was paid for all of them.
+            is_covered = line.is_online and price is not None and paid >= price * place_count
+            paid = paid if is_paid and not is_covered else None
+
+        balance = None
+        if paid is None and self.get_cell(row, ParticipantColumn.BALANCE):
+            balance = self._add_up(row, ParticipantColumn.BALANCE) or ZERO
+        elif paid is None and is_paid:
+            paid = total
+
+        is_paid_in_full = is_paid and paid is None and balance is None
+        return replace(
+            line,
+            amount=price,
+            total=total,
+            received=paid,
+            balance=balance,
+            is_paid=is_paid_in_full and price is not None,
+            is_settled=is_paid_in_full and price is None and bool(mark),
+        )
+
+    def _read_payment_mark(self, row: Row, choices: Mapping[int, str | None]) -> bool | None:
+        """Return whether a row says in words that it is paid, or that it is not; None if it says neither."""
+        indexes = (*self._indexes[ParticipantColumn.PAID], *self._indexes[ParticipantColumn.BALANCE])
+        if keys := [choices[index] for index in indexes if index in choices]:
+            return PAID.key in keys
+        return any(is_paid_status(self.get_cell(row, role)) for role in _ANSWER_COLUMNS) or None
 
     def _read_options(self, row: Row) -> dict[str, str]:
         """Return the row's answers to the questions of the form, by question."""
         return {
-            self._get_question(index): collapse_spaces(row.cells[index])[:_MAX_CELL_LENGTH]
-            for index in self._question_columns
+            self._get_question(index): _read_cell(row, index)
+            for index in self._indexes[ParticipantColumn.QUESTION]
             if row.cells[index]
         }
 
@@ -411,10 +426,10 @@ class _ParticipantTableReader:
     def _parse_time(self, cell: str) -> datetime | None:
         """Return the time of an answer or an order; a day without a year, such as « 16.12 », is the last such day."""
         try:
-            day = parse_date_cell(cell, self._date_order) or parse_date(cell, DateTense.PAST, self._now.date())
+            day = read_date(cell, self._now.date(), is_month_first=self._is_month_first)
         except UserError:
             return None
-        if day.year < _FIRST_YEAR:
+        if day is None or day.year < _FIRST_YEAR:
             return None
         return datetime.combine(day, _parse_time_of_day(cell), self._now.tzinfo)
 
@@ -438,26 +453,15 @@ class _ParticipantTableReader:
         name = clean_participant_name(f"{first} {last}") if any(map(str.isalpha, first + last)) else ""
         return name, clean_participant_name(last)
 
-    def _read_price(self, row: Row) -> Decimal | None:
-        """Return the amount of a row, else what was paid less the buyer's fees, else ``None``."""
-        price = self._parse_amount(row, self._index_by_role.get(ParticipantColumn.AMOUNT))
-        # In a hand-made list, the « Payé » column may hold « oui » instead of an amount.
-        if price is None and self._read_cents(self.get_cell(row, ParticipantColumn.PAID)) is not None:
-            paid = self._parse_amount(row, self._index_by_role.get(ParticipantColumn.PAID))
-            return None if paid is None else self._subtract_fees(row, paid)
-        return price
-
-    def _is_refund(self, row: Row) -> bool:
-        return any(
-            self._has_minus(row, self._index_by_role[column])
-            for column in (ParticipantColumn.AMOUNT, ParticipantColumn.PAID)
-            if column in self._index_by_role
-        )
-
     def _read_payment_method(self, row: Row) -> tuple[PaymentMethod, bool]:
         """Return the payment method, and whether the payment was made online."""
-        text = f"{self.get_cell(row, ParticipantColumn.METHOD)} {self.get_cell(row, ParticipantColumn.PAID)}"
-        method = next((METHODS_BY_WORD[word] for word in split_words(text) if word in METHODS_BY_WORD), None)
+        texts = [self.get_cell(row, ParticipantColumn.METHOD)]
+        for index in self._indexes[ParticipantColumn.PAID]:
+            # A list may have a column of amounts for each means.
+            texts.append(self._headers[index] if self._find_amount(row.cells[index]) else row.cells[index])
+        methods = {METHODS_BY_WORD[word] for word in split_words(" ".join(texts)) if word in METHODS_BY_WORD}
+        method = methods.pop() if len(methods) == 1 else None
+
         status = self.get_cell(row, ParticipantColumn.STATUS)
         is_offline = "hors" in split_words(status)  # « Hors ligne »
         is_online = self._has_orders and method in (None, PaymentMethod.CARD) and not is_offline
@@ -465,53 +469,53 @@ class _ParticipantTableReader:
             method = PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN
         return method, is_online
 
-    def _has_payment(self, row: Row) -> bool:
-        """Return whether a row gives an amount paid, or is the order of a ticketing site that is not to pay later."""
-        if not _PAY_LATER.isdisjoint(split_words(self.get_cell(row, ParticipantColumn.METHOD))):
-            return False
-        paid_text = self.get_cell(row, ParticipantColumn.PAID)
-        if not paid_text:
-            return self._has_orders
-        cents = self._read_cents(paid_text)
-        return bool(cents) or (cents == 0 and not self.get_cell(row, ParticipantColumn.AMOUNT))
-
     def _read_extras(self, row: Row, *, is_refund: bool) -> dict[str, Decimal]:
         """Return the prices of the paid options by title; on a refund they are all positive."""
         extras = {}
         for price_index, title_index in self._question_by_price_column.items():
             if price := self._parse_amount(row, price_index):
-                is_negative = self._has_minus(row, price_index) and not is_refund
-                extras[self._get_question(title_index)] = -price if is_negative else price
+                extras[self._get_question(title_index)] = abs(price) if is_refund else price
         return extras
 
     def _get_question(self, index: int) -> str:
         return collapse_spaces(self._headers[index]).removeprefix("Champ additionnel:").strip()[:_MAX_CELL_LENGTH]
 
-    def _has_minus(self, row: Row, index: int) -> bool:
-        return bool(row.cells[index]) and (parse_amount_cell(row.cells[index], self._decimal_mark) or 0) < 0
+    def _add_up(self, row: Row, role: ParticipantColumn) -> Decimal | None:
+        """Return the sum of a row's amounts for a role; None if there are none. Words about paying are not amounts."""
+        indexes = self._indexes[role]
+        if role is ParticipantColumn.PAID:
+            indexes = [index for index in self._paid_amount_indexes if self._find_amount(row.cells[index]) is not None]
+        amounts = [amount for index in indexes if (amount := self._parse_amount(row, index)) is not None]
+        return sum(amounts, ZERO) if amounts else None
 
-    def _read_cents(self, cell: str) -> int | None:
-        """Return the amount in a cell in hundredths; None if the cell is empty or holds something else."""
-        return 0 if split_words(cell) in (("gratuit",), ("free",)) else parse_amount_cell(cell, self._decimal_mark)
+    def _read_amount(self, cell: str) -> Decimal | None:
+        return ZERO if cell.lower() in ("gratuit", "free") else read_amount(cell, self._decimal_mark)
 
-    def _parse_amount(self, row: Row, index: int | None) -> Decimal | None:
-        """Return the amount in a cell without its sign. Raises ``InvalidParticipantListError`` if it is not one."""
-        if index is None or not row.cells[index]:
+    def _find_amount(self, cell: str) -> Decimal | None:
+        try:
+            return self._read_amount(cell)
+        except UserError:
             return None
 
-        cell = row.cells[index]
-        cents = self._read_cents(cell) if split_words(cell) else 0
+    def _parse_amount(self, row: Row, index: int) -> Decimal | None:
+        """Return the amount in a cell, or None if it is empty. Raises ``InvalidParticipantListError``."""
         try:
-            if cents is not None:
-                return check_amount(abs(Decimal(cents).scaleb(-2)), self._currency)
+            amount = self._read_amount(row.cells[index])
+            return amount and check_amount(amount, self._currency)
         except UserError:
-            pass
-        raise InvalidParticipantListError(
-            N_("Line {line}: “{text}” in the column “{column}” is not an amount. Correct it, or ignore this column."),
-            line=row.line,
-            text=cell[:40],
-            column=self._headers[index],
-        )
+            raise InvalidParticipantListError(
+                N_(
+                    "Line {line}: “{text}” in the column “{column}” is not an amount. Correct it, or ignore this "
+                    "column."
+                ),
+                line=row.line,
+                text=row.cells[index][:40],
+                column=self._headers[index],
+            ) from None
+
+
+def _read_cell(row: Row, index: int) -> str:
+    return collapse_spaces(row.cells[index])[:_MAX_CELL_LENGTH]
 
 
 def _parse_time_of_day(cell: str) -> time:

@@ -30,6 +30,7 @@ def apply_refund_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLine
 
     net_paid_by_sale: dict[int, Decimal] = {}
     sale_by_partial_refund: dict[int, int] = {}
+    refunded_rows = set()
     for index, refund in enumerate(lines):
         if not (refund.is_given_back and refund.order is TicketOrderState.REFUNDED):
             continue
@@ -44,16 +45,30 @@ def apply_refund_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLine
         if net_paid_by_sale[sale_index] <= ZERO:
             open_sales.pop()
             lines_by_index[sale_index] = replace(sale, order=TicketOrderState.REFUNDED)
+            if not sale.ticket:
+                refunded_rows.add(sale.row)
         elif sale.ticket:
             sale_by_partial_refund[index] = sale_index
         else:  # without a ticket number, only the net amount can be recorded
-            lines_by_index[sale_index] = replace(sale, discount=sale.discount + refund.amount_with_options)
+            lines_by_index[sale_index] = _deduct(sale, refund.amount_with_options)
 
     # A partial refund stays a line, at the end, unless later ones have refunded the rest of its sale.
     for index, sale_index in sale_by_partial_refund.items():
         if net_paid_by_sale[sale_index] > ZERO:
             lines_by_index[index] = replace(lines[index], kept=net_paid_by_sale[sale_index])
-    return list(lines_by_index.values())
+    return [
+        replace(line, order=TicketOrderState.REFUNDED) if line.row in refunded_rows else line
+        for line in lines_by_index.values()
+    ]
+
+
+def _deduct(sale: ParticipantLine, refund: Decimal) -> ParticipantLine:
+    return replace(
+        sale,
+        discount=sale.discount + refund,
+        total=sale.total and max(ZERO, sale.total - refund),
+        received=sale.received and sale.received - refund,
+    )
 
 
 def disambiguate_lines(lines: Sequence[ParticipantLine]) -> list[ParticipantLine]:

@@ -11,12 +11,11 @@ from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_day_month, format_money, join_details
+from secretariat.core.locale_formatting import format_day_month, format_money
 from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail
 from secretariat.features.events.rules.participant_import import planned_action_labels
 from secretariat.features.events.rules.participant_import.match_types import (
-    FIRM_QUESTIONS,
     ParticipantCandidate,
     ParticipantCandidateKind,
     ParticipantMatchReason,
@@ -69,7 +68,7 @@ class ParticipantCandidateCard(CardPanel):
         self.setProperty("chosen", candidate.key == step.participant.key if step.participant else rank == 1)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
 
-        title, second = _format_card_titles(candidate, step)
+        title, second = planned_action_labels.format_candidate(candidate, step)
         self.title = label(title, "strong", wrap=True)
         names = column(self.title, spacing=0)
         if second:
@@ -137,24 +136,6 @@ def _format_question(step: ParticipantImportStep) -> str:
             return pgettext("she", "Which {name}?", name=name)
         return pgettext("he", "Which {name}?", name=name)
     return _("Who is {name}?", name=name)
-
-
-def _format_card_titles(candidate: ParticipantCandidate, step: ParticipantImportStep) -> tuple[str, str]:
-    if candidate.kind is ParticipantCandidateKind.KNOWN:
-        if candidate.name == step.line.name and candidate.organisation_name:
-            return candidate.organisation_name, candidate.function
-        return candidate.name, join_details(candidate.organisation_name, candidate.function)
-    if candidate.kind is ParticipantCandidateKind.NEW_CONTACT:
-        return _("New contact"), candidate.organisation_name
-    if candidate.kind is ParticipantCandidateKind.SAME:
-        return _("The same person"), _("One place only")
-    if candidate.kind is ParticipantCandidateKind.OTHER:
-        return _("One more person"), candidate.name
-    if step.reason in FIRM_QUESTIONS and candidate is step.choices[-1]:
-        return _("No, a guest"), candidate.organisation_name
-    has_namesakes = any(choice.kind is ParticipantCandidateKind.KNOWN for choice in step.choices)
-    title = _("Somebody else") if has_namesakes else _("For this event only")
-    return title, candidate.organisation_name
 
 
 def _iter_hints(

@@ -3,10 +3,6 @@
 from __future__ import annotations
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.events.rules.participant_import.plan_types import (
-    ParticipantImportAction,
-    ParticipantImportPlan,
-)
 from secretariat.ui.chart_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (
     label,
@@ -26,10 +22,10 @@ class EventCapacityCard(CardPanel):
         self._legend = Legend()
         self.add(row(label(_("Places"), "strong"), None, self.summary), self._bar, self._legend)
 
-    def show_plan(self, plan: ParticipantImportPlan, capacity: int) -> None:
-        """Show the effect of an import plan on the event's places."""
-        count = plan.taken + plan.added
-        waiting = plan.count(ParticipantImportAction.WAIT)
+    def show_places(self, taken: int, count: int, waiting: int, capacity: int) -> None:
+        """Show the places ``taken`` before an import, their ``count`` after it, and those that it puts on hold."""
+        taken = min(taken, count)
+        added = count - taken
         if waiting:
             outcome = ngettext("{count} on the waiting list", "{count} on the waiting list", waiting)
         elif count < capacity:
@@ -38,10 +34,10 @@ class EventCapacityCard(CardPanel):
             outcome = _("no place left")
         self.summary.setText(_("{count} of {total}, {then}", count=count, total=capacity, then=outcome))
 
-        before = ngettext("{count} place already taken", "{count} places already taken", plan.taken)
+        before = ngettext("{count} place already taken", "{count} places already taken", taken)
         parts = [
-            BarPart(value=plan.taken, token="ok_fill", text=before),
-            BarPart(value=plan.added, token="accent", text=ngettext("{count} added", "{count} added", plan.added)),
+            BarPart(value=taken, token="ok_fill", text=before),
+            BarPart(value=added, token="accent", text=ngettext("{count} added", "{count} added", added)),
         ]
         self._bar.set_parts(parts, total=max(capacity, count), sentence=self.summary.text())
         self._legend.set_parts(parts)

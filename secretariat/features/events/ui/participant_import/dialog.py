@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from functools import partial
 from hashlib import sha256
@@ -21,24 +21,22 @@ from secretariat.features.events.commands.tickets import ImportParticipants, Par
 from secretariat.features.events.letter_templates import REGISTRATION
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
-from secretariat.features.events.rules.participant_import.columns import IDENTIFYING_COLUMNS, detect_participant_columns
+from secretariat.features.events.rules.participant_import.columns import IDENTIFYING_COLUMNS
 from secretariat.features.events.rules.participant_import.fields import PARTICIPANT_FIELDS, ParticipantColumn
 from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.features.events.rules.participant_import.layout import ParticipantLayout
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportAnswers,
     ParticipantImportStep,
 )
 from secretariat.features.events.rules.participant_import.text_parser import parse_pasted_cells
-from secretariat.features.events.text import format_import_warnings
+from secretariat.features.events.text import format_import_losses, format_import_totals, format_import_warnings
 from secretariat.features.events.ui import checkin_messages
 from secretariat.features.events.ui.participant_import.frame import ALL, FILTERS, NEW, ParticipantImportFrame
 from secretariat.features.events.ui.participant_import.preview import (
     rank_step_urgency,
 )
-from secretariat.formats.table_types import ParsedTable
-from secretariat.importing.fields import ColumnMatch
-from secretariat.importing.left_out import format_left_out
 from secretariat.importing.ui.column_review import ColumnReview
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
@@ -66,7 +64,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
     """Review a participant import. Only the main button saves; Escape keeps the edits as a draft."""
 
     def __init__(self, parent: QWidget, context: UiContext, event_id: int, source: Path | str) -> None:
-        super().__init__(parent, is_of_file=isinstance(source, Path))
+        super().__init__(parent, context.today, is_of_file=isinstance(source, Path))
         self._context = context
         self._source = source
         self._command = ImportParticipants(
@@ -76,8 +74,8 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self._ranks: dict[str, int] = {}
         self._job: Job | None = None
         self.column_mapping: ColumnReview | None = None
-        self._hidden_roles: tuple[ParticipantColumn, ...] = ()
-        self._mapped_table: ParsedTable | None = None
+        self._pasted_headers: tuple[str, ...] | None = None
+        self._accepted_losses: list[str] = []
         self._draft = f"people:{event_id}"
         # A draft is restored only for the same source, which this digest identifies.
         self._digest = sha256(str(source).encode(errors="replace")).hexdigest()
@@ -94,6 +92,10 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self.table.ticked.connect(self._on_ticked)
         self.choices.chosen.connect(self.choose)
         self.questions.answers_changed.connect(self._on_value_answered)
+        self.figures.answered.connect(lambda position, key: self._answer_columns({position: key}))
+        self.payments.changed.connect(self._request_preview)
+        self.accepts_losses.clicked.connect(self._on_losses_accepted)
+        self.other_payments.clicked.connect(self._on_other_payments)
         self.chips.chosen.connect(self._filter)
         self.columns.clicked.connect(self.show_columns)
         self.encoding.activated.connect(lambda _index: self._read_file(self.encoding.value()))
@@ -124,9 +126,6 @@ class ParticipantImportDialog(ParticipantImportFrame):
             self.pasted.edit.moveCursor(QTextCursor.MoveOperation.End)
             self.pasted.edit.setFocus()
             self._request_preview()
-            cells = parse_pasted_cells(source)
-            if cells and detect_participant_columns(cells).doubtful:
-                self.show_columns()
 
         self.pasted.edit.textChanged.connect(self._typing_timer.start)
         return self
@@ -141,7 +140,8 @@ class ParticipantImportDialog(ParticipantImportFrame):
 
     def _restore_answers(self, draft: dict[str, Any]) -> None:
         values = {(position, text): key for position, text, key in draft.get("values", ())}
-        self._command = replace(self._command, answers=ParticipantImportAnswers(**draft["answers"]), values=values)
+        answers = ParticipantImportAnswers(**draft["answers"])
+        self._command = replace(self._command, answers=answers, values=values, columns=dict(draft.get("columns", ())))
 
     def _on_file_read(self, file: ParticipantFile) -> None:
         self.encoding.show_encoding(file.table.encoding)
@@ -151,25 +151,29 @@ class ParticipantImportDialog(ParticipantImportFrame):
         if draft.get("of") == self._digest:
             self._restore_answers(draft)
             self.pasted.edit.setPlainText(draft["text"])
-        if file.has_known_headers and not file.doubtful:
-            self._request_preview()
-        else:
-            self.show_columns()
+        self._request_preview()
 
     def _request_preview(self) -> None:
         self._typing_timer.stop()
-        command = self._command = replace(self._command, text=self.pasted.edit.toPlainText())
-        self.has_pasted_cells = parse_pasted_cells(command.text) is not None
-        self.busy.setVisible(self.is_of_file)
+        command = replace(self._command, text=self.pasted.edit.toPlainText(), payments=self.payments.answers())
+        cells = parse_pasted_cells(command.text)
+        self.has_pasted_cells = cells is not None
+        if cells is not None and not self.is_of_file:
+            if self._pasted_headers not in (None, cells.headers):  # the answers were about other columns
+                command = replace(command, columns={}, values={})
+            self._pasted_headers = cells.headers
+
+        self._command = command
+        self.busy.setVisible(self.is_of_file and self.detail is None)
         self.live.set_query(
             lambda app: app.tickets.preview_import(command),
-            partial(self._show_detail, command),
+            self._show_detail,
             on_refused=self._show_error,
         )
 
     def _on_job_ended(self) -> None:
         self._job = None
-        if self._command.file is None or self._is_on_columns:
+        if self._command.file is None:
             self.busy.hide()
         self._update_buttons()
 
@@ -179,17 +183,26 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self.show_problem(str(error))
         self._update_buttons()
 
-    def _show_detail(self, command: ImportParticipants, detail: ParticipantImportDetail) -> None:
-        is_first = self.detail is None or (self.is_of_file and command is not self._previewed_command)
+    def _show_detail(self, detail: ParticipantImportDetail) -> None:
+        understood = detail.understood
+        command = understood.command
+        previous = self._previewed_command
+        is_opening = self.detail is None
+        has_other_lines = previous is None or _get_reading(previous) != _get_reading(command)
+        is_first = is_opening or (self.is_of_file and has_other_lines)
+
         self.detail = detail
-        self._previewed_command = command
+        self.plan = understood.plan
+        self._command = self._previewed_command = command
         self.table.currency = detail.currency
         self.busy.hide()
 
-        self.questions.set_questions(detail.context.questions, command.values)
-        self._questions_row.setVisible(bool(detail.context.questions))
-        self.plan = plan_participant_import(detail.context, self._command.answers)
-        self._show_warnings(command, detail)
+        self.figures.show_columns(understood.figures, detail.currency)
+        self.questions.set_questions(understood.questions, command.values)
+        self.payments.show_questions(detail.payment_questions, detail.currency)
+        self.totals.setText(format_import_totals(detail))
+        self.totals.setVisible(bool(format_import_totals(detail)))
+        self._show_warnings(detail)
         self.show_event_heading(detail, command.file)
 
         # Pasted lines keep the order of the text. Those of a file are ranked once, so that answering moves no row.
@@ -204,22 +217,41 @@ class ParticipantImportDialog(ParticipantImportFrame):
 
         if is_first:
             has_choices = bool(self.plan.count(ParticipantImportAction.CHOOSE))
-            is_answering = self.questions.isAncestorOf(self.focusWidget() or self)
+            is_answering = self._questions_row.isAncestorOf(self.focusWidget() or self)
             self._select_next_question(takes_focus=(self.is_of_file or has_choices) and not is_answering)
-            if not is_answering and not self._is_on_columns:
+            if not is_answering and not self._is_on_columns and not self.figures.focus_problem():
                 self.questions.focus_problem()
+            if self.cards.isAncestorOf(focused := self.focusWidget() or self):
+                self._questions_row.ensureWidgetVisible(focused)
+        if understood.layout and understood.layout.needs_review and not self._is_on_columns:
+            self.show_columns()
 
-    def _show_warnings(self, command: ImportParticipants, detail: ParticipantImportDetail) -> None:
+    def _show_warnings(self, detail: ParticipantImportDetail) -> None:
+        """Show the refusal, or else what to check. Sums and places are left out only once the user has agreed."""
+        plan = self.plan
+        losses = format_import_losses(plan, detail.currency)
+        drops_something = plan.drops_payments or bool(plan.nameless_places)
+        self.accepts_losses.setVisible(drops_something and bool(plan.ticked))
+        self.accepts_losses.setChecked(losses == self._accepted_losses)
+        are_other_payments = self._command.answers.are_other_payments
+        self.other_payments.setVisible(are_other_payments or any(step.line.repeats_payment for step in plan.steps))
+        self.other_payments.setChecked(are_other_payments)
+
         warnings = []
-        if not command.records_payments and any(step.money for step in self.plan.steps):
+        if not self._command.records_payments and any(step.money for step in plan.steps):
             name = self._context.opened.users.find_administrator()
             warnings.append(
                 _("Your role cannot record payments. {name} can import this file again to add them.", name=name)
             )
-        if command.file and command.file.has_known_headers:
-            warnings += command.file.table.warnings
-        warnings += (format_import_warnings(detail), *format_left_out(self.plan.left_out, detail.currency))
-        self.show_problem(" ".join(filter(None, warnings)), "warn")
+        layout = detail.understood.layout
+        if layout and layout.has_known_headers:
+            warnings += layout.table.warnings
+        warnings += (format_import_warnings(detail), *losses)
+
+        if refusal := detail.understood.refusal:
+            self.show_problem(str(refusal))
+        else:
+            self.show_problem(" ".join(filter(None, warnings)), "warn")
 
     # Showing
 
@@ -230,17 +262,19 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self.table.rows_model().replace(steps)
         self.chips.set_counts({key: sum(map(step_filter.keeps, steps)) for key, step_filter in FILTERS.items()})
         self.pasted.show_steps(steps, self._previewed_command.text)
-        if self.detail.context.capacity is not None:
-            self.capacity_card.show_plan(self.plan, self.detail.context.capacity)
+        if (capacity := self.detail.event.capacity) is not None:
+            waiting = self.plan.count(ParticipantImportAction.WAIT)
+            self.capacity_card.show_places(self.detail.before.places, self.detail.after.places, waiting, capacity)
         self.update_empty_state()
         self._update_buttons()
         self._show_current()
 
     def _update_buttons(self) -> None:
         self.update_footer()
-        is_ready = bool(self.plan.ticked) and self._previewed_command is not None and self.questions.is_complete
+        is_refused = self._previewed_command is None or self.detail is None or bool(self.detail.understood.refusal)
+        is_ready = bool(self.plan.ticked) and not is_refused and self.is_answered
         self.record.setEnabled(self._is_on_columns or is_ready)
-        self.columns.setEnabled(self._command.file is not None or self.has_pasted_cells)
+        self.columns.setEnabled(self._layout is not None)
         if self._is_on_columns:
             self.record.setText(_("Continue"))
             self.footer_hint.setText("")
@@ -280,15 +314,10 @@ class ParticipantImportDialog(ParticipantImportFrame):
     def choose(self, number: int) -> None:
         """Pick candidate ``number`` (from 1) for the current line, then go to the next open question."""
         step = self.current_step()
-        answers = self._command.answers
         if step is None or not self.choices.isVisible() or not 0 < number <= len(self.choices.cards):
             return
 
-        choice = {step.id: step.choices[number - 1].key}
-        if step.is_twice:
-            self._apply_answers(replace(answers, twice={**answers.twice, **choice}))
-        else:
-            self._apply_answers(replace(answers, chosen={**answers.chosen, **choice}))
+        self._apply_answers(self._command.answers.with_choice(step, number))
         if step.action is ParticipantImportAction.CHOOSE:
             self._select_next_question(takes_focus=True)
 
@@ -308,8 +337,21 @@ class ParticipantImportDialog(ParticipantImportFrame):
         if self.detail is not None and self._previewed_command is not None:
             self._command = replace(self._command, answers=answers)
             self.plan = plan_participant_import(self.detail.context, answers)
-            self._show_warnings(self._previewed_command, self.detail)
+            self._show_warnings(self.detail)
             self._show_plan()
+            self._request_preview()  # the lines follow at once, and the totals after the rehearsal
+
+    def _on_other_payments(self, is_ticked: bool) -> None:
+        self._apply_answers(replace(self._command.answers, are_other_payments=is_ticked))
+
+    def _on_losses_accepted(self, is_ticked: bool) -> None:
+        assert self.detail is not None
+        self._accepted_losses = format_import_losses(self.plan, self.detail.currency) if is_ticked else []
+        self._update_buttons()
+
+    def _answer_columns(self, columns: Mapping[int, str]) -> None:
+        self._command = replace(self._command, columns={**self._command.columns, **columns})
+        self._request_preview()
 
     def _on_value_answered(self) -> None:
         self._command = replace(self._command, values=self.questions.answers())
@@ -326,17 +368,14 @@ class ParticipantImportDialog(ParticipantImportFrame):
     def _is_on_columns(self) -> bool:
         return self.pages.currentIndex() == _COLUMNS_PAGE
 
+    @property
+    def _layout(self) -> ParticipantLayout | None:
+        return self.detail.understood.layout if self.detail else None
+
     def show_columns(self) -> None:
         """Show the page on which the user gives a field to each column of the file, or else of the pasted cells."""
-        if file := self._command.file:
-            table = file.table
-            roles = file.roles
-            doubtful = file.doubtful
-        elif cells := parse_pasted_cells(self.pasted.edit.toPlainText()):
-            table = cells
-            roles, _has_headers, doubtful = detect_participant_columns(cells)
-            roles = self._command.pasted_roles.get(cells.headers, roles)
-        else:
+        layout = self._layout
+        if layout is None:
             return
 
         if self.column_mapping is None:
@@ -353,11 +392,8 @@ class ParticipantImportDialog(ParticipantImportFrame):
                 replace(field, title=club) if field.key == ParticipantColumn.ORGANISATION else field for field in fields
             )
 
-        self._mapped_table = table
-        self._hidden_roles = roles[_MAX_COLUMNS:]
-        matches = [ColumnMatch(role.value, is_sure=index not in doubtful) for index, role in enumerate(roles)]
-        rows = [table_row.cells for table_row in islice(table.rows, _ROWS_SAMPLED)]
-        self.column_mapping.set_table(table.headers[:_MAX_COLUMNS], rows, fields, matches[:_MAX_COLUMNS])
+        rows = [table_row.cells for table_row in islice(layout.table.rows, _ROWS_SAMPLED)]
+        self.column_mapping.set_table(layout.table.headers[:_MAX_COLUMNS], rows, fields, layout.matches[:_MAX_COLUMNS])
 
         self.pages.setCurrentIndex(_COLUMNS_PAGE)
         self.column_mapping.take_focus()
@@ -365,21 +401,16 @@ class ParticipantImportDialog(ParticipantImportFrame):
 
     def _apply_column_roles(self) -> None:
         assert self.column_mapping is not None
-        assert self._mapped_table is not None
-        roles = (*map(ParticipantColumn, self.column_mapping.keys()), *self._hidden_roles)
-        if IDENTIFYING_COLUMNS.isdisjoint(roles):
+        assert self._layout is not None
+        keys = (*self.column_mapping.keys(), *self._layout.roles[_MAX_COLUMNS:])
+        if IDENTIFYING_COLUMNS.isdisjoint(keys):
             self.show_problem(_("Choose the column that contains the names or e-mail addresses."))
             return
-
-        if file := self._command.file:
-            self._command = replace(self._command, file=replace(file, roles=roles, doubtful=()))
-        else:
-            self._command = replace(self._command, pasted_roles={self._mapped_table.headers: roles})
 
         self._previewed_command = None
         self.pages.setCurrentIndex(_REVIEW_PAGE)
         self._update_buttons()
-        self._request_preview()
+        self._answer_columns(self._layout.list_answers(keys))
 
     # Recording
 
@@ -387,6 +418,8 @@ class ParticipantImportDialog(ParticipantImportFrame):
         """Run the main button: confirm the columns, or import once the preview is up to date."""
         if self._is_on_columns:
             self._apply_column_roles()
+        elif problem := self.payments.focus_problem():
+            self.show_problem(problem)
         elif self._typing_timer.isActive():
             self._request_preview()
             self.live.call_when_loaded(self._run_import)
@@ -420,10 +453,8 @@ class ParticipantImportDialog(ParticipantImportFrame):
         if wants_confirmation and (result.added_ids or promoted):
             context.go_to(build_route((*result.added_ids, *promoted)))
 
-        if self.detail is not None and result.plan.left_out:
-            context.notify(
-                " ".join(format_left_out(result.plan.left_out, self.detail.currency)), kind="warning", undo=True
-            )
+        if self.detail is not None and (losses := format_import_losses(result.plan, self.detail.currency)):
+            context.notify(" ".join(losses), kind="warning", undo=True)
         if promoted:
             message = checkin_messages.build_promotion_message(result.promoted)
             context.notify(
@@ -440,6 +471,12 @@ class ParticipantImportDialog(ParticipantImportFrame):
         text = self.pasted.edit.toPlainText()
         answers = self._command.answers
         values = [(position, cell, answer) for (position, cell), answer in self._command.values.items()]
-        if answers != ParticipantImportAnswers() or values or self.pasted.edit.document().isModified():
-            draft = {"of": self._digest, "text": text, "answers": asdict(answers), "values": values}
+        columns = list(self._command.columns.items())
+        if answers != ParticipantImportAnswers() or values or columns or self.pasted.edit.document().isModified():
+            draft = {"of": self._digest, "text": text, "answers": asdict(answers), "values": values, "columns": columns}
             self._context.drafts.save(self._draft, draft)
+
+
+def _get_reading(command: ImportParticipants) -> tuple[object, ...]:
+    """Return the parts of a command that decide which lines the list has."""
+    return command.file, command.text, command.columns, command.values

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from datetime import date
 from typing import NamedTuple
 
 from PySide6.QtCore import QSize
@@ -27,6 +28,8 @@ from secretariat.features.events.ui.participant_import.capacity_card import Even
 from secretariat.features.events.ui.participant_import.pasted_pane import PastedPane
 from secretariat.features.events.ui.participant_import.preview import ParticipantPreviewTable
 from secretariat.importing.ui.encoding_field import EncodingField
+from secretariat.importing.ui.figure_card import FigureCard
+from secretariat.importing.ui.payment_questions import PaymentQuestionsCard
 from secretariat.importing.ui.value_questions import ValueQuestionList
 from secretariat.ui import theme
 from secretariat.ui.dialogs.base import ModalDialog
@@ -44,7 +47,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.empty_state import EmptyState
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.layout_containers import Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.result_strip import ResultStrip
 
 _NEW_ACTIONS = ADDING_ACTIONS | {
@@ -100,7 +103,7 @@ class ParticipantImportFrame(ModalDialog):
 
     help_page = "importer-inscrits"
 
-    def __init__(self, parent: QWidget, *, is_of_file: bool) -> None:
+    def __init__(self, parent: QWidget, today: Callable[[], date], *, is_of_file: bool) -> None:
         super().__init__(parent, _("Register people"), size=_FILE_SIZE if is_of_file else _TEXT_SIZE)
         self.is_of_file = is_of_file
         self.has_pasted_cells = False
@@ -132,17 +135,25 @@ class ParticipantImportFrame(ModalDialog):
         self._lines = make_stack(self._table_card, self._empty_panel)
         self._middle = Panel("surface", margins=(26 if is_of_file else 16, 12, 16, 14), spacing=10)
 
-        self.questions = ValueQuestionList()
-        self._middle.add(self._bar, (self._lines, 1), self.capacity_card)
+        self.questions = ValueQuestionList(scrolls=False)
+        self.figures = FigureCard(scrolls=False)
+        self.payments = PaymentQuestionsCard(today)
+        self.totals = ElidedLabel("", "strong")
+        self._middle.add(self._bar, (self._lines, 1), self.totals, self.capacity_card)
         self._text_edge = divider_line(vertical=True)
         self._choices_edge = divider_line(vertical=True)
         panes = row(self.pasted, self._text_edge, (self._middle, 1), self._choices_edge, self.choices, spacing=0)
-        self._questions_row = wrap_layout(row(self.questions, margins=(26, 8, 26, 8)))
-        self._questions_row.hide()
+        self.cards = wrap_layout(column(self.figures, self.questions, self.payments, margins=(26, 8, 26, 8)))
+        self._questions_row = ScrollColumn(self.cards)
         self.pages = make_stack(wrap_layout(column(self._questions_row, (wrap_layout(panes), 1), spacing=0)))
 
         set_layout_spacing(self.body, spacing=0)
-        self._problem = wrap_layout(row(self.problem, margins=(26, 12, 26, 0)))
+        self.accepts_losses = QCheckBox(_("Import the rest anyway"))
+        self.other_payments = QCheckBox(_("These are other payments: import them"))
+        self.accepts_losses.hide()
+        self.other_payments.hide()
+        answers = row(self.accepts_losses, self.other_payments, None, spacing=16)
+        self._problem = wrap_layout(column(self.problem, answers, margins=(26, 12, 26, 0)))
         fill_layout(self.body, divider_line(), self.busy, self._problem, (self.pages, 1))
 
         self._build_footer()
@@ -160,7 +171,8 @@ class ParticipantImportFrame(ModalDialog):
     def show_problem(self, text: str, tone: Tone = "bad") -> None:
         """Show an error or warning above the list; an empty text hides it."""
         self.problem.set_result(tone, text)
-        self._problem.setVisible(bool(text))
+        self.problem.setVisible(bool(text))
+        self._problem.setVisible(bool(text) or not self.other_payments.isHidden())
 
     def show_event_heading(self, detail: ParticipantImportDetail, file: ParticipantFile | None) -> None:
         """Set the dialog's title and subtitle from the event and the imported file."""
@@ -197,6 +209,12 @@ class ParticipantImportFrame(ModalDialog):
         has_lines = bool(self.table.rows_model().shown_count())
         self._lines.setCurrentWidget(self._table_card if has_lines else self._empty_panel)
 
+    @property
+    def is_answered(self) -> bool:
+        """Return whether no question keeps the list from being imported."""
+        are_losses_accepted = self.accepts_losses.isHidden() or self.accepts_losses.isChecked()
+        return self.figures.is_complete and self.questions.is_complete and are_losses_accepted
+
     def update_footer(self) -> None:
         """Label the main button with the import's effect, and state next to it which lines are skipped."""
         plan = self.plan
@@ -204,6 +222,7 @@ class ParticipantImportFrame(ModalDialog):
         added = plan.count(*ADDING_ACTIONS)
         undecided = plan.count(ParticipantImportAction.CHOOSE)
         staying = sum(step.action is ParticipantImportAction.WITHDRAW and not step.is_ticked for step in plan.steps)
+        repriced = sum(step.awaits_tick and step.questions_price for step in plan.steps)
 
         if not added:
             verb = _("Update the list") if plan.ticked else _("Register people")
@@ -215,7 +234,7 @@ class ParticipantImportFrame(ModalDialog):
         self.confirm.setVisible(not is_over)
 
         hint = "" if is_over else _("you can review it before it is sent")
-        if not self.questions.is_complete:
+        if not self.is_answered:
             hint = _("First answer the questions above the list")
         elif undecided:
             hint = ngettext(
@@ -229,10 +248,16 @@ class ParticipantImportFrame(ModalDialog):
                 "{count} people have withdrawn: tick them to unregister them",
                 staying,
             )
+        elif repriced:
+            hint = ngettext(
+                "{count} price differs in this list: tick its line to change it",
+                "{count} prices differ in this list: tick their lines to change them",
+                repriced,
+            )
         elif plan.steps and not plan.ticked:
             hint = _("Tick at least one line")
         self.footer_hint.setText(hint)
-        needs_attention = undecided or staying or not self.questions.is_complete
+        needs_attention = undecided or staying or repriced or not self.is_answered
         theme.set_prop(self.footer_hint, tone="warn" if needs_attention else "")
 
     def current_step(self) -> ParticipantImportStep | None:
@@ -246,11 +271,15 @@ class ParticipantImportFrame(ModalDialog):
         Columns are dropped rather than the pasted text, which often identifies the right namesake.
         """
         px = theme.current().px
-        context = self.detail.context if self.detail else None
         is_narrow = self.width() < px(_NARROW_BELOW)
         is_short = self.height() < px(_SHORT_BELOW)
         shows_choices = self.is_of_file or self._is_choosing_participant()
         shows_text = not self.is_of_file
+
+        # The questions scroll, so that some lines of the list always show.
+        has_questions = not all(card.isHidden() for card in (self.figures, self.questions, self.payments))
+        self._questions_row.setVisible(has_questions)
+        self._questions_row.setFixedHeight(min(self.cards.sizeHint().height(), self.height() * 3 // 10))
 
         for part in (self.pasted, self._text_edge):
             part.setVisible(shows_text)
@@ -265,9 +294,8 @@ class ParticipantImportFrame(ModalDialog):
         self.columns.setText("" if is_narrow else _("Columns"))
         with_accessible_name(self.columns, _("Columns")).setToolTip(_("What does each column contain?"))
 
-        is_limited = context is not None and context.capacity is not None
-        has_waiting = self.plan.count(ParticipantImportAction.WAIT) > 0
-        self.capacity_card.setVisible(is_limited and not is_short and (self.is_of_file or has_waiting))
+        is_limited = self.detail is not None and self.detail.event.capacity is not None
+        self.capacity_card.setVisible(is_limited and not is_short and self.is_of_file)
         self._update_optional_columns(
             is_narrow=is_narrow, shows_both_panes=shows_text and shows_choices, shows_choices=shows_choices
         )

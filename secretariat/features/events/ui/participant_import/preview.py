@@ -115,12 +115,15 @@ class ParticipantPreviewTable(CheckableTableView):
     def _format_action(self, step: ParticipantImportStep) -> str:
         if not step.is_ticked and step.action is ParticipantImportAction.WITHDRAW:
             return _("Tick to withdraw")
-        if not step.is_ticked and step.action in (*ADDING_ACTIONS, ParticipantImportAction.UPDATE):
+        if not (step.is_ticked or step.awaits_tick) and step.action in (
+            *ADDING_ACTIONS,
+            ParticipantImportAction.UPDATE,
+        ):
             return _("Ignored (not ticked)")
         return planned_action_labels.format_step_action(step, self.currency)
 
     def _format_price(self, step: ParticipantImportStep) -> str:
-        price = step.registration.price if step.registration else step.line.amount
+        price = step.registration.price if step.registration else step.line.total or step.line.amount
         if price is None or step.action is ParticipantImportAction.CANCELLED:
             return ""
         return format_money(price, self.currency)
@@ -176,7 +179,9 @@ def _get_answer(step: ParticipantImportStep) -> str:
 
 
 def _get_pill_style(step: ParticipantImportStep) -> _PillStyle:
-    if step.action in (ParticipantImportAction.CHOOSE, ParticipantImportAction.UNCLEAR):
+    if step.action in (ParticipantImportAction.CHOOSE, ParticipantImportAction.UNCLEAR) or (
+        step.awaits_tick and step.questions_price
+    ):
         return _PillStyle("warn", "act")
     if not step.is_ticked and step.action is not ParticipantImportAction.WITHDRAW:
         return _PillStyle("neutral", "none")

@@ -1,0 +1,91 @@
+"""Tell which columns of a participant list hold sums or counts, and which of them have a title with one meaning."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from decimal import Decimal
+
+from secretariat.core.errors import UserError
+from secretariat.core.text_normalization import split_words
+from secretariat.features.events.rules.participant_import.count_values import find_count
+from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
+from secretariat.features.events.rules.tickets import EventPrices
+from secretariat.formats.cell_readers import read_amount
+from secretariat.importing.cells import is_phone
+from secretariat.importing.headers import normalize_header
+
+_LABEL_TITLE = re.compile(
+    r"\b(?:age|annee|code|cp|departement|id|numero|phone|portable|postal|table|tel|telephone|zip)\b|^n(?:o|um)?\b"
+)
+_COUNTING_TITLE = re.compile(r"\b(?:nombre|nbre?|nb|combien|personnes?|places?|montant|prix)\b")
+_CODE = re.compile(r"0\d+|\d{7,}")
+_COUNT_WORDS = frozenset({"nombre", "nbre", "nbr", "nb", "de", "d", "place", "repa"})
+_AGE_GROUPS = (frozenset({"adulte"}), frozenset({"enfant"}))
+_CLEAR_TITLES = {
+    ParticipantColumn.TOTAL: re.compile(r"(?:prix|montant|total|somme)?(?:apayer|aregler|due?)|pricetopay|amountdue"),
+    ParticipantColumn.QUANTITY: re.compile(r"(?:nombre|nbre?|nb)?(?:de?)?(?:personnes|pers|places|participants)"),
+    ParticipantColumn.BALANCE: re.compile(r"reste(?:du|apayer|aregler)?|lefttopay"),
+    ParticipantColumn.PAID: re.compile(r"(?:montant|total|somme)(?:paye|regle|recu|verse|encaisse)e?"),
+}
+_SUM_TITLE = re.compile(r"(?:total|montant|somme|amount|montanttotal|prixtotal)(?:ttc)?")
+_PRICE_TITLE = re.compile(r"(?:prix|price|tarif|prixunitaire)(?:ttc)?")
+
+
+def find_figure(cell: str, decimal_mark: str = "") -> Decimal | None:
+    """Return the sum or the count in a cell; None if it is empty or holds something else."""
+    try:
+        return read_amount(cell, decimal_mark)
+    except UserError:
+        count = find_count(cell)
+        return None if count is None else Decimal(count)
+
+
+def are_labels(header: str, cells: Sequence[str]) -> bool:
+    """Return whether a column of numbers holds what nobody adds up, such as ages, postcodes or line numbers."""
+    title = " ".join(split_words(header))
+    if _COUNTING_TITLE.search(title):
+        return False
+    return bool(_LABEL_TITLE.search(title)) or all(_CODE.fullmatch(cell) or is_phone(cell) for cell in cells)
+
+
+def are_ticks(cells: Iterable[str]) -> bool:
+    """Return whether a column of payments has only ones and zeros, which are then no amounts."""
+    return {"1"} <= set(cells) <= {"", "0", "1"}
+
+
+def find_counted_ticket_type(header: str, prices: EventPrices) -> str:
+    """Return the event's ticket type that a title such as « Nb enfants » counts, or an empty string."""
+    names = (choice.name for choice in prices.ticket_types)
+    return next((name for name in names if _find_subject(name) == _find_subject(header)), "")
+
+
+def _find_subject(title: str) -> frozenset[str]:
+    return frozenset(word.removesuffix("s") for word in split_words(title)) - _COUNT_WORDS
+
+
+def find_titled_roles(headers: Mapping[int, str], prices: EventPrices) -> dict[int, ParticipantColumn]:
+    """Return by position the roles of the columns of figures whose titles are clear by themselves."""
+    roles = {}
+    for role, pattern in _CLEAR_TITLES.items():
+        positions = [position for position, header in headers.items() if pattern.fullmatch(normalize_header(header))]
+        if len(positions) == 1:  # of two, one may include the other
+            roles[positions[0]] = role
+
+    # « Enfants » alone may come on top of the person named.
+    subjects = {position: _find_subject(header) for position, header in headers.items()}
+    groups = {*_AGE_GROUPS, *(_find_subject(choice.name) for choice in prices.ticket_types)}
+    counted = [position for position, subject in subjects.items() if subject in groups]
+    if len(counted) > 1 and ParticipantColumn.QUANTITY not in roles.values():
+        roles |= dict.fromkeys(counted, ParticipantColumn.QUANTITY)
+    return roles
+
+
+def is_price_title(header: str, cells: Sequence[str], *, has_counts: bool) -> bool:
+    """Return whether a title such as « Montant » is what a line costs, in a list that says elsewhere who has paid."""
+    title = normalize_header(header)
+    if title == "total" and all(map(str.isdecimal, cells)):  # it may be a number of people
+        return False
+    if has_counts:  # the price of one place would not vary
+        return bool(_SUM_TITLE.fullmatch(title)) and len(set(cells)) > 1
+    return bool(_SUM_TITLE.fullmatch(title) or _PRICE_TITLE.fullmatch(title))
