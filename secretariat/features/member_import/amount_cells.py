@@ -1,11 +1,12 @@
 """Parse amounts as people write them in a list: « 60 € », « 3 x 60 », « 100 chq + 70 Pass'Sport »."""
 
 import re
-from decimal import ROUND_HALF_UP, Decimal
+from decimal import Decimal
 from functools import lru_cache
 from typing import NamedTuple
 
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS, normalize
+from secretariat.formats.cell_readers import read_amount
 
 _NOTHING = NO_WORDS | {"", "-", "--", "–", "—", "/", "- €", "☐", "aucun", "aucune", "neant", "sans"}
 _TICKS = YES_WORDS | {"ok", "v", "×", "*", "✓", "✔", "✗", "☑", "☒", "✅", "inscrit", "inscrite"}
@@ -20,6 +21,8 @@ _PRODUCT = re.compile(rf"(\D*?)({_NUMBER})(\D*?)(?:[x×*]|fois|(?<=[a-z.]) de) *
 _COUNT_ONLY = re.compile(r"\D*[1-9] ?(?:x|fois|ch\w*|vir\w*|pr\w*l\w*|e|er|eme)\b\D*|\D*\bx ?\d")
 _BREAKDOWN = re.compile(r"(?<=\d) *(?:\(.*\d.*\)|en \d+ ?(?:x|fois|ch).*)$")
 _HEADER_PRICE = re.compile(rf"[ (:–-]*(?P<price>{_NUMBER}) ?(?:€|euros?\b)(?: ?/ ?an)?\)?", re.IGNORECASE)
+_SPREADSHEET_TEXT = re.compile(r"#div/0|err ?: ?\d|[.,]\d+e[-+]\d")  # an error, or « 6.050E+01 »
+_ENGLISH_THOUSANDS = re.compile(r"(?<=\d),(?=\d{3}\.\d)")
 _MAX_INSTALMENTS = 12
 
 
@@ -52,6 +55,10 @@ def mark_means(name: str) -> str:
 def parse_written_amounts(cell: str) -> tuple[WrittenAmount, ...]:
     """Return the amounts that a cell adds up, three for « 3 x 60 »; none if any part is not understood."""
     text = normalize(cell.replace("−", "-").replace("–", "-"))
+    if _SPREADSHEET_TEXT.search(text):
+        return ()
+
+    text = _ENGLISH_THOUSANDS.sub("", text)
     text = re.sub(r"(?<=\d)€(?=\d\d\b)", ",", text)  # « 12€50 »
     text = _THOUSANDS.sub(r"\1\2", _CURRENCY.sub("", text)).strip()
     text = text.lstrip("=").partition("=")[0]  # « =60+60 » or « 60 + 60 = 120 »
@@ -92,8 +99,7 @@ def _parse_term(text: str) -> list[WrittenAmount]:
 
 
 def _parse_number(text: str) -> Decimal:
-    # A formula leaves more decimals than the sheet shows.
-    return Decimal(text.replace(" ", "").replace(",", ".")).quantize(Decimal("0.01"), ROUND_HALF_UP)
+    return read_amount(text.replace(".", ","), ",") or Decimal("0.00")
 
 
 def _join_words(*texts: str) -> str:

@@ -8,6 +8,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.member_import.amount_cells import sum_cell
 from secretariat.features.members.fields.cell_parsers import parse_headcount
 from tests.helpers.club import create_club
 from tests.helpers.services.import_files import csv_file
@@ -49,3 +50,12 @@ def test_list_with_an_endless_name_is_refused_with_the_limit(app: Application, t
 def test_form_has_the_same_limit_for_a_name() -> None:
     with pytest.raises(ValidationError, match="200"):
         CreateAssociation(name="A" * 201)
+
+
+@pytest.mark.parametrize("cell", ["#DIV/0!", "Err:502", "6.050E+01", "1/2"])
+def test_error_or_fraction_is_no_sum(cell: str) -> None:
+    assert sum_cell(cell) is None
+
+
+def test_sum_is_read_with_any_separator_of_thousands() -> None:
+    assert [str(sum_cell(cell)) for cell in ("1,250.50", "1 250,50 €", "3 x 20 + 0,5")] == ["1250.50"] * 2 + ["60.50"]
