@@ -57,7 +57,11 @@ def write_ods(
     document = Document("spreadsheet")
     _add_cell_styles(document)
 
+    # Attached while empty: moving a filled table into the document takes a time quadratic in its cells.
     table = Table(clean_worksheet_name(title))
+    document.body.clear()
+    document.body.append(table)
+
     for number, width in enumerate(compute_column_widths(headers, sample) or [10]):
         style = Style("table-column", name=f"column{number}", width=f"{width * _CM_PER_CHARACTER:.2f}cm")
         table.append_column(Column(style=document.insert_style(style, automatic=True)))
@@ -68,8 +72,6 @@ def write_ods(
         table_rows.append(_build_row(map(_build_cell, row)))
     table.extend_rows(table_rows)
 
-    document.body.clear()
-    document.body.append(table)
     _freeze_header_row(document, clean_worksheet_name(title))
     document.save(partial)
 
