@@ -153,8 +153,8 @@ def test_what_is_written_is_read_back_without_loss(
     extension: str, content: tuple[list[str], list[list[Value]]]
 ) -> None:
     headers, rows = content
-    # Text that looks like mojibake is repaired on purpose when a CSV file is read.
-    texts = [f"Ã {_format_value(cell)}" for row in rows for cell in row]
+    # Text that looks like mojibake is repaired on purpose when a table is read.
+    texts = [_format_value(cell) for row in rows for cell in row]
     assume(list(map(fix_broken_accents, texts)) == texts)
 
     with tempfile.TemporaryDirectory() as folder:
