@@ -79,13 +79,44 @@ def test_import_of_another_amount_keeps_a_paid_due_but_applies_to_the_next_seaso
     assert "200,00" in run(*database, "dues", "list", "--year", next_year).out
 
 
-def test_line_without_a_name_fails_the_command_but_the_other_line_is_imported(run: Run, tmp_path: Path) -> None:
+def test_import_that_leaves_out_a_line_saves_the_others_and_exits_with_3(run: Run, tmp_path: Path) -> None:
     source = tmp_path / "liste.csv"
     database, command = _prepare_choir_import(run, source)
 
     source.write_text("Nom;Prénom;E-mail\n;;seul@example.org\nBlanc;Luc;luc@example.org\n", encoding="utf-8")
-    assert run(*command).code == 1
+    assert run(*command).code == 3
     assert "Blanc" in run(*database, "members", "list").out
+
+
+def test_open_column_is_listed_by_a_dry_run_and_saves_nothing_even_with_yes(run: Run, tmp_path: Path) -> None:
+    source = tmp_path / "liste.csv"
+    database, command = _prepare_choir_import(run, source)
+    source.write_text("Nom;Prénom;Montant\nRoux;Léa;40\n", encoding="utf-8")
+
+    preview = run(*command, "--dry-run")
+    assert (preview.code, "--figure" in preview.err, "Inscriptions 20" in preview.out) == (0, True, True)
+    assert run("--yes", *command).code == 1
+    assert "Roux" not in run(*database, "members", "list").out
+
+    assert run(*command, "--figure", "Montant=payment").code == 0
+    assert "20,00" in run(*database, "debts").out
+
+
+def test_yes_takes_the_proposed_kind_and_price_but_lowers_no_due(run: Run, tmp_path: Path) -> None:
+    source = tmp_path / "liste.csv"
+    database, command = _prepare_choir_import(run, source)
+    source.write_text("Nom;Prénom;Tarif;Montant dû\nRoux;Léa;Soliste;90\n", encoding="utf-8")
+    assert run("--yes", *command).code == 0
+
+    source.write_text("Nom;Prénom;Montant dû\nRoux;Léa;70\n", encoding="utf-8")
+    assert "--lower-dues" in run("--yes", *command).err
+    assert "90,00" in run(*database, "debts").out
+    assert run(*command, "--lower-dues").code == 0
+
+    source.write_text("Date;Nom;Prénom;Montant;Mode\n12/09/2026;Roux;Léa;45;Chèque\n", encoding="utf-8")
+    assert "--kind" in run(*command).err
+    assert run("--yes", *command).code == 0
+    assert "25,00" in run(*database, "debts").out
 
 
 def _create_club(run: Run, folder: Path) -> tuple[str, Path]:

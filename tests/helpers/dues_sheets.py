@@ -1,5 +1,6 @@
 """Write small lists of members with their dues, and import them into a school."""
 
+from collections.abc import Mapping
 from decimal import Decimal
 from pathlib import Path
 
@@ -28,9 +29,17 @@ def write_sheet(folder: Path, headers: str, lines: str) -> Path:
 
 
 def import_as_proposed(
-    app: Application, path: Path, *, accepts_households: bool = False, sheet: str | None = None
+    app: Application,
+    path: Path,
+    columns: Mapping[str, str] | None = None,
+    *,
+    accepts_households: bool = False,
+    sheet: str | None = None,
 ) -> ImportReport:
-    """Import a list, answering each question about a rate or an activity with what the program proposes."""
+    """Import a list, answering each question about a rate or an activity with what the program proposes.
+
+    ``columns`` gives the meanings of the columns that wait, by title.
+    """
 
     def accept(questions: tuple[RateQuestion, ...]) -> dict[str, RateAnswer]:
         return {
@@ -38,13 +47,13 @@ def import_as_proposed(
             for item in questions
         }
 
-    preview = app.imports.import_file(path, dry_run=True, sheet=sheet)
+    preview = app.imports.import_file(path, columns, dry_run=True, sheet=sheet)
     answers = ImportAnswers(
         rates=accept(preview.rate_questions),
         activities=accept(preview.activity_questions),
         accepts_all=accepts_households,
     )
-    return app.imports.import_file(path, answers=answers, sheet=sheet)
+    return app.imports.import_file(path, columns, answers=answers, sheet=sheet)
 
 
 def load_dues(app: Application) -> list[tuple[Decimal, Decimal]]:

@@ -23,6 +23,7 @@ _BREAKDOWN = re.compile(r"(?<=\d) *(?:\(.*\d.*\)|en \d+ ?(?:x|fois|ch).*)$")
 _HEADER_PRICE = re.compile(rf"[ (:–-]*(?P<price>{_NUMBER}) ?(?:€|euros?\b)(?: ?/ ?an)?\)?", re.IGNORECASE)
 _SPREADSHEET_TEXT = re.compile(r"#div/0|err ?: ?\d|[.,]\d+e[-+]\d")  # an error, or « 6.050E+01 »
 _ENGLISH_THOUSANDS = re.compile(r"(?<=\d),(?=\d{3}\.\d)")
+_EXEMPT = re.compile(r"(?:exoner|exempt|dispens|gratuit|offert|waived)[a-z]*(?:\(e\))?(?: de cotisation| ?\(\D*\))?")
 _MAX_INSTALMENTS = 12
 
 
@@ -44,6 +45,11 @@ def is_blank(cell: str) -> bool:
 
 def is_tick(cell: str) -> bool:
     return normalize(cell) in _TICKS
+
+
+def is_exemption(cell: str) -> bool:
+    """Return whether a cell says that nothing is owed, as « offert » does."""
+    return bool(_EXEMPT.fullmatch(normalize(cell)))
 
 
 def mark_means(name: str) -> str:

@@ -26,6 +26,14 @@ class ColumnRole(enum.StrEnum):
     FEE = "fee"
     DEDUCTION = "deduction"
     SUBTOTAL = "subtotal"
+    PAID_MARK = "paid_mark"
+    PAYMENT_DATE = "payment_date"
+    PAYMENT_METHOD = "payment_method"
+    CHEQUE_NUMBER = "cheque_number"
+    PAYER = "payer_name"
+    REFERENCE = "payment_reference"
+    SEASON = "payment_season"
+    SUBJECT = "payment_subject"
     INFORMATION = "information"
     ACTIVITY = "one_activity"
     ACTIVITIES = "activities"
@@ -48,6 +56,14 @@ COLUMN_ROLE_LABELS = {
     ColumnRole.FEE: N_("Price of the membership"),
     ColumnRole.DEDUCTION: N_("Discount for this season"),
     ColumnRole.SUBTOTAL: N_("Subtotal"),
+    ColumnRole.PAID_MARK: N_("Shows who has paid"),
+    ColumnRole.PAYMENT_DATE: N_("Payment date"),
+    ColumnRole.PAYMENT_METHOD: N_("Payment method"),
+    ColumnRole.CHEQUE_NUMBER: N_("Cheque number"),
+    ColumnRole.PAYER: N_("Payer"),
+    ColumnRole.REFERENCE: N_("Reference of the payment"),
+    ColumnRole.SEASON: N_("Season of the payment"),
+    ColumnRole.SUBJECT: N_("Purpose of the payment"),
     ColumnRole.INFORMATION: N_("Other information"),
     ColumnRole.ACTIVITY: N_("One activity (price or tick)"),
     ColumnRole.ACTIVITIES: N_("Activities"),
@@ -64,6 +80,14 @@ PRICE_ROLES = (ColumnRole.PRICE, ColumnRole.FEE, ColumnRole.ACTIVITY)
 """Roles of the columns that add up to the amount due."""
 
 PART_PAYMENT_ROLES = (ColumnRole.INSTALMENT, ColumnRole.DEDUCTED_PAYMENT)
+
+DUE_ROLES = (ColumnRole.AMOUNT_DUE, *PRICE_ROLES)
+
+PAID_ROLES = (ColumnRole.PAYMENT, ColumnRole.PAID_MARK, ColumnRole.BALANCE, *PART_PAYMENT_ROLES)
+"""Roles of the columns that tell who has paid."""
+
+DETAIL_ROLES = (ColumnRole.PAYMENT_DATE, ColumnRole.PAYMENT_METHOD, ColumnRole.CHEQUE_NUMBER)
+"""Roles of the columns that describe a payment, and do not prove that it was made."""
 
 GUARDIAN_ROLES = frozenset(role for role in ColumnRole if role.startswith(ColumnRole.GUARDIAN))
 

@@ -14,6 +14,7 @@ from secretariat.features.member_import.club_columns import (
 from secretariat.features.member_import.exported_columns import (
     has_exported_dues,
 )
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.members.fields.export_headers import (
     get_dues_headers,
     get_mail_merge_headers,
@@ -45,10 +46,16 @@ class MemberColumnMapping:
     """Title of the charter whose signatures a column holds, by position. Such a column has no field key."""
     unsure: frozenset[int] = field(default=frozenset(), compare=False)
     """Positions of the columns whose detected field should be checked."""
+    figures: frozenset[int] = field(default=frozenset(), compare=False)
+    """Positions of the columns of sums, whatever they mean."""
     asked: frozenset[int] = field(default=frozenset(), compare=False)
-    """Positions of the columns of money to ask about. One that has no role yet is neither due nor paid."""
-    schedule: frozenset[int] = field(default=frozenset(), compare=False)
-    """Asked positions that hold instalments. The answer on the first one goes for them all."""
+    """Positions of the columns whose meaning is not sure. A role that one of them has is only proposed."""
+    kind: ListKind = field(default=ListKind.CONTACTS, compare=False)
+    """What the file seems to be apart from its roles or, after ``settle_mapping``, what it is read as."""
+    chosen_kind: ListKind | None = None
+    """What the user says that the file is."""
+    is_kind_open: bool = field(default=False, compare=False)
+    """Whether ``settle_mapping`` found that the titles allow two kinds, and the user has chosen neither."""
     activity_candidates: Dictionary[int, ColumnRole] = field(default_factory=dict, compare=False)
     """Columns that may hold activities, with the role that each would then have."""
 
@@ -69,17 +76,16 @@ class MemberColumnMapping:
         custom_fields = {index: name for index, name in {**self.custom_columns, position: custom_field}.items() if name}
         roles = {index: use for index, use in {**self.roles, position: role}.items() if use}
 
-        # A column that fills a field, or is skipped, is no longer asked about.
         settled = {position} if custom_field or key != KEPT_AS_EXTRA else set()
-        return MemberColumnMapping(
+        return replace(
+            self,
             keys=tuple(keys),
-            records_dues=self.records_dues,
+            is_remembered=False,
             custom_columns=custom_fields,
             roles=roles,
             charter_columns={index: title for index, title in self.charter_columns.items() if index != position},
             unsure=self.unsure - {position},
-            asked=self.asked - settled,
-            schedule=self.schedule - settled,
+            asked=self.asked - {position},
             activity_candidates={index: use for index, use in self.activity_candidates.items() if index not in settled},
         )
 
@@ -87,21 +93,6 @@ class MemberColumnMapping:
         """Return a copy in which one column holds the signatures of a charter."""
         mapping = self.with_column(position, "")
         return replace(mapping, charter_columns={**mapping.charter_columns, position: title})
-
-    def list_answered_positions(self, position: int) -> list[int]:
-        """Return the columns that the question on a column is about."""
-        if position == min(self.schedule, default=None):
-            return sorted(self.schedule)
-        return [position]
-
-    def with_answer(self, position: int, role: ColumnRole | None) -> MemberColumnMapping:
-        """Return a copy with the answer to the question on a column, which stays asked so that it can be changed."""
-        mapping = self
-        for answered in self.list_answered_positions(position):
-            mapping = mapping.with_column(answered, KEPT_AS_EXTRA, role=role)
-        if role and position in self.activity_candidates:
-            return mapping
-        return replace(mapping, asked=self.asked | {position})
 
     def get_extra_field_name(self, table: ParsedTable, position: int) -> str:
         """Return the unique name under which an unmapped column's cells are stored on the record."""

@@ -1,102 +1,168 @@
-"""Build the questions about what the columns of a list mean. Each answer is a role in the mapping."""
+"""Build the questions about what a list is and what its columns mean, and apply the answers to its mapping."""
 
-from collections.abc import Collection, Sequence
+import re
+from collections.abc import Sequence
+from dataclasses import replace
 from decimal import Decimal
 
-from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_list, format_money
-from secretariat.core.money import Currency
+from secretariat.core.i18n import N_
 from secretariat.core.structs import Struct
-from secretariat.features.member_import.amount_cells import is_blank, is_tick, sum_cell
+from secretariat.features.member_import.amount_cells import is_blank, sum_cell
 from secretariat.features.member_import.club_columns import (
     COLUMN_ROLE_LABELS,
+    DETAIL_ROLES,
+    DUE_ROLES,
+    PAID_ROLES,
     PART_PAYMENT_ROLES,
-    PRICE_ROLES,
     ColumnRole,
 )
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
-from secretariat.importing.cells import are_mostly
+from secretariat.features.member_import.list_kinds import ListKind
+from secretariat.features.member_import.money_titles import TitleHint
+from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
+from secretariat.formats.header_detection import split_header_words
+from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_mostly
+from secretariat.importing.figure_columns import NOT_IMPORTED, FigureColumn, FigureMeaning
 
 _SAMPLE_COUNT = 3
-
-
-class ColumnRoleQuestion(Struct, frozen=True, kw_only=True):
-    """Ask what a column of money is. ``text`` and the labels of ``choices`` are translated."""
-
-    position: int
-    text: str
-    choices: tuple[tuple[ColumnRole, str], ...]
-    answer: ColumnRole | None
-
-    @property
-    def is_open(self) -> bool:
-        return self.answer is None
+_PAYMENT_ROLES = (ColumnRole.PAYMENT, ColumnRole.INSTALMENT)
+_DISCOUNT_ROLES = (ColumnRole.DISCOUNT, ColumnRole.DEDUCTION)
+_SUM_ROLES = {*DUE_ROLES, *PAID_ROLES, *_DISCOUNT_ROLES, ColumnRole.SUBTOTAL} - {ColumnRole.PAID_MARK}
+_MARK_MEANINGS = (
+    FigureMeaning(ColumnRole.PAID_MARK, N_("Members who have paid in full"), is_count=True),
+    FigureMeaning(ColumnRole.INFORMATION, N_("Members who have not paid yet"), is_count=True),
+)
 
 
 class ActivityCandidate(Struct, frozen=True, kw_only=True):
-    """Offer to read a column as activities, by giving it ``role``. ``sample`` shows a few of its cells."""
+    """An offer to read a column as activities, by giving it ``role``. ``sample`` shows a few of its cells."""
 
     position: int
     header: str
     sample: str
     role: ColumnRole
     is_chosen: bool
-    declined_role: ColumnRole | None
-    """Role of the column once unticked; None for amounts, which must then be asked about."""
 
 
-def list_column_questions(
-    headers: Sequence[str],
-    lines: Sequence[Sequence[str]],
-    mapping: MemberColumnMapping,
-    lone_positions: Collection[int],
-    currency: Currency,
-) -> tuple[ColumnRoleQuestion, ...]:
-    """Return the questions on the members' ``lines``. ``lone_positions`` hold dues with no sign of payment."""
-    later_instalments = sorted(mapping.schedule)[1:]  # the question on the first one covers them
-    questions = []
-    for position in sorted({*mapping.asked, *lone_positions}.difference(later_instalments)):
-        columns = mapping.list_answered_positions(position)
-        cells = [line[column] for line in lines for column in columns if not is_blank(line[column])]
-        total = format_money(sum((abs(sum_cell(cell) or Decimal(0)) for cell in cells), Decimal(0)), currency)
+def settle_mapping(mapping: MemberColumnMapping, *, names_season: bool) -> MemberColumnMapping:
+    """Return the mapping by which a list is read: with its kind, and without a role for each column that waits.
 
-        text = _("The column “{column}” comes to {total}. What is it?", column=headers[position], total=total)
-        choices = [(role, _(COLUMN_ROLE_LABELS[role])) for role in _list_roles(lines, mapping, position)]
-        if position in mapping.schedule:
-            titles = format_list([_("“{value}”", value=headers[column]) for column in columns])
-            text = _("Have you received the {total} in {columns}?", total=total, columns=titles)
-            choices = [
-                (ColumnRole.INSTALMENT, _("Yes, already received")),
-                (ColumnRole.INFORMATION, _("No, only planned")),
-            ]
-        elif not are_mostly(sum_cell, cells):
-            text = _("Have those who have something in the column “{column}” paid?", column=headers[position])
-            paid_role = ColumnRole.INSTALMENT if are_mostly(is_tick, cells) else ColumnRole.PAYMENT
-            choices = [(paid_role, _("Paid in full")), (ColumnRole.INFORMATION, _("Not paid"))]
+    Its ``asked`` are then exactly the columns that wait. ``names_season`` says that the user named a season.
+    """
+    proposed = mapping.asked.intersection(mapping.roles)
+    amounts = {position for position in proposed if mapping.roles[position] not in DETAIL_ROLES}
+    kind = _choose_kind(mapping, names_season=names_season)
+    roles = dict(mapping.roles)
+    waiting = mapping.asked - proposed
 
-        if cells:
-            answer = mapping.roles.get(position)
-            questions.append(ColumnRoleQuestion(position=position, text=text, choices=tuple(choices), answer=answer))
-    return tuple(questions)
+    if kind is ListKind.PAYMENTS:
+        unread = [position for position, role in roles.items() if role in _SUM_ROLES and role not in _PAYMENT_ROLES]
+        roles |= dict.fromkeys(unread, ColumnRole.INFORMATION)
+    elif kind is ListKind.ENROLMENTS:
+        waiting |= amounts
+        # How or when somebody pays does not prove that she has.
+        if not waiting and set(roles.values()).isdisjoint(PAID_ROLES) and set(roles.values()).intersection(DUE_ROLES):
+            waiting = proposed
+    elif mapping.chosen_kind is ListKind.CONTACTS:
+        unread = [position for position, role in roles.items() if role in PAID_ROLES or position in mapping.figures]
+        roles |= dict.fromkeys((*unread, *waiting), ColumnRole.INFORMATION)
+        waiting = frozenset()
+
+    return replace(
+        mapping,
+        roles={position: role for position, role in roles.items() if position not in waiting},
+        asked=waiting,
+        kind=kind,
+        is_kind_open=kind is ListKind.PAYMENTS and mapping.chosen_kind is None and bool(amounts),
+    )
+
+
+def _choose_kind(mapping: MemberColumnMapping, *, names_season: bool) -> ListKind:
+    """Return the user's kind, or else the detected one unless the roles that she gave rule it out."""
+    roles = set(mapping.roles.values())
+    kind = mapping.chosen_kind or mapping.kind
+    if kind is ListKind.CONTACTS and names_season:
+        return ListKind.ENROLMENTS
+    awaits_sums = mapping.records_dues is not False and mapping.asked & mapping.figures
+    has_sums = awaits_sums or roles.intersection((*DUE_ROLES, *PAID_ROLES))
+    if mapping.chosen_kind or (kind is ListKind.CONTACTS and not has_sums):
+        return kind
+    return kind if kind is ListKind.PAYMENTS and roles.isdisjoint(DUE_ROLES) else ListKind.ENROLMENTS
+
+
+def answer_figure(headers: Sequence[str], mapping: MemberColumnMapping, position: int, key: str) -> MemberColumnMapping:
+    """Return the mapping with the meaning of a column, which also goes for those that wait and only differ by a rank.
+
+    « Échéance 1 » thus answers for « Échéance 2 ». ``key`` is a role, or that of ``NOT_IMPORTED``.
+    """
+    figures = mapping.figures
+    positions = {position}
+    if position in mapping.asked:
+        figures |= positions
+        title = _remove_rank(headers[position])
+        positions.update(other for other in mapping.asked & mapping.figures if _remove_rank(headers[other]) == title)
+
+    for answered in positions:
+        if key == NOT_IMPORTED.key:
+            mapping = mapping.with_column(answered, "")
+        else:
+            mapping = mapping.with_column(answered, KEPT_AS_EXTRA, role=ColumnRole(key))
+    return replace(mapping, figures=figures)
+
+
+def _remove_rank(header: str) -> list[str]:
+    return re.sub(rf"{TitleHint.PERIOD.value}|\d+\w*", "", " ".join(split_header_words(header))).split()
+
+
+def list_figure_columns(
+    headers: Sequence[str], lines: Sequence[Sequence[str]], mapping: MemberColumnMapping
+) -> tuple[FigureColumn, ...]:
+    """Return the columns of sums of a settled mapping, with their totals on the members' ``lines``."""
+    summed = {position for position, role in mapping.roles.items() if role in _SUM_ROLES}
+    columns = []
+    for position in sorted(mapping.figures | mapping.asked | summed):
+        cells = [line[position] for line in lines if not is_blank(line[position])]
+        role = mapping.roles.get(position)
+        total = abs(sum(filter(None, map(sum_cell, cells)), Decimal(0)))
+        fills_field = mapping.keys[position] not in ("", KEPT_AS_EXTRA) or position in mapping.charter_columns
+        if fills_field or not cells or (position not in mapping.asked | mapping.figures and not total):
+            continue
+
+        meaning = str(role or ColumnRole.INFORMATION) if mapping.keys[position] else NOT_IMPORTED.key
+        is_count = role not in _SUM_ROLES and not are_mostly(sum_cell, cells[:SAMPLE_ROW_COUNT])
+        roles = _list_roles(lines[:SAMPLE_ROW_COUNT], mapping, position)
+        meanings = tuple(FigureMeaning(role, COLUMN_ROLE_LABELS[role]) for role in roles)
+        column = FigureColumn(
+            position=position,
+            header=headers[position],
+            total=Decimal(len(cells)) if is_count else total,
+            meanings=_MARK_MEANINGS if is_count else meanings,
+            meaning="" if position in mapping.asked else meaning,
+            is_count=is_count,
+        )
+        columns.append(column)
+    return tuple(columns)
 
 
 def _list_roles(lines: Sequence[Sequence[str]], mapping: MemberColumnMapping, position: int) -> list[ColumnRole]:
-    """Return the answers that make sense beside the other columns."""
-    others = {role for other, role in mapping.roles.items() if other != position}
-    answer = mapping.roles.get(position)
+    """Return the meanings that make sense for a column of sums, beside the other columns."""
+    if mapping.chosen_kind is ListKind.CONTACTS and mapping.kind is ListKind.CONTACTS:
+        return [ColumnRole.INFORMATION]
+    if mapping.chosen_kind is ListKind.PAYMENTS:
+        return [*_PAYMENT_ROLES, ColumnRole.INFORMATION]
 
-    roles = [ColumnRole.AMOUNT_DUE, ColumnRole.PAYMENT]
-    if mapping.asked - {position} or others & {*roles, *PRICE_ROLES, *PART_PAYMENT_ROLES}:
-        roles += [ColumnRole.INSTALMENT, ColumnRole.BALANCE, ColumnRole.PRICE, ColumnRole.DEDUCTION]
+    others = {role for other, role in mapping.roles.items() if other != position}
+    roles = [ColumnRole.AMOUNT_DUE, ColumnRole.PAYMENT, ColumnRole.BALANCE, ColumnRole.PRICE, ColumnRole.DEDUCTION]
+    if mapping.asked - {position} or others & {*DUE_ROLES, *_PAYMENT_ROLES, *PART_PAYMENT_ROLES}:
+        roles.insert(2, ColumnRole.INSTALMENT)
     if ColumnRole.AMOUNT_DUE in others:
         roles.remove(ColumnRole.AMOUNT_DUE)
         roles.append(ColumnRole.DEDUCTED_PAYMENT)
     if _is_below_instalments(lines, mapping, position):
         roles.remove(ColumnRole.PAYMENT)
-    is_list_of_persons = "name" not in mapping.keys
-    if is_list_of_persons:
+    if "name" not in mapping.keys:  # a list of persons
         roles.append(ColumnRole.ACTIVITY)
-    return list(dict.fromkeys((*roles, ColumnRole.INFORMATION, answer or ColumnRole.INFORMATION)))
+    return list(dict.fromkeys((*roles, mapping.roles.get(position, ColumnRole.INFORMATION), ColumnRole.INFORMATION)))
 
 
 def _is_below_instalments(lines: Sequence[Sequence[str]], mapping: MemberColumnMapping, position: int) -> bool:
@@ -125,11 +191,6 @@ def list_activity_candidates(
                 sample=", ".join(cells[:_SAMPLE_COUNT]),
                 role=role,
                 is_chosen=mapping.roles.get(position) is role,
-                declined_role=None if _has_amounts(role, cells) else ColumnRole.INFORMATION,
             )
         )
     return tuple(candidates)
-
-
-def _has_amounts(role: ColumnRole, cells: Sequence[str]) -> bool:
-    return role is ColumnRole.ACTIVITY and are_mostly(sum_cell, cells)

@@ -13,7 +13,9 @@ from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_detection import detect_column_mapping
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.dues_columns import DuesColumnDetector
+from secretariat.features.member_import.exported_columns import is_own_export
 from secretariat.features.member_import.hookspecs import SignatureColumns
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.rows import ImportAnswers, MemberImportAction
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
@@ -37,6 +39,8 @@ class MemberImportSource(Struct, frozen=True, kw_only=True):
     has_own_rates: bool = True
     """False for a new association that has only the default category, so that the list's categories are its rates."""
     currency: str = "EUR"
+    this_year: int = 0
+    """The current year, which tells years of birth from seasons."""
     has_payment_sheet: bool = False
     """Whether the last column holds the payments of another sheet."""
     sheet_warning: str = ""
@@ -64,12 +68,21 @@ class MemberImportSource(Struct, frozen=True, kw_only=True):
         if self.sheet_column is not None:
             mapping = mapping.with_column(self.sheet_column, KEPT_AS_EXTRA, role=ColumnRole.INFORMATION)
 
-        lists_persons = self.member_kind.has_persons and "name" not in mapping.keys
-        lists_orders = "ordered_on" in mapping.keys or "order" in OrderColumns(self.table.headers).positions
-        if not lists_persons or lists_orders or not self.table.has_header:
+        if not self.table.has_header:
             return mapping
+        orders = OrderColumns(self.table.headers)
+        if orders.is_order_list:
+            return replace(mapping, kind=ListKind.ENROLMENTS)
 
-        mapping = DuesColumnDetector(self.table, mapping, rate_names, self.activity_names).detect()
+        detector = DuesColumnDetector(self.table, mapping, rate_names, self.activity_names)
+        lists_persons = self.member_kind.has_persons and "name" not in mapping.keys
+        if not lists_persons or "ordered_on" in mapping.keys or "order" in orders.positions:
+            return detector.detect_money(self.custom_fields, self.this_year)
+
+        mapping = detector.detect(self.custom_fields, self.this_year)
+        has_choices = "category" in mapping.keys or ColumnRole.ACTIVITIES in mapping.roles.values()
+        if has_choices and mapping.kind is ListKind.CONTACTS and not is_own_export(self.table.headers):
+            mapping = replace(mapping, kind=ListKind.ENROLMENTS)
         if self.has_payment_sheet:
             # A « Payé » of the list itself is the total of these payments, not more money.
             totals = {

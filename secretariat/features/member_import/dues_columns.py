@@ -1,4 +1,4 @@
-"""Find from their cells the columns of a list of persons that hold rates, activities and money."""
+"""Find from their cells the columns of a list that hold rates, activities and money."""
 
 from __future__ import annotations
 
@@ -14,7 +14,8 @@ from secretariat.features.member_import.amount_cells import is_blank, is_tick, s
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.exported_columns import find_exported_columns
-from secretariat.features.member_import.money_columns import MoneyColumnDetector
+from secretariat.features.member_import.list_kinds import ListKind
+from secretariat.features.member_import.money_roles import MoneyRoles
 from secretariat.features.member_import.money_titles import is_instalment_title, is_money_title
 from secretariat.features.member_import.price_inference import PricedLine, count_explained, infer_prices
 from secretariat.features.member_import.rate_keys import build_rate_key
@@ -32,8 +33,9 @@ from secretariat.importing.cells import (
 )
 
 NAME_KEYS = ("last_name", "first_name", *WHOLE_NAME_KEYS)
+_NO_FIELD = ("", KEPT_AS_EXTRA)
 # The fields whose columns may turn out to hold dues: none, extra information, and those that say so.
-_WEAK_KEYS = ("", KEPT_AS_EXTRA, *(field.key for field in FIELDS if field.may_hold_dues))
+_WEAK_KEYS = (*_NO_FIELD, *(field.key for field in FIELDS if field.may_hold_dues))
 _CLASS_TITLE = re.compile(r"(?:\d\w* )?(?:cours|activite|atelier|discipline)")
 _NO_CLASS_TITLE = re.compile(
     r"certif|medic|sante|image|photo|autoris|pay|paie|regl|solde|a jour|mode|moyen|sexe|banque"
@@ -62,33 +64,42 @@ class DuesColumnDetector:
 
         self._lines = []
         self._sections = []  # the title above each line
+        self._has_bare_names = False
         section = ""
         other_rows = []
+        name_positions = [position for position, key in enumerate(mapping.keys) if key in (*NAME_KEYS, "name")]
         for row in table.rows[:SAMPLE_ROW_COUNT]:
-            name = " ".join(cell for key, cell in zip(mapping.keys, row.cells, strict=True) if key in NAME_KEYS)
-            is_summary = mentions_total(name) or is_summary_row(row.cells)
+            name = " ".join(row.cells[position] for position in name_positions)
+            # A member's line may begin with « Cotisation 2026 » too, but not in place of her name.
+            is_labelled = not name.strip() or next(filter(None, row.cells)) in name
+            is_summary = mentions_total(name) or (is_labelled and is_summary_row(row.cells))
             filled_count = sum(map(bool, row.cells))
-            if name.strip() and not is_summary and filled_count > 1:
+            if (name.strip() or not name_positions) and not is_summary and filled_count > 1:
                 self._lines.append(row.cells)
                 self._sections.append(section)
             elif filled_count == 1:
                 section = "".join(row.cells)
+                self._has_bare_names |= bool(name.strip())
             else:
                 other_rows.append(row.cells)
         self._totals = read_column_totals(other_rows)
         self._prices = find_column_prices(other_rows)
 
-    def detect(self) -> MemberColumnMapping:
-        """Return the mapping with the roles that the cells show, and with the columns to ask about."""
+    def detect_money(self, custom_titles: Collection[str], this_year: int) -> MemberColumnMapping:
+        """Return the mapping of a list that names no activities, with the roles of its columns about money."""
+        positions = [position for position in self._list_free_positions() if self._mapping.keys[position] in _NO_FIELD]
+        money = MoneyRoles(self._headers, self._lines, self._mapping, positions, self._totals, custom_titles, this_year)
+        return self._rule_out_payments(money.detect({}, takes_activities=False))
+
+    def detect(self, custom_titles: Collection[str], this_year: int) -> MemberColumnMapping:
+        """Return the mapping of a list of persons with the roles that the cells show, and the columns to ask about."""
         for position in self._list_free_positions():
             self._assign_by_known_names(position)
 
-        discounts = [position for position, role in self._mapping.roles.items() if role is ColumnRole.DISCOUNT]
-        positions = sorted((*self._list_free_positions(), *discounts))
-        money = MoneyColumnDetector(self._headers, self._lines, positions, self._find_named_role, self._totals)
-        for position in (money.roles.keys() | money.asked).difference(discounts):
-            self._assign(position, money.roles.get(position))
-        self._mapping = replace(self._mapping, asked=frozenset(money.asked), schedule=frozenset(money.schedule))
+        positions = self._list_free_positions()
+        named = {position: role for position in positions if (role := self._find_named_role(self._headers[position]))}
+        money = MoneyRoles(self._headers, self._lines, self._mapping, positions, self._totals, custom_titles, this_year)
+        self._mapping = self._rule_out_payments(money.detect(named, takes_activities=True))
 
         candidates = self._assign_likely_activities(money.price_position)
         for position in sorted(money.summed_positions & candidates.keys()):
@@ -98,7 +109,13 @@ class DuesColumnDetector:
         if (fee := self._find_ticked_fee(candidates)) is not None:
             del candidates[fee]
             self._assign(fee, ColumnRole.FEE)
-        return replace(self._mapping, activity_candidates=candidates)
+
+        offered = {position: role for position, role in candidates.items() if position not in self._mapping.figures}
+        return replace(self._mapping, activity_candidates=offered)
+
+    def _rule_out_payments(self, mapping: MemberColumnMapping) -> MemberColumnMapping:
+        """Return the mapping without its kind if a line only has a name, which may be that of an unpaid member."""
+        return replace(mapping, kind=ListKind.CONTACTS) if self._has_bare_names else mapping
 
     def _find_ticked_fee(self, candidates: Iterable[int]) -> int | None:
         """Return the first column of the row of prices if everybody has it and no other column gives the rate."""
@@ -129,6 +146,7 @@ class DuesColumnDetector:
             if is_money_title(self._headers[position]):  # the title « Pass'Sport » passes for that of a password
                 is_identifier = False
             is_taken = position in self._mapping.roles or position in self._exported or position in self._mapping.asked
+            is_taken |= position in self._mapping.charter_columns
             if key in _WEAK_KEYS and not (is_identifier or is_taken):
                 positions.append(position)
         return positions

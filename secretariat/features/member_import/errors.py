@@ -25,6 +25,10 @@ class TicketListError(NotMemberListError):
     """Raised when an imported file lists an event's tickets, whose holders are not members."""
 
 
+class UnknownListKindError(UserError):
+    """Raised when a list may be of payments or of enrolments, and the user has not said which."""
+
+
 class UndatedPaymentsError(UserError):
     """Raised when neither a list nor the user dates the payments of a season that is over."""
 

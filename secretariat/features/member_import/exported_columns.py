@@ -27,6 +27,11 @@ def is_record_export(headers: Collection[str]) -> bool:
     return set(get_mail_merge_headers()) <= set(headers)
 
 
+def is_own_export(headers: Collection[str]) -> bool:
+    """Return whether headers are those of any of our own lists of members, which may show people who did not renew."""
+    return is_record_export(headers) or set(get_season_headers()) <= set(headers)
+
+
 def has_exported_dues(headers: Collection[str]) -> bool:
     """Return whether headers are those of the full export's list of members, with the amounts of its season."""
     return {*get_season_headers(), *get_dues_headers()} <= set(headers)

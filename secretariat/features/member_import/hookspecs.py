@@ -213,10 +213,6 @@ class ListedPayments(Protocol):
         """Return the price of each activity that the list's season offers, by name, in display order."""
 
     @property
-    def ambiguous_columns(self) -> Collection[int]:
-        """Return the columns of dues that may be asked or paid. They are not read until they have a role."""
-
-    @property
     def season_starts_on(self) -> date:
         """Return the first day of the list's season."""
 

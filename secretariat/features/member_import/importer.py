@@ -12,13 +12,12 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_first_few_names, format_list, format_money
 from secretariat.core.member_kind import MemberKind
-from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.member_import.apply_import import save_person_lines
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import describe_mapping, list_skipped_columns
-from secretariat.features.member_import.column_questions import list_activity_candidates, list_column_questions
+from secretariat.features.member_import.column_questions import list_activity_candidates, list_figure_columns
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.hookspecs import (
@@ -132,10 +131,9 @@ class MemberImporter:
         if self.parsed.is_opt_out:
             return None
 
-        taken = {*self._mapping.custom_columns, *(self._mapping.asked - roles.keys())}
         source = ListedDuesSource(
             table=table,
-            keys=["" if position in taken else key for position, key in enumerate(self._mapping.keys)],
+            keys=self._mapping.keys,
             today=self._today,
             answers=self._answers,
             roles=roles,
@@ -143,6 +141,7 @@ class MemberImporter:
             may_set_amounts=self._may_set_amounts,
             was_imported=self._source.was_imported,
             order_columns=self._orders if self._orders.is_order_list else None,
+            kind=self._mapping.kind,
         )
         return next((read(session, source) for read in LISTED_PAYMENTS.all()), None)
 
@@ -265,8 +264,6 @@ class MemberImporter:
             for index in (*self._refs, *self._lines.repeats)
             if not self._drafts[index].is_second
         ]
-        ambiguous = self._dues.ambiguous_columns if self._dues else ()
-        currency = get_currency(self._source.currency)
         former_refs = {ref for index, ref in self._refs.items() if self._drafts[index].values.get("state") in ENDED}
         former_refs |= self._changes.former_ids
         reporter = ImportLineReporter(
@@ -279,7 +276,9 @@ class MemberImporter:
             columns=describe_mapping(self._source.table, self._mapping),
             notes=tuple(notes),
             payments=self._dues.summarize() if self._dues else ListedPaymentsSummary(),
-            column_questions=list_column_questions(headers, lines, self._mapping, ambiguous, currency),
+            kind=self._mapping.kind,
+            is_kind_open=self._mapping.is_kind_open,
+            figure_columns=list_figure_columns(headers, lines, self._mapping),
             activity_candidates=list_activity_candidates(headers, lines, self._mapping),
             rate_questions=rate_questions,
             activity_questions=activity_questions,

@@ -21,7 +21,6 @@ from secretariat.features.member_import.hookspecs import (
 )
 from secretariat.features.member_import.line_prices import LinePriceReader
 from secretariat.features.member_import.member_refs import build_unsaved_ref, resolve_ref
-from secretariat.features.member_import.other_amounts import iter_other_amounts
 from secretariat.features.member_import.rows import (
     Difference,
 )
@@ -144,10 +143,7 @@ class ListedDues:
         if not self._dues or self._mapping.records_dues is False:
             return ()
 
-        amounts = [*self._dues.list_left_out(self._iter_skipped_lines()), *self._source.sheet_left_out]
-        if not self._dues.orders:
-            amounts += iter_other_amounts(self._lines, self._dues.columns)
-        return tuple(amounts)
+        return (*self._dues.list_left_out(self._iter_skipped_lines()), *self._source.sheet_left_out)
 
     def _get_unchanged_choices(self, index: int, former_rate: str) -> UnchangedChoices:
         if self._changes.matched.parsed.orders.is_order_list:

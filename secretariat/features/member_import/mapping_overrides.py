@@ -11,12 +11,13 @@ from secretariat.features.member_import.club_columns import (
     ColumnRole,
 )
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
+from secretariat.features.member_import.column_questions import answer_figure
 from secretariat.features.members.fields.importable_fields import (
     BY_KEY,
-    KEPT_AS_EXTRA,
     MATCHED_FIELDS,
 )
 from secretariat.formats.table_reader import ParsedTable, compute_header_signature
+from secretariat.importing.figure_columns import NOT_IMPORTED
 from secretariat.importing.headers import get_vocabulary, normalize_header
 
 
@@ -55,9 +56,8 @@ def apply_mapping_overrides(
                 N_("The file has no column “{header}”: check its first line."), header=header
             )
 
-        if role := next((role for role in ColumnRole if role == wanted), None):
-            for position in mapping.list_answered_positions(index):
-                mapping = mapping.with_column(position, KEPT_AS_EXTRA, role=role)
+        if wanted in (*ColumnRole, NOT_IMPORTED.key):
+            mapping = answer_figure(table.headers, mapping, index, wanted)
         else:
             mapping = mapping.with_column(index, resolve_field_key(wanted, hidden))
     return mapping

@@ -14,8 +14,9 @@ class TitleHint(enum.Enum):
     """Enumerate what a title may suggest, each with its pattern. The first that matches is taken."""
 
     NOT_MONEY = (
-        r"^(?:n|no|num\w*|nb\w*|nombre|dates?|age|annee|ans?|code|id|taille|poids|pointure|duree|heures?|niveau|classe"
-        r"|classement|points?|dossard|groupe|equipe|qf|quotient|dep\w*t|anciennete|banque)\b|\binterieur\b"
+        r"^(?:n|no|num\w*|nb\w*|nombre|dates?|jours?|mois|age|annee|ans?|code|id|lot|ref|reference|taille|poids|pointure|duree|heures?|niveau|classe"
+        r"|classement|points?|dossard|groupe|equipe|qf|quotient|dep\w*t|anciennete|banque)\b"
+        r"|\b(?:interieur|capital|chiffre|ca|effectifs?|salaries|surface|voix)\b"
         r"|\b(?:no|num|numeros?)$|\b(?:ch|vir|recu|remise)\w*(?: \d)? n$"
     )
     METHOD = r"^(?:mode|moyen|type de (?:paie|regl))"
@@ -23,7 +24,7 @@ class TitleHint(enum.Enum):
     BALANCE = r"\b(?:reste|restant|solde|impaye|manque|reliquat|doit\b|rap\b|non (?:paye|regle))"
     DISCOUNT = r"\b(?:red\b|reduc|remises?\b|promo|rabais|ristourne|deduc|avoir\b|degressi)"
     VOUCHER = r"\b(?:pass\b|pass ?sport|ancv|coupon|aides?\b|caf\b|bons?\b|ch\w* vac)"
-    DUE = r"\b(?:due?s?(?: en)?(?: eur\w*| \d+)*$|a (?:payer|regler|verser)|demandee?\b|net$)"
+    DUE = r"\b(?:due?s?(?: en)?(?: eur\w*| \d+| annee| saison| total)*$|a (?:payer|regler|verser)|demandee?\b|net$)"
     PART = (
         r"\b(?:cheques?|chq|ch|especes?|esp|liquide|virements?|virt?|cb|hello ?asso|prelevements?|prlv|acomptes?|arrhes"
         r"|echeances?|ech|mensualites?)\d*\b"
@@ -39,9 +40,11 @@ class TitleHint(enum.Enum):
 _STATUS_TITLE = re.compile(
     r"(?:statut|status|etat|state|situation)(?: (?:d[eu]?|la?|adherente?|membre|dossier|inscription|demande))*"
 )
+_YEAR_TITLE = re.compile(r"(?:saison )?20\d\d(?: (?:20)?\d\d)?|2\d [23]\d")
 _DUES_WORDS = re.compile(
     r"\b(?:\w{1,2}|\d\w*|montants?|somme|total|deja|coti\w*|adhesions?|famille|foyer|jour|euros?|eur|xpf|saison|par"
-    r"|encaisser|deposer|partir|debut|fin"
+    r"|encaisser|deposer|partir|debut|fin|dates?|modes?|moyens?|type|statut|status|etat|oui|non|est|effectue|dues"
+    r"|adherents?|membre|annee|annuel(?:le)?s?|exercice|asso\w*|ttc|f?cfp|num\w*"
     r"|solde|inscriptions?|bancaires?|carte|ligne|dont|des|premiere?|seconde?|derniere?|\w+ieme)\b"
 )
 
@@ -53,8 +56,22 @@ def is_payment_status_column(header: str, cells: Iterable[str]) -> bool:
 
 def has_other_subject(title: str) -> bool:
     """Return whether the title of a payment names something other than the dues, as « Repas payé » does."""
+    if re.search(r"\bfois\b|\d ?x\b", title):  # « Paiement en 3x » says how somebody will pay
+        return True
     subject = re.sub(f"{TitleHint.PAID.value}|{TitleHint.PART.value}|{TitleHint.PERIOD.value}", "", title)
     return bool(_DUES_WORDS.sub("", subject).strip())
+
+
+def is_dues_title(header: str) -> bool:
+    """Return whether a title names the dues or a year and nothing else, as « Cotisation 2026 » does."""
+    title = " ".join(split_header_words(header))
+    names_dues = mentions_dues(title) and not re.search(r"\b(?:debut|fin)\b", title)
+    return bool(names_dues or _YEAR_TITLE.fullmatch(title)) and not has_other_subject(title)
+
+
+def mentions_dues(text: str) -> bool:
+    """Return whether a text names dues or a renewal; « montant » or « tarif » alone does not."""
+    return any(word.startswith(("cotis", "adhesion", "dues", "renouvellement")) for word in split_header_words(text))
 
 
 def is_instalment_title(header: str) -> bool:

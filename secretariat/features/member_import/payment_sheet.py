@@ -17,6 +17,7 @@ from secretariat.features.member_import.club_columns import PART_PAYMENT_ROLES
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.commands import MemberImportSource
 from secretariat.features.member_import.dues_columns import NAME_KEYS
+from secretariat.features.member_import.money_titles import is_instalment_title
 from secretariat.formats.table_reader import ParsedTable, Row, format_unread_sheets
 from secretariat.importing.left_out import LeftOutAmount
 
@@ -37,7 +38,8 @@ _ISO_DATE = re.compile(r"(?P<year>\d{4})-(?P<month>\d\d)-(?P<day>\d\d).*")
 
 def find_payment_sheet(table: ParsedTable, mapping: MemberColumnMapping) -> str | None:
     """Return the only other sheet that is named after payments; None if the list has its own instalments."""
-    has_instalments = mapping.schedule or any(role in PART_PAYMENT_ROLES for role in mapping.roles.values())
+    has_instalments = any(role in PART_PAYMENT_ROLES for role in mapping.roles.values())
+    has_instalments |= any(is_instalment_title(table.headers[position]) for position in mapping.asked & mapping.figures)
     lists_organisations_or_orders = "name" in mapping.keys or "ordered_on" in mapping.keys
     if has_instalments or not table.has_header or lists_organisations_or_orders:
         return None

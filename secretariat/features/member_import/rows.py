@@ -16,9 +16,11 @@ import msgspec
 from secretariat.core.i18n import N_, _, document_language, for_document
 from secretariat.core.questions import ActionQuestion
 from secretariat.core.structs import Struct
-from secretariat.features.member_import.column_questions import ActivityCandidate, ColumnRoleQuestion
+from secretariat.features.member_import.column_questions import ActivityCandidate
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.understanding.imported_line_draft import build_line_key
 from secretariat.formats.table_writer import write_table
+from secretariat.importing.figure_columns import FigureColumn
 from secretariat.importing.left_out import LeftOutAmount, format_left_out
 from secretariat.importing.payment_questions import PaymentAnswers, PaymentQuestions
 from secretariat.importing.values import ValueAnswers, ValueQuestion
@@ -303,7 +305,10 @@ class ImportReport(Struct, frozen=True, kw_only=True):
     notes: tuple[str, ...] = ()
     payments: ListedPaymentsSummary = msgspec.field(default_factory=ListedPaymentsSummary)
     payment_questions: PaymentQuestions = msgspec.field(default_factory=PaymentQuestions)
-    column_questions: tuple[ColumnRoleQuestion, ...] = ()
+    kind: ListKind = ListKind.CONTACTS
+    is_kind_open: bool = False
+    """Whether the titles allow another kind, so that ``kind`` is only proposed."""
+    figure_columns: tuple[FigureColumn, ...] = ()
     activity_candidates: tuple[ActivityCandidate, ...] = ()
     rate_questions: tuple[RateQuestion, ...] = ()
     activity_questions: tuple[RateQuestion, ...] = ()
@@ -339,6 +344,10 @@ class ImportReport(Struct, frozen=True, kw_only=True):
     def question(self) -> str:
         """Return the question whether the listed payments are to be recorded; empty if there are none."""
         return self.payments.question
+
+    @property
+    def open_columns(self) -> tuple[FigureColumn, ...]:
+        return tuple(column for column in self.figure_columns if column.is_open)
 
     @property
     def new(self) -> int:

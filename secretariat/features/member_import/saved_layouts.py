@@ -10,6 +10,7 @@ from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.importer import MemberImporter
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.mapping_overrides import (
     apply_saved_choices,
     compute_layout_signature,
@@ -24,14 +25,17 @@ _MAX_SAVED_DIGESTS = 60  # files per layout that are recognized when imported ag
 
 
 def apply_saved_layout(
-    detected: MemberColumnMapping, saved: dict[str, Any], custom_titles: Collection[str]
+    detected: MemberColumnMapping, saved: dict[str, Any], custom_titles: Collection[str], *, was_imported: bool
 ) -> MemberColumnMapping:
     """Return a detected mapping changed by the choices that ``save_layout`` stored at the last import."""
     keys = apply_saved_choices(saved["keys"], saved.get("told", saved["keys"]), detected)
     custom_columns = {int(index): name for index, name in saved.get("own", {}).items() if name in custom_titles}
 
     saved_roles = {int(index): ColumnRole(role) for index, role in saved.get("roles", {}).items()}
-    declined = set(saved.get("declined_roles", ()))
+    if "kind" not in saved and detected.kind is ListKind.PAYMENTS and not was_imported:
+        # Version 2.0 took the « Montant » of a list of payments for the amount due, without asking.
+        saved_roles = {index: role for index, role in saved_roles.items() if role is not ColumnRole.AMOUNT_DUE}
+    declined = {*saved.get("declined_roles", ()), *custom_columns}
     roles = {
         index: role
         for index, role in {**detected.roles, **saved_roles}.items()
@@ -39,16 +43,19 @@ def apply_saved_layout(
     }
 
     # Only the columns on which the user has not decided are asked about again.
-    undecided = {index for index, key in enumerate(keys) if key == KEPT_AS_EXTRA}
-    undecided -= {*saved_roles, *custom_columns, *declined}
+    undecided = {index for index, key in enumerate(keys) if key == KEPT_AS_EXTRA} - {*saved_roles, *declined}
+    kind = ListKind(saved["kind"]) if saved.get("kind") else None
     return MemberColumnMapping(
         keys=keys,
         is_remembered=keys != detected.keys or custom_columns != detected.custom_columns or roles != detected.roles,
         records_dues=saved.get("records_dues"),
         custom_columns=custom_columns,
         roles=roles,
-        asked=frozenset(index for index in detected.asked if index in undecided),
-        schedule=detected.schedule & undecided,
+        figures=detected.figures,
+        asked=detected.asked & undecided,
+        kind=detected.kind,
+        # The same titles may head contact details one day, and a season's enrolments the next.
+        chosen_kind=kind if was_imported or kind is ListKind.PAYMENTS else None,
         activity_candidates={
             index: roles[index] for index in undecided & roles.keys() & detected.activity_candidates.keys()
         },
@@ -83,8 +90,9 @@ def save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporte
         "told": list(detected.keys),  # what was detected, to tell the user's changes from it
         "records_dues": mapping.records_dues,
         "own": {str(index): title for index, title in mapping.custom_columns.items()},  # the columns of custom fields
-        "roles": {str(index): str(role) for index, role in mapping.roles.items()},
-        "declined_roles": sorted(detected.roles.keys() - mapping.roles.keys()),
+        "roles": {str(index): str(role) for index, role in mapping.roles.items() if index not in mapping.asked},
+        "kind": mapping.chosen_kind,
+        "declined_roles": sorted({*detected.roles, *detected.asked} - {*mapping.roles, *mapping.asked}),
         "charters": {str(index): title for index, title in mapping.charter_columns.items()},
         "declined_charters": sorted(detected.charter_columns.keys() - mapping.charter_columns.keys()),
         RATE_NAMES_KEY: saved.get(RATE_NAMES_KEY, {}) | importer.prices.rates.list_choices(),

@@ -6,6 +6,7 @@ from functools import partial
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_money, join_details
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.rows import ImportReport, LoweredDue
 
 
@@ -71,3 +72,12 @@ def format_lowering_question(dues: Sequence[LoweredDue], currency: str) -> str:
         amount=format_money(sum((due.amount for due in dues), Decimal(0)), currency),
         first=dues[0].text,
     )
+
+
+def format_list_kind(kind: ListKind, season: str) -> str:
+    """Return what a file holds, in words. ``season`` is the label of its season, if the association has any."""
+    if kind is ListKind.CONTACTS:
+        return _("Contact details")
+    if kind is ListKind.PAYMENTS:
+        return _("Payments for {season}", season=season) if season else _("Payments")
+    return _("Enrolments for {season}", season=season) if season else _("Enrolments")

@@ -31,11 +31,11 @@ class ComboField(QComboBox):
         if list(options) == [(self.itemData(index), self.itemText(index)) for index in range(self.count())]:
             return  # do not disturb an open popup
 
-        self.blockSignals(True)
+        was_blocked = self.blockSignals(True)
         self.clear()
         for value, text in options:
             self.addItem(text, value)
-        self.blockSignals(False)
+        self.blockSignals(was_blocked)
         self.set_value(selected)
 
     def value(self) -> Any:

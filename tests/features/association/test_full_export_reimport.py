@@ -216,7 +216,7 @@ def test_settled_dues_import_back_without_debt_or_income(
     report = import_export(app, new_club, tmp_path)
 
     assert report.debts == ()
-    assert report.column_questions == ()
+    assert report.open_columns == ()
     assert report.new_fields == ()
     assert load_amounts(new_club) == load_amounts(app)
     assert new_club.imports.import_file(tmp_path / "members.xlsx").to_change == 0

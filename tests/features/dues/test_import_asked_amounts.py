@@ -57,9 +57,9 @@ def test_the_total_column_is_found_by_its_sum_whatever_the_headers(app: Applicat
     source = app.imports.read_source(MUSIC)
     assert source.mapping.roles[source.table.headers.index("Dû année")] is ColumnRole.AMOUNT_DUE
     asked = [source.table.headers[position] for position in sorted(source.mapping.asked)]
-    assert asked == ["Adh.", "T1", "T2", "T3"]
+    assert asked == ["Prix / trim.", "Adh.", "T1", "T2", "T3"]
 
-    report = import_sheet(app, MUSIC, dict.fromkeys(asked, "payment"))
+    report = import_sheet(app, MUSIC, dict.fromkeys(asked, "payment") | {"Prix / trim.": "information"})
     assert report.totals is not None
     assert report.totals.asked == 10185
     assert report.totals.received == 7288
@@ -78,15 +78,14 @@ def test_plus_sign_stays_in_a_name_whose_parts_never_come_alone(app: Application
 def test_unexplained_amounts_are_asked_about(app: Application, tmp_path: Path, title: str, footer: str) -> None:
     path = write_sheet(tmp_path, f"{title}|Payé", "100|100 150| 200| 250| 400|", footer)
     report = app.imports.import_file(path, dry_run=True)
-    assert [(question.position, question.is_open) for question in report.column_questions] == [(2, True)]
+    assert [(question.position, question.is_open) for question in report.open_columns] == [(2, True)]
 
 
-def test_an_amount_column_declined_as_an_activity_raises_a_question(app: Application, tmp_path: Path) -> None:
-    source = app.imports.read_source(write_sheet(tmp_path, "Cotisation|Stage|Payé", "60|35|95 60|| 40|35|"))
-    (candidate,) = app.imports.preview(source).activity_candidates
-
-    report = app.imports.preview(source, source.mapping.with_answer(candidate.position, candidate.declined_role))
-    assert [(question.position, question.is_open) for question in report.column_questions] == [(3, True)]
+def test_unknown_price_is_an_activity_if_it_was_paid_with_the_dues(app: Application, tmp_path: Path) -> None:
+    for paid, meaning in ((95, "one_activity"), (60, "")):
+        path = write_sheet(tmp_path, "Cotisation|Stage|Payé", f"60|35|{paid} 60|| 40|35|")
+        columns = app.imports.import_file(path, dry_run=True).figure_columns
+        assert (columns[1].header, columns[1].total, columns[1].meaning) == ("Stage", 70, meaning)
 
 
 def test_section_titles_that_explain_the_prices_become_rates(app: Application) -> None:

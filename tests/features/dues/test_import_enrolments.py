@@ -149,7 +149,7 @@ def test_amount_for_one_season_keeps_the_lasting_discount(club: Club, amount: in
 @pytest.mark.parametrize(
     ("headers", "cells", "expected"),
     [
-        ("Payé;À payer", "50;10", (60, 50)),
+        ("Payé;Reste à payer", "50;10", (60, 50)),
         ("Montant;Date de paiement", "20;12/09/2026", (60, 20)),
         ("Cotisation;Réduction;Payé", "60;10 %;oui", (54, 54)),
         ("Montant dû;Payé", "45;oui", (45, 45)),

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.application.facade import Application
+from secretariat.core.errors import UserError
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.club_columns import ColumnRole
@@ -66,6 +67,14 @@ SHEETS = {
     "months": ("Total;Oct;Janv;Reste", "200;100;100;0|180;90;;90|150;;;150", "200/200 180/90 150/0"),
     "priced titles": ("Tarif;Yoga (180 €);Gym 95€;Versé", "Adulte;x;x;335|Enfant;;1;", "335/335 135/0"),
 }
+# The true meaning of each column that neither its title nor a sum explains. The other sheets ask nothing.
+ANSWERS = {
+    "unknown total that most have paid": {"Saison complète": "amount_due"},
+    "voucher taken off": {"Pass'Sport": "deduction"},
+    "products": {"Montant": "amount_due"},
+    "net price": {"Prix": "price", "Cotisation": "amount_due"},
+    "owes as the amount due": {"Doit": "amount_due"},
+}
 
 
 @pytest.mark.parametrize("name", SHEETS)
@@ -76,8 +85,11 @@ def test_sheet_gives_its_dues_and_payments_and_a_second_import_changes_nothing(
     headers, lines, expected = SHEETS[name]
     path = write_sheet(tmp_path, headers, lines)
 
-    for _import in ("first", "repeated"):
-        report = import_as_proposed(app, path)
+    answers = ANSWERS.get(name, {})
+    assert [column.header for column in app.imports.import_file(path, dry_run=True).open_columns] == list(answers)
+
+    for columns in (answers, {}):
+        report = import_as_proposed(app, path, columns)
         assert format_dues(app) == expected
         assert app.dues.season_totals().credit == 0
         assert report.new_fields == ()
@@ -128,7 +140,7 @@ def test_two_sheets_with_birth_years_and_head_counts_add_up(app: Application) ->
 
 def test_workbook_with_a_price_row_and_untitled_remarks_gives_its_totals(app: Application) -> None:
     create_club(app, ())
-    report = import_as_proposed(app, GYM.with_name("village.xlsx"))
+    report = import_as_proposed(app, GYM.with_name("village.xlsx"), {"Doit": "amount_due"})
 
     assert report.member_count == 40
     assert app.dues.season_totals().credit == 4
@@ -151,7 +163,7 @@ def test_column_doit_beside_partial_payments_raises_a_question(app: Application,
     create_school(app)
     report = app.imports.import_file(write_sheet(tmp_path, "Doit;Versé", "180;60|90;30|70;"), dry_run=True)
 
-    assert [question.position for question in report.column_questions if question.is_open] == [2]
+    assert [question.position for question in report.open_columns if question.is_open] == [2]
 
 
 @pytest.mark.parametrize("header", ["Montant cotisation", "Cotisation", "Total"])
@@ -162,13 +174,13 @@ def test_lone_amount_is_booked_only_once_its_question_is_answered(
     create_school(app)
     path = write_sheet(tmp_path, f"Tarif;{header}", "Adulte;60|Enfant;30")
 
-    report = app.imports.import_file(path)
-    assert format_dues(app) == "60/0 40/0"
-    assert [(question.is_open, "90,00" in question.text) for question in report.column_questions] == [(True, True)]
+    with pytest.raises(UserError, match="90,00"):
+        app.imports.import_file(path)
+    assert not app.overview.rows()
 
     app.imports.import_file(path, {header: answer}, answers=ImportAnswers(lowers_dues=True))
     assert format_dues(app) == expected
-    assert not app.imports.import_file(path).column_questions
+    assert not app.imports.import_file(path).open_columns
 
 
 def test_each_instalment_keeps_its_means_date_and_number(app: Application, tmp_path: Path) -> None:
@@ -239,12 +251,11 @@ def test_club_sheet_with_a_formule_column_and_dated_instalments_is_not_read_as_o
     lines = "Adulte;60;;30;10/09/2026;30;02/12/2026|Adulte;60;10;50;11/09/2026;;|Enfant;40;;;;;"
     path = write_sheet(tmp_path, headers, lines)
 
-    (question,) = app.imports.import_file(path, dry_run=True).column_questions
+    (question,) = app.imports.import_file(path, dry_run=True).open_columns
 
-    assert "Essai déjà réglé" in question.text
-    assert question.is_open
+    assert question.header == "Essai déjà réglé"
     # As the amount paid, it would stand for the instalments, which are higher.
-    assert ColumnRole.PAYMENT not in dict(question.choices)
+    assert ColumnRole.PAYMENT not in [choice.key for choice in question.choices]
 
     app.imports.import_file(path, {"Essai déjà réglé": ColumnRole.INSTALMENT})
     assert format_dues(app) == "60/60 60/60 40/0"

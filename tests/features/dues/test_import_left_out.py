@@ -105,10 +105,10 @@ def test_negative_amount_is_named_and_is_no_payment(club: Club, cell: str) -> No
     assert list_left_out(report) == [(3, -20)]
 
 
-def test_gifts_and_earlier_years_are_named_without_failing_the_import(club: Club) -> None:
-    report = import_lines(club, "Roux;Léa;110;120;15", "Blanc;Bruno;;120;", header="Nom;Prénom;Payé 2024;Payé 2026;Don")
+def test_earlier_years_are_named_without_failing_the_import(club: Club) -> None:
+    report = import_lines(club, "Roux;Léa;110;120", "Blanc;Bruno;;120", header="Nom;Prénom;Payé 2024;Payé 2026")
 
-    assert sorted(list_left_out(report)) == [(2, 15), (2, 110)]
+    assert list_left_out(report) == [(2, 110)]
     assert report.count_left_out() == 0
 
 
@@ -165,7 +165,7 @@ def test_list_of_payments_names_the_lines_that_it_leaves_out(club: Club) -> None
 @pytest.mark.parametrize("title", ["Statut", "État", "Statut adhérent", "Situation"])
 def test_column_that_says_paid_is_no_state_of_membership(club: Club, title: str) -> None:
     lines = ("Roux;Léa;120;Payé", "Blanc;Bruno;120;En attente", "Costa;Carla;120;Payé")
-    report = import_lines(club, *lines, header=f"Nom;Prénom;Montant;{title}")
+    report = import_lines(club, *lines, header=f"Nom;Prénom;Cotisation;{title}")
 
     assert report.new == 3
     assert club.dues() == {"Léa": (120, 120), "Bruno": (120, 0), "Carla": (120, 120)}

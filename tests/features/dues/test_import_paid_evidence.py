@@ -41,11 +41,13 @@ def list_payments(app: Application) -> list[str]:
 @pytest.mark.parametrize("name", SHEETS)
 def test_sheet_books_only_what_it_proves(app: Application, tmp_path: Path, name: str) -> None:
     headers, lines, expected, question_count = SHEETS[name]
-    report = app.imports.import_file(write_sheet(tmp_path, f"Total dû;{headers}", lines))
+    path = write_sheet(tmp_path, f"Total dû;{headers}", lines)
+    columns = app.imports.import_file(path, dry_run=True).open_columns
+    report = app.imports.import_file(path, {column.header: "information" for column in columns[:1]})
 
     assert format_dues(app) == expected
     assert app.dues.season_totals().credit == 0
-    questions = (*report.column_questions, *report.value_questions)
+    questions = (*columns[:1], *report.value_questions)
     assert len(questions) == question_count
     assert report.activity_candidates == ()
 
@@ -66,13 +68,10 @@ def test_one_answer_books_the_payments(
     app: Application, tmp_path: Path, headers: str, lines: str, expected: list[str]
 ) -> None:
     path = write_sheet(tmp_path, f"Total dû;{headers}", lines)
-    app.imports.import_file(path)
-    (question,) = app.imports.import_file(path, dry_run=True).column_questions
+    column = app.imports.import_file(path, dry_run=True).open_columns[0]
 
-    first_header = headers.partition(";")[0]
-    first_role, _label = question.choices[0]
-    app.imports.import_file(path, {first_header: first_role})
-    assert not app.imports.import_file(path).column_questions
+    app.imports.import_file(path, {column.header: "paid_mark" if column.is_count else "instalment"})
+    assert not app.imports.import_file(path).open_columns
     assert list_payments(app) == expected
 
 

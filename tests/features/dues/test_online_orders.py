@@ -230,14 +230,18 @@ def test_order_that_was_typed_is_not_counted_again(club: Club, method: PaymentMe
     assert len(club.app.dues.payments()) == 1
 
 
-@pytest.mark.parametrize(
-    ("written", "instead"), [("120,00", "à voir"), ("Carte bancaire", "Autre"), ("Montant tarif", "Valeur")]
-)
+@pytest.mark.parametrize(("written", "instead"), [("120,00", "à voir"), ("Carte bancaire", "Autre")])
 def test_money_that_is_not_understood_is_reported(club: Club, written: str, instead: str) -> None:
     content = build_members_list(build_adult_order(1, "Hugo Blanc")).replace(written.encode(), instead.encode())
     report = import_members_list(club.app, content)
     assert "pas reconnu" in " ".join((*report.notes, *report.lines[0].warnings))
     assert club.figures() == {}
+
+
+def test_amounts_of_orders_under_an_unknown_title_wait_for_their_meaning(club: Club) -> None:
+    content = build_members_list(build_adult_order(1, "Hugo Blanc")).replace(b"Montant tarif", b"Valeur")
+    preview = club.app.imports.preview(club.app.imports.read_source(content))
+    assert [(column.header, column.total) for column in preview.open_columns] == [("Valeur", 120)]
 
 
 def test_renewal_with_a_code_keeps_a_lasting_discount(club: Club) -> None:

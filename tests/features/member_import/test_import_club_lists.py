@@ -28,6 +28,8 @@ pytestmark = pytest.mark.release  # imports of whole files
 
 NO_ANSWERS = ImportAnswers()
 ACCEPT_ALL = ImportAnswers(accepts_all=True)
+# The meanings of the columns that may be due or paid.
+COLUMN_ANSWERS = {"Cotis. 26/27": "payment", "Montant": "amount_due"}
 BABY_JUDO = ImportAnswers(rates={"baby judo": RateAnswer(name="Baby judo", amount=Decimal(80))})
 
 
@@ -38,7 +40,8 @@ def _in_december(app: Application) -> None:
 
 def import_workbook(app: Application, tmp_path: Path, text: str, answers: ImportAnswers = NO_ANSWERS) -> ImportReport:
     path = tmp_path / f"liste{abs(hash(text))}.xlsx"
-    return app.imports.import_file(path if path.exists() else write_workbook(path, text), answers=answers)
+    columns = {title: role for title, role in COLUMN_ANSWERS.items() if f"|{title}|" in text}
+    return app.imports.import_file(path if path.exists() else write_workbook(path, text), columns, answers=answers)
 
 
 def load_paid(app: Application) -> dict[str, Decimal]:
@@ -251,7 +254,7 @@ def test_unknown_rate_stops_the_import_and_is_asked_only_once(app: Application, 
         ("Formule|Payé", "Réduit|chèque", "Normal|", 25),
         ("Statut|Cotisation", "Étudiant|25 chq", "Normal|", 25),
         ("Type|Adhésion 2026-2027", "Étudiant|payé 25 €", "Normal|", 25),
-        ("Cotisation 2026-2027|Cotisation 2025-2026|Mode", "40||CB", "|40|", 40),
+        ("Cotis. 26/27|Cotis. 25/26|Mode", "40||CB", "|40|", 40),
         ("Tarif|Payé", "étud.|25 (dont 5 en espèces)", "normal|", 25),
         ("Cotisation 2027", "payé", "", 40),
         ("Montant|Paiement", "40|OK", "40|en attente", 40),

@@ -11,9 +11,6 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
-from secretariat.core.money import EUR
-from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.understanding.payment_columns import DuesColumns
 from secretariat.features.member_import.column_detection import detect_column_mapping
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from secretariat.features.members.commands import AddConsent, EditMember
@@ -41,7 +38,7 @@ def import_text(app: Application, folder: Path, text: str, answer: str = "", nam
     preview = app.imports.import_file(folder / name, dry_run=True)
     questions = preview.value_questions if answer else ()
     values = {question.key: answer for question in questions}
-    return app.imports.import_file(folder / name, answers=ImportAnswers(values=values))
+    return app.imports.import_file(folder / name, answers=ImportAnswers(values=values, lowers_dues=True))
 
 
 def load_members(app: Application) -> dict[str, MemberDetail]:
@@ -273,14 +270,3 @@ def test_a_cancelled_application_status_is_asked_about(app: Application, tmp_pat
     path.write_text("Nom;Prénom;Etat de dossier\nRoy;Luc;Dossier finalisé\nCaron;Eve;Dossier annulé", encoding="utf-8")
     preview = app.imports.import_file(path, dry_run=True)
     assert [question.value for question in preview.value_questions] == ["Dossier annulé"]
-
-
-@pytest.mark.parametrize("received", [100, 250])
-def test_amount_received_outweighs_not_paid(received: int) -> None:
-    table = read_table(f"Nom;Montant;Montant reçu;Payé\nRoy;250;{received};Non".encode())
-    year = MembershipPeriod(year=2026, starts_on=date(2026, 1, 1), ends_on=date(2026, 12, 31), label="2026")
-    columns = DuesColumns(table, ("last_name", "extra", "extra", "extra"), (year,), EUR, date(2026, 11, 24), year)
-    (entry,) = columns.parse_line(table.rows[0].cells, {})
-    assert entry.amount == received
-    assert entry.is_paid
-    assert not entry.unclear

@@ -492,7 +492,7 @@ def test_the_report_names_the_columns_that_are_not_imported(app: Application, tm
         ("Société", "Langue", "Vide", "Photo", "CP", "Photo", "Cotisation 2026"),
         ("Alpha", "fr_FR", "", "a.png", "16000", "b.png", "300"),
     )
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows), {"7": "payment"})
 
     assert [(amount.line, amount.amount) for amount in report.left_out] == [(2, 300)]
     (note,) = report.notes

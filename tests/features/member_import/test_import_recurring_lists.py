@@ -312,7 +312,7 @@ def test_a_new_address_clears_the_remaining_parts_of_the_old_one(importer: ListI
 
 def test_section_titles_apply_to_the_lines_below_and_totals_create_no_member(importer: ListImporter) -> None:
     report = importer.import_lines(
-        "N°;Nom;Prénom;Adresse;Ville;Don",
+        "N°;Nom;Prénom;Adresse;Ville;Points",
         "ADULTES;;;;;",
         "17;Garcia;Inès;7 rue Bara;Niort;30",
         "12;Garcia;Hugo;idem;;30",
@@ -592,7 +592,7 @@ def test_a_skipped_line_is_applied_in_full_when_merged_later(importer: ListImpor
 def test_words_that_only_resemble_a_departure_or_a_remark_exclude_no_member(importer: ListImporter) -> None:
     importer.import_lines(
         "Adhérents 2026 (hors démissionnaires et radiés);;;;",
-        "Société;Statut;CP;Mail;Don",
+        "Société;Statut;CP;Mail;Points",
         "Alpha;Nouveau;64000;;5",
         "Brume;Ancien;64000;;5",
         "Légende Automobiles;Nouveau;64000;;5",

@@ -14,10 +14,10 @@ from secretariat.features.association.queries import load_currency, load_first_u
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues import queries
 from secretariat.features.dues.importing.member_list_ledger import ListedLedger
-from secretariat.features.dues.importing.understanding.amounts_due import find_amount_due_column
 from secretariat.features.dues.importing.understanding.itemised_amounts import ItemisedAmounts
 from secretariat.features.dues.importing.understanding.payment_columns import DuesColumns
 from secretariat.features.dues.importing.understanding.planned_dates import PlannedDates
+from secretariat.features.dues.importing.understanding.returned_payments import ReturnedPayments
 from secretariat.features.dues.queries.rates import find_year_scale, load_rates
 from secretariat.features.dues.queries.scales import load_scale_reductions
 from secretariat.features.dues.queries.season_periods import (
@@ -29,7 +29,6 @@ from secretariat.features.dues.queries.season_periods import (
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.dues.service.enrolling import check_can_enrol
-from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.hookspecs import ListedDuesSource
 
 _RENEWAL_MONTHS = 3
@@ -66,13 +65,11 @@ class ListImportContext:
         self.scale = find_year_scale(session, self.period)
         self.years = self._load_payable_seasons()
 
-        # A column to which the user gave another role than that of a payment is not recognised by its key.
-        paid = [index for index, role in source.roles.items() if role is ColumnRole.PAYMENT]
-        keys = ["" if index in source.roles and index not in paid else key for index, key in enumerate(source.keys)]
-        self.dues_columns = self._build_dues_columns(keys, paid)
+        self.dues_columns = DuesColumns(source, tuple(self.years.values()), self.period, is_club=self.is_club)
+        self.returned = ReturnedPayments(source)
         self.dates = PlannedDates(self.period.starts_on, self.today)
         self.itemised = ItemisedAmounts(source, self.dues_columns, self.year, self.currency, self.dates)
-        self.amount_column = self._find_amount_column(keys)
+        self.amount_column = self._find_amount_column()
 
     @property
     def year(self) -> int:
@@ -130,17 +127,7 @@ class ListImportContext:
             seasons |= {year: load_season(self.session, year) for year in skipped}
         return seasons
 
-    def _build_dues_columns(self, keys: list[str], payment_columns: list[int]) -> DuesColumns:
-        seasons = tuple(self.years.values())
-        club_season = self.years[self.year] if self.is_club else None
-        named_season = None if self.answers.year is None else self.years.get(self.answers.year)
-        return DuesColumns(
-            self.source.table, keys, seasons, self.currency, self.today, club_season, named_season, payment_columns
-        )
-
-    def _find_amount_column(self, keys: list[str]) -> int | None:
+    def _find_amount_column(self) -> int | None:
         if self.source.order_columns is not None:
             return self.source.order_columns.positions["price"]
-        if self.itemised.due_columns:
-            return next(iter(self.itemised.due_columns))
-        return find_amount_due_column(self.source.table, keys, self.dues_columns, self.year)
+        return next(iter(self.itemised.due_columns), None)

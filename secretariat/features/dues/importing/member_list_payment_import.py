@@ -48,7 +48,7 @@ from secretariat.features.dues.importing.member_list_summary import (
     summarize_payments,
 )
 from secretariat.features.dues.importing.member_list_totals import load_listed_totals
-from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, PAYMENT_CHOICES, ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, ParsedDuesEntry
 from secretariat.features.dues.importing.understanding.payment_cells import OWED_PATTERN
 from secretariat.features.dues.queries.call_headcounts import load_default_headcount_date
 from secretariat.features.dues.queries.rates import load_activities
@@ -78,7 +78,7 @@ from secretariat.features.member_import.rows import (
 from secretariat.features.members.queries.dues_options import load_listed_discount_ids, load_rate_names
 from secretariat.features.members.season_rows import SeasonChoice
 from secretariat.importing.left_out import LeftOutAmount
-from secretariat.importing.values import ValueQuestion, list_value_questions
+from secretariat.importing.values import ValueQuestion
 
 
 class DuesPaymentImporter:
@@ -115,10 +115,6 @@ class DuesPaymentImporter:
         if itemised.is_used:
             return columns.union(itemised.payment_columns, itemised.detail_columns)
         return columns
-
-    @property
-    def ambiguous_columns(self) -> Collection[int]:
-        return self.context.dues_columns.ambiguous
 
     @property
     def rate_amounts(self) -> Mapping[str, Decimal]:
@@ -163,7 +159,7 @@ class DuesPaymentImporter:
         if self.context.itemised.due_columns:
             return self.context.itemised.read_listed_price(cells)
         if self.context.amount_column is None:
-            return self.context.dues_columns.read_price(cells)
+            return None
         return self.context.dues_columns.read_amount(cells[self.context.amount_column])
 
     def _get_season(self, year: int) -> ListedSeason:
@@ -432,7 +428,7 @@ class DuesPaymentImporter:
         has_entries = False
         for line in lines:
             member = line._replace(rate_sharers=self._lines.get(line.ref, line).rate_sharers)
-            for entry in self._parse_payments(member):
+            for entry in self.context.returned.hold(member.cells, self._parse_payments(member)):
                 self._expect_payment(member, entry)
                 self._count_payment(entry)
                 is_known = self._report_known_payment(member, entry)
@@ -472,7 +468,7 @@ class DuesPaymentImporter:
         """Note the money of an entry, also if a remark beside it was not understood."""
         amount = entry.amount
         if not entry.is_paid:
-            is_denied = not entry.unclear or entry.returned or OWED_PATTERN.search(normalize(entry.unclear))
+            is_denied = not entry.unclear or (OWED_PATTERN.search(normalize(entry.unclear)) and not entry.is_returned)
             amount = None if is_denied else amount or sum_cell(entry.unclear)
             if not amount:
                 return
@@ -655,7 +651,7 @@ class DuesPaymentImporter:
         return [
             question
             for column, cells in sorted(self._unknown_cells.items())
-            for question in list_value_questions(column, self.context.headers[column], cells, PAYMENT_CHOICES)
+            for question in self.context.returned.list_questions(column, cells)
         ]
 
     def _find_price(self, member: ListedMember, year: int) -> tuple[Decimal | None, str]:

@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.member_kind import MemberKind
-from secretariat.features.association.queries import load_currency, load_member_kind
+from secretariat.features.association.queries import load_member_kind
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.importing.list_plan import DuesPlan, OrdersPlan
 from secretariat.features.dues.importing.member_list_claims import ListedClaim
@@ -30,7 +30,7 @@ from secretariat.features.dues.importing.order_list_purchases import OrderPurcha
 from secretariat.features.dues.importing.order_lists import load_has_instalments
 from secretariat.features.dues.importing.order_seasons import list_late_seasons
 from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, ParsedDuesEntry
-from secretariat.features.dues.importing.understanding.payment_columns import DuesColumns
+from secretariat.features.dues.importing.understanding.payment_cells import PaymentCellParser
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import OnlineOrder, UnlinkedPayment
 from secretariat.features.dues.queries.season_periods import load_season
@@ -442,6 +442,6 @@ def _list_late_seasons(session: Session, source: ListedDuesSource, columns: Orde
     """List the seasons that a club's orders may be for, likeliest first, if they all predate the running one."""
     if load_member_kind(session) is not MemberKind.PERSONS:
         return []
-    parser = DuesColumns(source.table, source.keys, (), load_currency(session), source.today).cell_parser
-    days = (parser.parse_payment_date(columns.get_cell(row.cells, "day")) for row in source.table.rows)
+    parser = PaymentCellParser(source.today, None, has_month_first=False)
+    days = (parser.parse_date_cell(columns.get_cell(row.cells, "day")) for row in source.table.rows)
     return list_late_seasons(session, source.today, [day for day in days if day])

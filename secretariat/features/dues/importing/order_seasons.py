@@ -11,7 +11,7 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.importing.online_orders import OrderRecorder
-from secretariat.features.dues.importing.understanding.payment_columns import EARLY_RENEWAL
+from secretariat.features.dues.importing.understanding.column_years import EARLY_RENEWAL
 from secretariat.features.dues.models import Enrolment, OrderItem
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms

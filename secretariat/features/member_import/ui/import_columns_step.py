@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from itertools import islice
 
@@ -13,9 +13,11 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import normalize
-from secretariat.features.member_import.club_columns import COLUMN_ROLE_LABELS, COMPANY_KEYS, ColumnRole
+from secretariat.features.member_import.club_columns import COLUMN_ROLE_LABELS, COMPANY_KEYS, DETAIL_ROLES, ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
+from secretariat.features.member_import.column_questions import answer_figure
 from secretariat.features.member_import.commands import MemberImportSource
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.members.fields.importable_fields import (
     BY_KEY,
     FIELDS,
@@ -43,6 +45,14 @@ _ORGANISATION_ROLES = (
     ColumnRole.BALANCE,
     ColumnRole.PRICE,
     ColumnRole.DISCOUNT,
+    ColumnRole.DEDUCTION,
+    ColumnRole.SUBTOTAL,
+    ColumnRole.PAID_MARK,
+    *DETAIL_ROLES,
+    ColumnRole.PAYER,
+    ColumnRole.REFERENCE,
+    ColumnRole.SEASON,
+    ColumnRole.SUBJECT,
     ColumnRole.INFORMATION,
 )
 _DELIMITERS = (";", ",", "\t", "|")
@@ -126,7 +136,6 @@ class ImportColumnsStep(QWidget):
         super().__init__(parent)
         self._source: MemberImportSource | None = None
         self._mapping = MemberColumnMapping(keys=())
-        self._found_roles: dict[int, ColumnRole] = {}
 
         self.hint = ResultStrip("info")
         self.encoding = EncodingField()
@@ -173,7 +182,6 @@ class ImportColumnsStep(QWidget):
         self._source = source
         table = source.table
         self._mapping = source.mapping
-        self._found_roles = {}
 
         self.review.set_table(
             table.headers,
@@ -229,10 +237,14 @@ class ImportColumnsStep(QWidget):
         """Set whether dues marked as paid in the file become payments, or are only kept as text."""
         self._mapping = replace(self._mapping, records_dues=is_wanted)
 
-    def answer_column(self, position: int, role: str) -> None:
-        """Give a column the role that was chosen in the preview; an empty one withdraws the answer."""
-        self._mapping = self._mapping.with_answer(position, ColumnRole(role) if role else None)
+    def answer_column(self, position: int, key: str) -> None:
+        """Give a column the meaning that was chosen in the preview."""
+        assert self._source is not None
+        self._mapping = answer_figure(self._source.table.headers, self._mapping, position, key)
         self._show_chosen_fields()
+
+    def set_kind(self, kind: ListKind | None) -> None:
+        self._mapping = replace(self._mapping, chosen_kind=kind)
 
     def take_focus(self) -> None:
         self.review.take_focus()
@@ -255,19 +267,9 @@ class ImportColumnsStep(QWidget):
             self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, custom_names[key])
         else:
             self._mapping = self._mapping.with_column(position, key)
-            if key == KEPT_AS_EXTRA and position in self._found_roles:  # a named field is not read as a payment
-                title = self._mapping.get_extra_field_name(self._source.table, position)
-                self._mapping = self._mapping.with_column(position, key, title)
 
         self._show_chosen_fields()
         self.mapping_changed.emit()
-
-    def show_dues_columns(self, payment_positions: Collection[int], amount_position: int | None) -> None:
-        """Show which columns were found to hold payments, and which the amounts due."""
-        self._found_roles = dict.fromkeys(payment_positions, ColumnRole.PAYMENT)
-        if amount_position is not None:
-            self._found_roles[amount_position] = ColumnRole.AMOUNT_DUE
-        self._show_chosen_fields()
 
     def _show_chosen_fields(self) -> None:
         self.review.set_keys([self._compute_combo_key(position) for position in range(len(self._mapping.keys))])
@@ -292,8 +294,6 @@ class ImportColumnsStep(QWidget):
 
         if position in self._mapping.roles:
             return _KEYS_BY_ROLE[self._mapping.roles[position]]
-        if position in self._found_roles and position not in self._mapping.custom_columns:
-            return _KEYS_BY_ROLE[self._found_roles[position]]
 
         title = normalize(self._mapping.get_extra_field_name(self._source.table, position))
         return next((_build_custom_key(name) for name in self._custom_field_names if normalize(name) == title), key)

@@ -23,7 +23,7 @@ from secretariat.features.member_import.rows import (
     MemberImportAction,
 )
 from secretariat.features.member_import.text import format_import_totals, format_totals_detail
-from secretariat.features.member_import.ui.column_questions import ImportColumnQuestions
+from secretariat.features.member_import.ui.activity_columns import ImportActivityColumns
 from secretariat.features.member_import.ui.deposit_questions import ImportDepositQuestions
 from secretariat.features.member_import.ui.dues_prompt import ImportDuesPrompt
 from secretariat.features.member_import.ui.form_questions import ImportFormQuestions
@@ -41,6 +41,7 @@ from secretariat.features.member_import.ui.review_table import (
 from secretariat.features.member_import.ui.season_questions import ImportSeasonQuestions
 from secretariat.importing.left_out import format_left_out
 from secretariat.importing.ui.encoding_field import EncodingField
+from secretariat.importing.ui.figure_card import FigureCard
 from secretariat.importing.ui.payment_questions import PaymentQuestionsCard
 from secretariat.importing.ui.value_questions import ValueQuestionList
 from secretariat.ui import theme
@@ -116,7 +117,8 @@ class ImportReviewStep(QWidget):
         self.sheets = ResultStrip("info")
         self.sheets_button = button("")
         self.sheets.add_action(self.sheets_button)
-        self.columns = ImportColumnQuestions()
+        self.figures = FigureCard(scrolls=False)
+        self.columns = ImportActivityColumns()
         self.rates = ImportRateQuestions()
         self.proposals = ImportProposalList()
         self.season = ImportSeasonQuestions()
@@ -148,10 +150,11 @@ class ImportReviewStep(QWidget):
 
     def _build_layout(self, side_panel: QWidget) -> None:
         """Stack the questions, the totals and the list."""
-        self._panels = (
+        panels = (
             self.sheets,
-            self.columns,
             self.season,
+            self.figures,
+            self.columns,
             self.values,
             self.proposals,
             self.rates,
@@ -161,7 +164,7 @@ class ImportReviewStep(QWidget):
             self.payments,
             self.owing,
         )
-        self._questions = wrap_layout(column(*self._panels, spacing=8))
+        self._questions = wrap_layout(column(*panels, spacing=8))
         page = Panel("surface", margins=(0,), spacing=8)
         page.add(self._questions, None)
         self._questions_column = page.content
@@ -203,14 +206,13 @@ class ImportReviewStep(QWidget):
 
     def _share_height(self) -> None:
         """Show short questions above the list. Long ones take turns with it, so that neither is squeezed."""
-        has_questions = not all(panel.isHidden() for panel in self._panels)
         needed = self._questions.sizeHint().height()
         if self._questions.hasHeightForWidth():
             needed = self._questions.heightForWidth(self.width())
-        takes_turns = has_questions and needed > self.height() * _MAX_QUESTIONS_SHARE
+        takes_turns = needed > self.height() * _MAX_QUESTIONS_SHARE
         shows_list = self._prefers_list or not takes_turns
-        can_fold = has_questions and needed > self.height() * _FOLDABLE_SHARE
-        shows_questions = has_questions and not (can_fold and self._prefers_list)
+        can_fold = needed > self.height() * _FOLDABLE_SHARE
+        shows_questions = not (can_fold and self._prefers_list)
 
         self._questions_area.setMinimumHeight(0 if takes_turns else needed)
         self._questions_area.setMaximumHeight(self.maximumHeight() if takes_turns else needed)
@@ -254,8 +256,8 @@ class ImportReviewStep(QWidget):
     def focus_problem(self) -> str:
         """Show and focus the first unanswered question, and return what to do; empty if all are answered."""
         for panel in (
-            self.columns,
             self.season,
+            self.figures,
             self.values,
             self.rates,
             self.form_questions,
@@ -296,8 +298,9 @@ class ImportReviewStep(QWidget):
         self.payments.show_questions(report.payment_questions, source.currency)
         self.values.set_questions(report.value_questions)
         self.proposals.show_proposals(report.proposals)
-        self.columns.show_questions(report)
-        self.season.show_questions(report.season, report.currency)
+        self.figures.show_columns(report.figure_columns, report.currency)
+        self.columns.show_questions(report.activity_candidates)
+        self.season.show_questions(report)
         self.form_questions.show_questions(report.form_questions)
         self.deposits.show_questions(report.season.deposit_questions)
         self.rates.show_questions(report, source)
@@ -381,7 +384,7 @@ class ImportReviewStep(QWidget):
             paid_on=self.question.paid_on.value(),
             values=self.values.answers(),
             activities=self.rates.answers(of_activities=True),
-            year=self.season.year,
+            year=self.season.answer.year if self.season.answer else None,
             owing=self.owing.answer(),
             payments=self.payments.answers(),
             full_prices=self.deposits.answers(),

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 import re
-from argparse import SUPPRESS, Namespace
-from collections.abc import Iterator, Sequence
+from argparse import BooleanOptionalAction, Namespace
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.cli.arguments import parse_year_argument
-from secretariat.cli.column_option import add_encoding_option
-from secretariat.cli.command_context import CommandContext, add_command
+from secretariat.cli.column_option import add_encoding_option, add_figure_option, parse_map_option
+from secretariat.cli.command_context import CommandContext, DoneInPartError, add_command
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
 from secretariat.cli.payment_options import add_payment_options, iter_payment_notes, parse_payment_options
 from secretariat.core.errors import UserError
@@ -19,20 +20,23 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_number, format_short_date
 from secretariat.core.text_normalization import normalize
 from secretariat.features.member_import.errors import (
+    LoweredDuesError,
     NoNameColumnError,
     NotMemberListError,
     OnlinePaymentsListError,
     TicketListError,
     UndatedPaymentsError,
+    UnknownListKindError,
     UnpricedSeasonError,
 )
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.hookspecs.cli import ONLINE_PAYMENT_COMMANDS, Subparsers
 
 if TYPE_CHECKING:
     from datetime import date
 
     from secretariat.application import Application
-    from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
+    from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer, RateQuestion
     from secretariat.importing.values import ValueQuestion
 
 _HOUSEHOLD_WORDS = ("household", "foyer")
@@ -40,7 +44,7 @@ _PAYER_WORDS = ("", "person", "personne", *_HOUSEHOLD_WORDS)
 
 
 class ColumnMappingOptionError(UserError):
-    """Raised when ``--map`` is needed, or is not of the form HEADER=field."""
+    """Raised when ``--map`` is needed."""
 
 
 def add_import_command(members: Subparsers) -> None:
@@ -51,6 +55,8 @@ def add_import_command(members: Subparsers) -> None:
     import_parser.add_argument("source", metavar="SOURCE")
     import_parser.add_argument("--dry-run", action="store_true", help=_("show the changes without saving them"))
     import_parser.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping")
+    add_figure_option(import_parser)
+    import_parser.add_argument("--kind", choices=list(map(str, ListKind)), help=_("say what the file holds"))
 
     settled_help = _("for a list without payments: the dues were settled before the import")
     import_parser.add_argument("--settled", action="store_true", help=settled_help)
@@ -84,33 +90,27 @@ def add_import_command(members: Subparsers) -> None:
     import_parser.add_argument("--paid-on", metavar=_("DATE"), help=_("the date of the payments that have none"))
     add_payment_options(import_parser, has_campaign=True)
     import_parser.add_argument("--no-dues", action="store_false", dest="dues", help=_("do not import the payments"))
-    import_parser.add_argument("--dues", action="store_true", default=True, help=SUPPRESS)  # now the default
+    lower_help = _("lower the existing dues for which the list gives less, or keep their amounts")
+    import_parser.add_argument("--lower-dues", action=BooleanOptionalAction, help=lower_help)
+    change_help = _("change the dues that the list contradicts, also those that were requested or paid")
+    import_parser.add_argument("--change-dues", action="store_true", help=change_help)
 
     import_parser.add_argument("--doubtful", action="store_true", help=_("create the possible duplicates too"))
     import_parser.add_argument("--sheet", metavar=_("NAME"), help=_("the worksheet to import"))
+    sheets_help = _("read the worksheets that have the same columns as one list")
+    import_parser.add_argument("--all-sheets", action="store_true", help=sheets_help)
     add_encoding_option(import_parser)
     anyway_help = _("import a file that looks like tickets or a bank statement")
     import_parser.add_argument("--anyway", action="store_true", help=anyway_help)
 
 
-def _parse_map_options(options: Sequence[str]) -> dict[str, str]:
-    """Return the field given to each header by ``--map HEADER=field``."""
-    fields_by_header = {}
-    for pair in options:
-        header, separator, field = pair.partition("=")
-        if not separator or not header or not field:
-            raise ColumnMappingOptionError(
-                N_("“{pair}” is not of the form HEADER=field, for example “Ville=city”."), pair=pair
-            )
-        fields_by_header[header] = field
-    return fields_by_header
-
-
 def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAnswers) -> ImportReport:
     """Run an import, adding to each refusal the option that answers it."""
     from secretariat.features.member_import.rate_matching import UnknownActivitiesError, UnknownRatesError
+    from secretariat.importing.figure_columns import parse_figure_answers
 
-    overrides = _parse_map_options(arguments.mapping)
+    overrides = parse_map_option(arguments.mapping)
+    kind = ListKind(arguments.kind) if arguments.kind else None
 
     def run(answers: ImportAnswers, *, dry_run: bool) -> ImportReport:
         return context.app.imports.import_file(
@@ -124,12 +124,27 @@ def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAn
             records_dues=arguments.dues,
             takes_doubtful=arguments.doubtful,
             answers=answers,
+            kind=kind,
+            joins_sheets=arguments.all_sheets,
         )
 
+    preview = partial(run, dry_run=True)
     try:
+        for option in arguments.figures:  # one answer may bring another column into question
+            figures = parse_figure_answers(preview(answers).figure_columns, [option])
+            overrides |= {str(position + 1): key for position, key in figures.items()}
+        if context.consents:
+            proposed = preview(answers)
+            kind = proposed.kind if proposed.is_kind_open else kind
+            answers = _take_proposals(proposed, answers, preview)
         if arguments.settled or arguments.owing:
-            answers = replace(answers, owing=_find_line_keys(run(answers, dry_run=True), arguments.owing))
+            answers = replace(answers, owing=_find_line_keys(preview(answers), arguments.owing))
         return run(answers, dry_run=arguments.dry_run)
+    except LoweredDuesError as error:
+        raise LoweredDuesError(N_("{refusal} Add --lower-dues or --no-lower-dues."), refusal=error) from error
+    except UnknownListKindError as error:
+        message = N_("{refusal} Add --kind payments or --kind enrolments.")
+        raise UnknownListKindError(message, refusal=error) from error
     except UnpricedSeasonError as error:
         message = N_("What were the {season} rates ({names})? Add --rate NAME=AMOUNT for each. Nothing was imported.")
         raise UnpricedSeasonError(message, **error.values) from error
@@ -163,10 +178,39 @@ def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAn
         ) from error
 
 
+def _take_proposals(
+    report: ImportReport, answers: ImportAnswers, preview: Callable[[ImportAnswers], ImportReport]
+) -> ImportAnswers:
+    """Return the answers with the proposed prices, and with the proposed family ties unless they lower the dues."""
+    rates = {**_accept_prices(report.rate_questions), **answers.rates}
+    answers = replace(
+        answers, rates=rates, activities={**_accept_prices(report.activity_questions), **answers.activities}
+    )
+    if all(proposal.is_accepted for proposal in report.proposals):
+        return answers
+
+    with_ties = replace(answers, accepts_all=True)
+    before = preview(answers).totals
+    after = preview(with_ties).totals
+    return answers if before and after and after.season_asked < before.season_asked else with_ties
+
+
+def _accept_prices(questions: Sequence[RateQuestion]) -> dict[str, RateAnswer]:
+    from secretariat.features.member_import.rows import RateAnswer
+
+    return {
+        question.name: RateAnswer(
+            name=question.name, amount=question.proposed_amount, is_per_household=question.is_per_household
+        )
+        for question in questions
+        if question.answer is None and question.proposed_amount is not None
+    }
+
+
 def import_members(context: CommandContext, arguments: Namespace) -> None:
     """Import members from a spreadsheet or vCard file and print a report of the changes.
 
-    Raises ``UserError`` if the file or an option is refused, or after the import if lines or payments were left out.
+    Raises ``UserError`` if nothing was saved, and ``DoneInPartError`` if lines or payments were left out.
     """
     from secretariat.features.member_import.rows import get_default_payment_date
 
@@ -190,9 +234,9 @@ def import_members(context: CommandContext, arguments: Namespace) -> None:
         echo(_("This was a dry run. Nothing was saved."))
 
     has_open_values = any(question.key not in answers.values for question in report.value_questions)
-    has_open_dues_columns = arguments.dues and any(column.is_open for column in report.column_questions)
-    if not arguments.dry_run and (has_open_values or has_open_dues_columns or report.count_left_out()):
-        raise UserError(N_("Some lines or payments were left out, as explained above. The rest was imported."))
+    if not arguments.dry_run and (has_open_values or report.count_left_out()):
+        echo_error(_("Some lines or payments were left out, as explained above. The rest was imported."))
+        raise DoneInPartError
 
 
 def _echo_import_counts(report: ImportReport, arguments: Namespace) -> None:
@@ -217,16 +261,24 @@ def _echo_import_counts(report: ImportReport, arguments: Namespace) -> None:
 
 def _echo_import_problems(report: ImportReport, answers: ImportAnswers) -> None:
     """Print an import's problems, unanswered questions and skipped duplicates on the error output."""
+    from secretariat.features.member_import.text import format_lowering_question
+    from secretariat.importing.figure_columns import format_open_figures
+
     for problem in report.problems():
         echo_error(problem)
 
     for question in report.value_questions:
         if question.key not in answers.values:
             echo_error(_format_value_question(question))
-    for column in report.column_questions:
-        if column.is_open:
-            choices = ", ".join(f"{role} ({title})" for role, title in column.choices)
-            echo_error(f'{column.text}\n  --map "{column.position + 1}=…"  {choices}')
+    if report.is_kind_open:
+        echo_error(_("This file seems to list payments. Add --kind payments or --kind enrolments."))
+    for question_text in format_open_figures(report.figure_columns, report.currency):
+        echo_error(question_text)
+    if report.season.lowered_dues and answers.lowers_dues is None:
+        lowering = format_lowering_question(report.season.lowered_dues, report.currency)
+        echo_error(_("{refusal} Add --lower-dues or --no-lower-dues.", refusal=lowering))
+    for form_question in report.form_questions:
+        echo_error(f"{form_question.title} {form_question.text}")
 
     if report.undecided_count:
         echo_error(_("Possible duplicates are skipped. Review them in the window, or add --doubtful to create them."))
@@ -304,6 +356,8 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
         accepts_all=arguments.households,
         full_prices=dict.fromkeys(arguments.full_prices, True),
         takes_family_discount=arguments.family_discount,
+        lowers_dues=arguments.lower_dues,
+        changes_protected_dues=arguments.change_dues,
         paid_on=paid_on,
         payments=parse_payment_options(arguments, app.today),
         values=values,
@@ -312,8 +366,9 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
 
 def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date) -> Iterator[str]:
     """Yield the sentences on an import's season, rates, households, new fields and payments."""
-    from secretariat.features.member_import.text import format_import_totals, format_totals_detail
+    from secretariat.features.member_import.text import format_import_totals, format_list_kind, format_totals_detail
 
+    yield _("This file holds: {kind}.", kind=format_list_kind(report.kind, report.season.label))
     if detail := format_totals_detail(report):
         yield format_import_totals(report)
         yield detail
@@ -336,10 +391,22 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
         if not deposit.is_full_price:
             yield _("{orders}. This counts as a deposit, unless you import with --full-price.", orders=deposit.text)
 
-    for column in report.column_questions:
-        if column.answer is not None:
-            title = dict(column.choices).get(column.answer, "")
-            yield f'{column.text} {title} (--map "{column.position + 1}={column.answer}")'
+    if season.protected_changes and not arguments.change_dues:
+        yield _(
+            "These dues stay as they are, unless you add --change-dues: {changes}.",
+            changes=", ".join(season.protected_changes),
+        )
+
+    for column in report.figure_columns:
+        for choice in column.choices:
+            if choice.key == column.meaning:
+                total = column.format_total(report.currency)
+                yield _(
+                    "The column “{column}” comes to {total}: {meaning}.",
+                    column=column.header,
+                    total=total,
+                    meaning=_(choice.title),
+                )
     for candidate in report.activity_candidates:
         if not candidate.is_chosen:
             option = f'--map "{candidate.position + 1}={candidate.role}"'

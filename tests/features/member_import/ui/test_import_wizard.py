@@ -696,6 +696,9 @@ def test_a_club_answers_about_rates_households_and_the_date_on_one_page(
 
     wizard = _open_wizard(qtbot, window, context, write_workbook(tmp_path / "judo.xlsx", JUDO))
     review = wizard.review_step
+    assert [column.header for column in review.report.open_columns] == ["Cotis. 25/26", "Cotis. 26/27"]
+    review.figures.choosers[12].choose("payment")
+    context.runner.wait_idle()
     assert review.question.text.text() == "Les 6 paiements seront importés."
     assert [box.isChecked() for box in review.proposals.boxes.values()] == [True, True]
     assert_accessible(wizard)
@@ -779,7 +782,7 @@ def test_a_list_paid_last_season_waits_for_its_season_and_enrols_for_that_one_al
     wizard.next.click()
     assert "saison" in wizard.problem.text.text()
 
-    wizard.review_step.season.season.answer.set_value(2026)
+    wizard.review_step.season.kind.answer.set_value("enrolments 2026")
     context.runner.wait_idle()
     wizard.next.click()
     context.runner.wait_idle()
@@ -804,7 +807,7 @@ def test_the_date_of_undated_payments_is_empty_and_required_while_an_ended_seaso
     prompt.buttons[True].click()
     context.runner.wait_idle()
 
-    wizard.review_step.season.season.answer.set_value(2026)
+    wizard.review_step.season.kind.answer.set_value("enrolments 2026")
     context.runner.wait_idle()
     assert prompt.paid_on.text() == ""
     assert "2026-2027 est terminée" in prompt.date_hint.text()
@@ -844,7 +847,7 @@ def test_a_list_in_june_asks_its_season_the_price_of_an_activity_and_about_a_pai
     wizard.next.click()
     assert "saison" in wizard.problem.text.text()
 
-    questions.season.answer.set_value(year)
+    questions.kind.answer.set_value(f"enrolments {year}")
     wizard.next.click()
     assert "Piano" in wizard.problem.text.text()
     assert "0 si c’est gratuit" in wizard.problem.text.text()
@@ -904,6 +907,7 @@ def test_the_proposed_price_of_a_new_activity_keeps_its_order_free_of_warnings(
         wizard = _open_wizard(qtbot, window, context, file)
         context.runner.wait_idle()
         assert wizard.review_step.report.lines[0].warnings == ()
+        wizard.review_step.payments.instalments.set_value(False)
         wizard.next.click()
         context.runner.wait_idle()
     finally:
@@ -1023,11 +1027,33 @@ def test_amount_that_may_be_due_or_paid_waits_for_an_answer(
     assert names(club) == []
 
     for _choice in ("due", "paid"):
-        QTest.keyClick(wizard.review_step.columns.rows[2].answer, Qt.Key.Key_Down)
+        QTest.keyClick(wizard.review_step.figures.choosers[2], Qt.Key.Key_Down)
     context.runner.wait_idle()
     wizard.next.click()
     context.runner.wait_idle()
     assert [payment.amount for payment in club.dues.payments()] == [40]
+    context.runner.close()
+    club.close_without_backup()
+
+
+def test_list_that_seems_to_hold_payments_waits_for_its_kind(
+    qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path
+) -> None:
+    club = Application(Store.create(tmp_path / "club.secretariat"))
+    create_club(club)
+    context = make_context(window, app_theme, club)
+    path = write_workbook(tmp_path / "a.xlsx", "Date|Nom|Prénom|Montant|Mode\n12/09/2026|Roy|Eva|10|Espèces")
+    wizard = _open_wizard(qtbot, window, context, path)
+    wizard.next.click()
+    context.runner.wait_idle()
+    assert names(club) == []
+
+    wizard.review_step.season.kind.answer.set_value("payments")
+    context.runner.wait_idle()
+    assert wizard.review_step.season.kind.answer.currentText() == "Paiements 2026-2027"
+    wizard.next.click()
+    context.runner.wait_idle()
+    assert [payment.amount for payment in club.dues.payments()] == [10]
     context.runner.close()
     club.close_without_backup()
 
@@ -1047,8 +1073,8 @@ def test_sheets_of_classes_are_read_together_on_request(
         for _click in range(clicks):
             wizard.review_step.sheets_button.click()
             context.runner.wait_idle()
-        for question in wizard.review_step.columns.rows.values():
-            question.answer.set_value("instalment")
+        for column in wizard.review_step.report.open_columns:
+            wizard.review_step.figures.choosers[column.position].choose("instalment")
         assert _read_totals(wizard).startswith(f"{count} adhérents")
 
         wizard.next.click()
@@ -1067,8 +1093,8 @@ def test_a_payment_left_out_is_named_before_and_after_the_import(
     club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
     create_club(club)
     context = make_context(window, app_theme, club)
-    line = ("Roux", "Léa", "Réduit", "10", "14/09/2026", "Espèces", "5")
-    rows = [("Nom", "Prénom", "Tarif", "Montant payé", "Date de paiement", "Mode de paiement", "Don"), line, line]
+    line = ("Roux", "Léa", "Réduit", "10", "14/09/2026", "Espèces")
+    rows = [("Nom", "Prénom", "Tarif", "Montant payé", "Date de paiement", "Mode de paiement"), line, line]
 
     wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
     warning = wizard.review_step.total_warning.text()

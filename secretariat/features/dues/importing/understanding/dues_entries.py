@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -10,22 +9,19 @@ from decimal import Decimal
 from secretariat.core.i18n import N_
 from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.importing.understanding.payment_cells import (
-    parse_method_cell,
-)
+from secretariat.features.dues.importing.understanding.payment_cells import parse_means
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.ledger.rules.means_names import find_common_means
 from secretariat.importing.values import ValueAnswers, ValueChoice, check_answer, read_choice
 
 NO_SEASON = 0
 """The ``year`` of an entry or a column that is about no season that can take payments."""
 
 PAID_CHOICE = "paid"
-_UNPAID_CHOICE = "unpaid"
+UNPAID_CHOICE = "unpaid"
 EXEMPT_CHOICE = "exempt"
 PAYMENT_CHOICES = (
     ValueChoice(PAID_CHOICE, N_("Paid in full")),
-    ValueChoice(_UNPAID_CHOICE, N_("Not paid")),
+    ValueChoice(UNPAID_CHOICE, N_("Not paid")),
     ValueChoice(EXEMPT_CHOICE, N_("Nothing to pay")),
 )
 
@@ -55,8 +51,8 @@ class ParsedDuesEntry(Struct, frozen=True, kw_only=True):
     """The rank of this payment on its line, in a list that can give several."""
     says_paid: bool | None = None
     """The yes or no that is written under a title such as « Payé »; None if there is neither."""
-    returned: str = ""
-    """The cell that says that the money went back, such as « rejeté »."""
+    is_returned: bool = False
+    """Whether the line says that the money went back, as « rejeté » does."""
     planned_on: date | None = None
     """When the money was, or is, to be cashed; the first day of the month if the list gives only that."""
     is_held: bool = False
@@ -103,12 +99,8 @@ def describe_means(entry: ParsedDuesEntry, text: str, *, is_means: bool = False)
     if not text or entry.other_means or entry.method is not PaymentMethod.UNKNOWN:
         return entry
 
-    value = parse_method_cell(re.sub(r"(?<=[a-z])\d$", "", text))
-    if isinstance(value, tuple):
-        method, cheque_number = value
-        return replace(entry, method=method, cheque_number=str(cheque_number))
-    if isinstance(value, PaymentMethod):
-        return replace(entry, method=value)
-    if value and (is_means or find_common_means(text)):
-        return replace(entry, other_means=text)
-    return entry
+    means = parse_means(text, is_means=is_means)
+    cheque_number = entry.cheque_number or means.cheque_number
+    return replace(
+        entry, method=means.method or entry.method, cheque_number=cheque_number, other_means=means.other_means
+    )

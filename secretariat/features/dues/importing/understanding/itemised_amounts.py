@@ -1,7 +1,7 @@
 """Add up the amount due and list the payments of a line that spreads them over several columns."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import ROUND_HALF_UP, Decimal
 
@@ -9,7 +9,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency
-from secretariat.core.text_normalization import normalize, split_words
+from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.importing.understanding.column_years import DATE_PATTERN, expand_short_years
 from secretariat.features.dues.importing.understanding.dues_entries import (
     NO_SEASON,
@@ -17,30 +17,25 @@ from secretariat.features.dues.importing.understanding.dues_entries import (
     describe_means,
     read_answered_status,
 )
-from secretariat.features.dues.importing.understanding.payment_cells import is_exemption, is_payment_remark
+from secretariat.features.dues.importing.understanding.payment_cells import is_payment_remark
 from secretariat.features.dues.importing.understanding.payment_columns import DuesColumns
 from secretariat.features.dues.importing.understanding.planned_dates import PlannedDates, remove_date_words
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.member_import.amount_cells import (
     WrittenAmount,
     is_blank,
+    is_exemption,
     is_tick,
     parse_written_amounts,
     split_priced_name,
     sum_cell,
 )
-from secretariat.features.member_import.club_columns import PART_PAYMENT_ROLES, PRICE_ROLES, ColumnRole
+from secretariat.features.member_import.club_columns import DETAIL_ROLES, PART_PAYMENT_ROLES, PRICE_ROLES, ColumnRole
 from secretariat.features.member_import.discount_cells import parse_discount
 from secretariat.features.member_import.hookspecs import ListedDuesSource
 from secretariat.features.member_import.money_titles import is_voucher_title
-from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 
 _MAIN_PRICE_TITLE = re.compile(r"tarif|prix|coti|montant|forfait|cou|activit|t(?:rim|\d)")
-_MEANS_TITLE = re.compile(r"(?:mode|moyen)\D*$")
-_DETAIL_TITLE = re.compile(
-    r"(?:(?:dates?|le|modes?|moyens?|type|par|n|no|num\w*|de?|du|\d\w*|ch[eq]\w*|ch|paie\w*|pay\w*|re?gl\w*|vers\w*"
-    r"|encaiss\w*|acompte|solde) )+"
-)
 
 _NAMED_YEAR = re.compile(r"\b20\d\d\b|\b2\d ?[-/] ?[23]\d$")
 _FROM_FIRST_YEAR = re.compile(r"\b20\d\d\b.*")
@@ -66,7 +61,7 @@ class ItemisedAmounts:
             for index, role in sorted(source.roles.items())
             if self._years[index] == year or role in PART_PAYMENT_ROLES
         }
-        self._details = _find_detail_columns(source)
+        self._details = {index: role for index, role in sorted(source.roles.items()) if role in DETAIL_ROLES}
 
         self.payment_columns = self.find(ColumnRole.PAYMENT, ColumnRole.BALANCE, *PART_PAYMENT_ROLES)
         self.price_columns = [
@@ -138,7 +133,7 @@ class ItemisedAmounts:
     @property
     def detail_columns(self) -> list[int]:
         """Return the columns that give the dates, means and cheque numbers of the payments."""
-        return [index for index in self._details if self.payment_columns and index > self.payment_columns[0]]
+        return list(self._details) if self.payment_columns else []
 
     def _round(self, amount: Decimal) -> Decimal:
         return amount.quantize(Decimal(1).scaleb(-self._currency.decimals), ROUND_HALF_UP)
@@ -206,12 +201,10 @@ class ItemisedAmounts:
         parts = self._parse_cells(cells, *PART_PAYMENT_ROLES)
         totals = [entry for entry in self._parse_cells(cells, ColumnRole.PAYMENT) if entry.amount]
 
-        if stated is not None and stated.returned and (parts or totals):
-            return [replace(stated, is_paid=False, columns=(), unclear=stated.returned)]
         if stated is not None and stated.amount:
-            if not (stated.is_paid or stated.unclear):  # « à relancer » beside the amount
+            if not stated.is_paid:  # it is for something else than dues
                 return [stated]
-            if stated.is_paid and not totals:
+            if not totals:
                 totals = [stated]
 
         # A tick says that something was paid, but not how much.
@@ -219,6 +212,8 @@ class ItemisedAmounts:
         entries = [entry for entry in parts if entry not in ticks]
         if stated is not None and stated.says_paid is False:
             ticks = [entry for entry in ticks if entry.other_means]
+        if stated is not None and totals:
+            totals = [replace(entry, payer=stated.payer, reference=stated.reference) for entry in totals]
 
         if totals:
             entries += _subtract_parts(totals, entries)
@@ -321,7 +316,7 @@ class ItemisedAmounts:
         """Date a payment from its cell, else from the cells that describe it, else from the title of its column."""
         if entry.year != self._year:
             return entry
-        if self._dates.is_too_early(self._columns.cell_parser.parse_payment_date(written.day)):
+        if self._dates.is_too_early(self._columns.cell_parser.parse_date_cell(written.day, require_year=True)):
             text = f"{format_money(written.amount, self._currency)} {written.day}"
             return replace(entry, is_paid=False, columns=(), unclear=text)
 
@@ -337,7 +332,7 @@ class ItemisedAmounts:
         """Return the columns that describe one payment: those beside it if others have theirs, else all."""
         parts = self.find(*PART_PAYMENT_ROLES)
         if index not in parts or not any(parts[0] < detail < parts[-1] for detail in self._details):
-            return self._details
+            return list(self._details)
 
         rank = _RANK.findall(self._headers[index])
         end = next((part for part in parts if part > index), len(self._headers))
@@ -350,21 +345,23 @@ class ItemisedAmounts:
                 details.append(detail)
 
         # A single « Mode » after the last instalment is that of them all.
-        means = [detail for detail in self._details if _MEANS_TITLE.match(normalize(self._headers[detail]))]
+        means = [detail for detail, role in self._details.items() if role is ColumnRole.PAYMENT_METHOD]
         if len(means) == 1 and means[0] > parts[-1] and means[0] not in details:
             details.append(means[0])
         return details
 
-    def _add_details(self, entry: ParsedDuesEntry, cells: Sequence[str], details: Sequence[int]) -> ParsedDuesEntry:
+    def _add_details(self, entry: ParsedDuesEntry, cells: Sequence[str], details: Iterable[int]) -> ParsedDuesEntry:
         for index in details:
             cell = cells[index]
-            is_number = cell.isdecimal() and "ch" in normalize(self._headers[index])
-            if is_number and entry.method in (PaymentMethod.CHEQUE, PaymentMethod.UNKNOWN) and not entry.other_means:
+            role = self._details[index]
+            may_be_cheque = entry.method in (PaymentMethod.CHEQUE, PaymentMethod.UNKNOWN) and not entry.other_means
+            if role is ColumnRole.CHEQUE_NUMBER and cell.isdecimal() and may_be_cheque:
                 entry = replace(entry, method=PaymentMethod.CHEQUE, cheque_number=entry.cheque_number or cell)
-            elif day := self._columns.cell_parser.parse_date_cell(cell):
-                entry = replace(entry, paid_on=entry.paid_on or day)
-            elif not (is_blank(cell) or is_tick(cell) or DATE_PATTERN.fullmatch(cell)):
-                entry = describe_means(entry, cell, is_means=True)
+            elif role is ColumnRole.PAYMENT_DATE:
+                entry = replace(entry, paid_on=entry.paid_on or self._columns.cell_parser.parse_date_cell(cell))
+            elif not is_blank(cell):
+                text = self._headers[index] if is_tick(cell) else cell
+                entry = describe_means(entry, text, is_means=role is ColumnRole.PAYMENT_METHOD and not is_tick(cell))
         return entry
 
     def check_balance(self, lines: Sequence[Sequence[str]], left: Decimal) -> str:
@@ -378,16 +375,6 @@ class ItemisedAmounts:
             written=format_money(written, self._currency),
             left=format_money(left, self._currency),
         )
-
-
-def _find_detail_columns(source: ListedDuesSource) -> list[int]:
-    """Return the columns without a field or a role whose title suggests a date, a means or a cheque number."""
-    details = []
-    for index, header in enumerate(source.table.headers):
-        is_unused = source.keys[index] == KEPT_AS_EXTRA and index not in source.roles
-        if is_unused and _DETAIL_TITLE.fullmatch(" ".join(split_words(header)) + " "):
-            details.append(index)
-    return details
 
 
 def _subtract_parts(totals: list[ParsedDuesEntry], parts: Sequence[ParsedDuesEntry]) -> list[ParsedDuesEntry]:

@@ -8,8 +8,8 @@ from secretariat.core.date_arithmetic import add_months
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.text_normalization import normalize
+from secretariat.features.dues.importing.understanding.column_years import EARLY_RENEWAL
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
-from secretariat.features.dues.importing.understanding.payment_columns import EARLY_RENEWAL
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 _MONTH = re.compile(

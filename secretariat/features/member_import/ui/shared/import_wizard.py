@@ -152,6 +152,8 @@ class MemberImportWizard(ModalDialog):
         self.review_step.sheets_button.clicked.connect(self._switch_sheets)
         self.review_step.owing.changed.connect(self._save_choices_draft)
         self.review_step.columns.answered.connect(self._on_column_answered)
+        self.review_step.figures.answered.connect(self._on_column_answered)
+        self.review_step.season.kind_chosen.connect(self._on_kind_chosen)
         self.review_step.dues_answered.connect(self._on_dues_answered)
 
     # Steps
@@ -276,7 +278,6 @@ class MemberImportWizard(ModalDialog):
         self._pending_preview = None
         self.review_step.totals.setEnabled(True)
         self._shown_notes = report.notes
-        self.columns_step.show_dues_columns(report.payments.columns, report.season.amount_column)
         records_dues = self.columns_step.mapping().records_dues
         self.review_step.show_report(self.source, report, choices, records_dues, keeps_place=keeps_place)
 
@@ -300,8 +301,14 @@ class MemberImportWizard(ModalDialog):
         self.review_step.totals.setEnabled(False)
         act(self.context, compute, on_done=show, on_refused=self._on_error, owner=self)
 
-    def _on_column_answered(self, position: int, role: str) -> None:
-        self.columns_step.answer_column(position, role)
+    def _on_column_answered(self, position: int, key: str) -> None:
+        if key:
+            self.columns_step.answer_column(position, key)
+        self._recheck_quietly()
+
+    def _on_kind_chosen(self) -> None:
+        answer = self.review_step.season.answer
+        self.columns_step.set_kind(answer.kind if answer else None)
         self._recheck_quietly()
 
     def _on_dues_answered(self, is_wanted: bool) -> None:
