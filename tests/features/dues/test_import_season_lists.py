@@ -15,6 +15,7 @@ from tests.helpers.services.online_club import Club
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
 
 PAID_HEADER = "Nom;Prénom;Tarif;Montant payé;Mode de paiement;Date de paiement"
+PAYMENTS_HEADER = "Date de paiement;Nom;Prénom;Montant payé;Mode de paiement;Payeur;Référence"
 
 
 @pytest.fixture
@@ -127,3 +128,25 @@ def test_list_does_not_ask_again_about_a_due_that_the_user_kept(club):
 
     assert not import_lines(club, *lines).season.lowered_dues
     assert club.dues() == {"Marc": (120, 0)}
+
+
+@pytest.mark.parametrize("other", ["Paul Leroy;", "Anne Roy;VIR-2"], ids=["payer", "reference"])
+@pytest.mark.parametrize("is_one_file", [True, False])
+def test_each_parents_half_is_a_payment(club, other, is_one_file):
+    club.add_adult("Marc", "Leroy")
+    halves = [f"12/11/2026;Leroy;Marc;60;Virement;{origin}" for origin in ("Anne Roy;VIR-1", other)]
+
+    for lines in [halves] if is_one_file else [halves[:1], halves[1:]]:
+        import_lines(club, PAYMENTS_HEADER, *lines)
+    import_lines(club, PAYMENTS_HEADER, *reversed(halves))
+
+    assert [payment.amount for payment in club.app.dues.payments()] == [60, 60]
+
+
+def test_later_list_of_payments_adds_the_second_instalment(club):
+    club.add_adult("Marc", "Leroy")
+
+    import_lines(club, PAYMENTS_HEADER, "12/09/2026;Leroy;Marc;60;Virement;;")
+    import_lines(club, PAYMENTS_HEADER, "12/11/2026;Leroy;Marc;60;Virement;;")
+
+    assert club.dues() == {"Marc": (120, 120)}

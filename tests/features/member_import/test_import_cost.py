@@ -1,4 +1,4 @@
-"""Test that a list of families is imported with few SQL statements."""
+"""Test that a list of families or of orders is imported with few SQL statements."""
 
 from collections import Counter
 from datetime import date
@@ -10,7 +10,7 @@ from sqlalchemy import event
 from secretariat.application import Application
 from secretariat.db.pipeline import Pipeline
 from tests.helpers.family_club import FamilyClub
-from tests.helpers.services.online_orders import import_members_list
+from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
 
 FAMILY_NAMES = [
     "".join(parts)
@@ -58,3 +58,18 @@ def test_families_take_under_three_statements_a_line_in_each_season(
 
     assert first.total() < 3 * 260, first.most_common(3)
     assert second.total() < 3 * 260, second.most_common(3)
+
+
+def test_orders_take_under_three_statements_a_line(app: Application, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(Pipeline, "is_strict", False)
+    FamilyClub(app, rule=None)
+    names = [f"{child} {name}" for name, child in product(FAMILY_NAMES, ("Léo", "Emma", "Karim", "Odile"))]
+    orders = [
+        SampleOrder(1000 + rank, date(2026, 9, 1 + rank % 8), name, [OrderedMember(name, "Jeune", 150)])
+        for rank, name in enumerate(names)
+    ]
+
+    statements = count_statements(app, build_members_list(*orders), 2026)
+
+    assert len(app.dues.payments()) == len(orders)
+    assert statements.total() < 3 * len(orders), statements.most_common(3)
