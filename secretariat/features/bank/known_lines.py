@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date
+from itertools import accumulate
 from typing import NamedTuple
 
 from sqlalchemy import select
@@ -108,6 +109,7 @@ class DuplicateLineDetector:
 
         self._loaded_days: set[date] = set()
         self._lines: dict[tuple[date, int], dict[int, _StoredLine]] = {}  # by (date, cents), then by id
+        self._other_layout_lines: dict[date, list[tuple[int, int]]] = {}  # (id, cents), in the order of their files
         # The ids of the online lines imported in another layout, by (date, order reference, payer).
         self._orders: dict[tuple[date, str, str], set[int]] = {}
 
@@ -142,6 +144,10 @@ class DuplicateLineDetector:
                 continue
             if duplicate_id := self._find_duplicate_id(line):
                 self._pair(duplicate_id, line)
+            elif grouped := self._find_grouped_lines(line):
+                for line_id, cents in grouped:
+                    del self._lines[line.booked_on, cents][line_id]
+                    self._paired_ids.add(line_id)
             else:
                 undecided.append(line)
         self._deferred = undecided
@@ -244,6 +250,8 @@ class DuplicateLineDetector:
                 is_same_layout=self._is_same_layout[line.statement_id],
             )
             self._lines.setdefault((line.booked_on, to_cents(line.amount)), {})[line.id] = stored
+            if not stored.is_same_layout:
+                self._other_layout_lines.setdefault(line.booked_on, []).append((line.id, to_cents(line.amount)))
             if self._is_online and line.reference and line.amount > 0 and not stored.is_same_layout:
                 self._orders.setdefault((line.booked_on, line.reference, stored.text), set()).add(line.id)
 
@@ -259,7 +267,23 @@ class DuplicateLineDetector:
         return self._orders.get((line.booked_on, line.reference, self._build_comparison_text(line)), set())
 
     def _may_be_duplicate(self, line: StatementLine) -> bool:
-        return (line.booked_on, line.amount) in self._lines or bool(self._get_order_line_ids(line))
+        is_stored = (line.booked_on, line.amount) in self._lines
+        return is_stored or bool(self._get_order_line_ids(line) or self._find_grouped_lines(line))
+
+    def _find_grouped_lines(self, line: StatementLine) -> list[tuple[int, int]]:
+        """Return the (id, cents) of the unpaired lines into which another format split a grouped entry, if it did."""
+        if self._is_online or self._get_unpaired(line):
+            return []
+
+        of_day = self._other_layout_lines.get(line.booked_on, ())
+        unpaired = [(line_id, cents) for line_id, cents in of_day if line_id in self._lines[line.booked_on, cents]]
+        starts = {0: 0}  # by running total, the rank of the line that follows
+        for end, total in enumerate(accumulate(cents for _line_id, cents in unpaired), start=1):
+            run = unpaired[starts.get(total - line.amount, end) : end]
+            if len(run) > 1 and all(cents * line.amount > 0 for _line_id, cents in run):
+                return run
+            starts[total] = end
+        return []
 
     def _get_unpaired(self, line: StatementLine) -> dict[int, _StoredLine]:
         return self._lines.get((line.booked_on, line.amount), {})

@@ -10,6 +10,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text.imports import format_bank_import_result
+from secretariat.features.ledger.rules.kinds import AccountKind
 from secretariat.formats.table_types import UnreadableFileError
 from tests.helpers.formats.statement_samples import OFX, camt
 from tests.helpers.formats.statements import read
@@ -94,6 +95,18 @@ def test_grouped_entry_already_stored_as_one_line_is_not_counted_twice(bank: App
     bank.service(BankService).import_file(grouped.encode(), answers={"twins": "same"})
 
     assert [line.amount for line in bank.service(BankService).lines(year=2026)] == [150]
+
+
+def test_grouped_entry_that_was_split_is_not_counted_again_from_a_table(bank: Application) -> None:
+    grouped = build_camt(build_grouped_entry(150, Roy=50, Keller=100))
+    day = read(grouped).lines[0].booked_on
+    take(bank, grouped)
+
+    table = f"Date;Libellé;Montant\n{day:%d/%m/%Y};VIREMENTS GROUPES;150,00\n{day:%d/%m/%Y};FRAIS;-12,00\n"
+    account_id = next(account.id for account in bank.ledger.accounts() if account.kind is AccountKind.BANK)
+    take(bank, table, account_id=account_id, answers={"days": "dmy"})
+
+    assert sorted(line.amount for line in bank.service(BankService).lines(year=2026)) == [-12, 50, 100]
 
 
 def test_statement_with_only_a_balance_says_so(bank: Application) -> None:

@@ -70,17 +70,6 @@ def test_list_lowers_an_unpaid_due_only_once_the_user_agrees(club, lines):
     assert club.dues() == {"Marc": (80, 0)}
 
 
-def test_exemption_waives_an_existing_due_only_once_the_user_agrees(club):
-    club.add_adult("Marc", "Leroy")
-    lines = ("Nom;Prénom;Payé", "Leroy;Marc;exonéré", "Said;Karim;oui")
-
-    assert [due.amount for due in import_lines(club, *lines).season.lowered_dues] == [120]
-    assert club.dues()["Marc"] == (120, 0)
-
-    import_lines(club, *lines, lowers_dues=True)
-    assert club.dues()["Marc"] == (0, 0)
-
-
 @pytest.mark.parametrize(("lowers_dues", "asked"), [(True, 110), (False, 120)])
 def test_orders_that_lower_a_due_wait_for_the_answer(club, lowers_dues, asked):
     club.add_adult("Marc", "Leroy")

@@ -82,7 +82,7 @@ class ListedEnrolments:
             if not is_accepted:
                 self._warn_of_kept_amount(lines[0], due.total, due.before)
         elif due.total is not None and due.total < before:
-            is_accepted = self.may_lower(lines[0], names, before, due.total)
+            is_accepted = self._may_lower(lines[0], names, before, due.total)
             if not is_accepted:
                 self.unlowered_refs.update(due.refs)
         else:
@@ -96,7 +96,7 @@ class ListedEnrolments:
         due.total = due.before
         self.kept_refs.update(due.refs)
 
-    def may_lower(self, line: ListedMember, names: str, before: Decimal, after: Decimal) -> bool:
+    def _may_lower(self, line: ListedMember, names: str, before: Decimal, after: Decimal) -> bool:
         """Add an existing due that the list lowers to the question about them, and return the answer."""
         self.lowered_dues.append(LoweredDue(text=self._format_change(names, before, after), amount=before - after))
         if not self._answers.lowers_dues:

@@ -628,15 +628,7 @@ class DuesPaymentImporter:
             price, _problem = self._find_price(member, entry.year)
             needs_waiver = bool(price)
         else:
-            needs_waiver = bool(
-                due.amount and (self.context.answers.lowers_dues or not self.context.source.was_imported)
-            )
-            if (
-                needs_waiver
-                and self._enrolments
-                and not self._enrolments.may_lower(member, member.name, due.amount, ZERO)
-            ):
-                return False
+            needs_waiver = bool(due.amount) and not self.context.source.was_imported
         if needs_waiver:
             self.findings.exemptions.append(ListedClaim(member, entry))
             label = pgettext("column", "Dues {year}", year=self.context.years[entry.year].label)
