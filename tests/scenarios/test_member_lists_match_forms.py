@@ -156,7 +156,7 @@ def import_truthfully(app, path, kind, roles):
 
 
 def has_questions(report):
-    assert not (report.value_questions or report.season.lowered_dues or report.form_questions)
+    assert [*report.value_questions, *report.season.lowered_dues, *report.form_questions] == []
     return report.is_kind_open or any(column.is_open for column in report.figure_columns)
 
 
