@@ -40,6 +40,17 @@ def test_second_list_enrols_the_returning_members_who_have_not_paid(club):
     assert club.dues(2027)["Marc"] == (120, 0)
 
 
+def test_second_list_of_rates_enrols_the_returning_members(club):
+    import_lines(club, "Nom;Prénom;Tarif", "Leroy;Marc;Adulte", "Said;Karim;Adulte")
+    club.go_to(2027, 10, 5)
+
+    import_lines(club, "Nom;Prénom;Ville", "Said;Karim;Niort")
+    assert club.dues(2027) == {}
+
+    import_lines(club, "Nom;Prénom;Tarif", "Leroy;Marc;Adulte", "Noel;Rose;Enfant")
+    assert club.dues(2027) == {"Marc": (120, 0), "Rose": (80, 0)}
+
+
 def test_last_seasons_list_imported_again_renews_nobody(club):
     lines = (PAID_HEADER, "Leroy;Marc;Adulte;120;Espèces;", "Said;Karim;Adulte;;;")
     import_lines(club, *lines)

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.importing.member_list_payment_import import DuesPaymentImporter
+from secretariat.features.dues.importing.member_list_payment_import import DuesListReader
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.amount_cells import sum_cell
@@ -19,7 +19,7 @@ from secretariat.features.member_import.rows import Difference
 from secretariat.features.members.fields.export_headers import get_dues_headers, get_season_headers
 
 
-class ExportedListImporter(DuesPaymentImporter):
+class ExportedListReader(DuesListReader):
     """The reader of an exported list. The new members whom it shows as not enrolled stay to renew."""
 
     def __init__(self, session: Session, source: ListedDuesSource) -> None:
@@ -33,7 +33,8 @@ class ExportedListImporter(DuesPaymentImporter):
         starting_year = line.cells[self._season_column][:4]  # of « 2026-2027 »
         return starting_year in ("", str(self.context.year))
 
-    def _is_paid_season(self) -> bool:
+    @property
+    def _may_renew_everybody(self) -> bool:
         return False  # each line says whether its member is enrolled
 
     def _is_unenrolled(self, line: ListedMember) -> bool:
@@ -55,7 +56,7 @@ class ExportedListImporter(DuesPaymentImporter):
         return super().compare(iter_other_lines, new_prices)
 
 
-class ExportedDuesImporter(ExportedListImporter):
+class ExportedDuesReader(ExportedListReader):
     """The reader of the full export's list of members, which gives what each due asked, received and had settled."""
 
     def __init__(self, session: Session, source: ListedDuesSource) -> None:

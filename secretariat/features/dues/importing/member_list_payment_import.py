@@ -81,7 +81,7 @@ from secretariat.importing.left_out import LeftOutAmount
 from secretariat.importing.values import ValueQuestion
 
 
-class DuesPaymentImporter:
+class DuesListReader:
     """The reader of the amounts due and the payments of a member list. It writes nothing.
 
     The readers of particular lists extend it. They read ``context``, which does not change, and add to ``findings``.
@@ -235,7 +235,7 @@ class DuesPaymentImporter:
         asked_refs = priced_refs
         if self.context.source.kind is ListKind.PAYMENTS:
             asked_refs = ()
-        elif is_season_named or self._is_paid_season():
+        elif is_season_named or self._is_for_running_season():
             asked_refs = self._list_renewing_refs()
         enrolments.choose_members(asked_refs, enrolled_refs, is_season_named=is_season_named and not self.orders)
         for position, difference in enrolments.describe().items():
@@ -245,11 +245,19 @@ class DuesPaymentImporter:
             self.findings.differences[self._lines[ref].position] += self._missing_choices.differences[ref]
             enrolments.ahead_refs.add(ref)
 
-    def _is_paid_season(self) -> bool:
-        """Return whether the payments of a new list of enrolments show that it is that of the running season."""
+    @property
+    def _may_renew_everybody(self) -> bool:
+        """Return whether this is a new list of enrolments, for which the user has named no season."""
         source = self.context.source
-        if source.kind is not ListKind.ENROLMENTS or source.was_imported or not source.may_set_amounts:
+        is_new = source.kind is ListKind.ENROLMENTS and not source.was_imported
+        return is_new and source.may_set_amounts and source.records_payments is not False
+
+    def _is_for_running_season(self) -> bool:
+        """Return whether a list of enrolments is that of the running season, which its payments may rule out."""
+        if not self._may_renew_everybody:
             return False
+        if not self.findings.paid_years:
+            return self.context.is_club
 
         accounts = self.findings.accounts.values()
         count = sum(len(account.claims) for account in accounts if account.year == self.context.year)
@@ -331,6 +339,8 @@ class DuesPaymentImporter:
             or self.context.itemised.is_used
         )
 
+        may_renew = self._may_renew_everybody and self.context.is_club
+
         for listed in lines:
             amount = self._read_season_amount(listed)
             if amount is not None:
@@ -340,7 +350,17 @@ class DuesPaymentImporter:
 
             line = self._missing_choices.complete(listed, amount)
             has_new_rate = is_saved_ref(line.ref) and "category" in line.values
-            if is_about_dues or has_new_rate or line.discount or line.activities is not None or line.new_household:
+            is_renewing = (
+                may_renew and is_saved_ref(line.ref) and (line.ref, self.context.year) not in self.context.ledger.dues
+            )
+            if (
+                is_about_dues
+                or is_renewing
+                or has_new_rate
+                or line.discount
+                or line.activities is not None
+                or line.new_household
+            ):
                 self._lines[line.ref] = line._replace(cells=())
         return amounts
 

@@ -23,7 +23,7 @@ from secretariat.features.dues.importing.member_list_comparison import describe_
 from secretariat.features.dues.importing.member_list_dues import ListedSeason
 from secretariat.features.dues.importing.member_list_duplicates import explain_duplicates
 from secretariat.features.dues.importing.member_list_enrolments import ListedEnrolments
-from secretariat.features.dues.importing.member_list_payment_import import DuesPaymentImporter
+from secretariat.features.dues.importing.member_list_payment_import import DuesListReader
 from secretariat.features.dues.importing.order_enrolments import OrderedEnrolments, OrderedSeason
 from secretariat.features.dues.importing.order_list_lines import OrderListLines, is_couple_partner, is_same_money
 from secretariat.features.dues.importing.order_list_purchases import OrderPurchaseReader
@@ -46,7 +46,7 @@ from secretariat.features.members.rules.members import State
 from secretariat.importing.left_out import LeftOutAmount
 
 
-class OrderListImporter(DuesPaymentImporter):
+class OrderListReader(DuesListReader):
     """The reader of a member list whose payments are known by their order's reference, not by each year's total."""
 
     def __init__(self, session: Session, source: ListedDuesSource, columns: OrderColumns) -> None:
@@ -81,6 +81,10 @@ class OrderListImporter(DuesPaymentImporter):
     @property
     def _lists_payments(self) -> bool:
         return True
+
+    @property
+    def _may_renew_everybody(self) -> bool:
+        return False  # each order enrols its own members
 
     @property
     def _keeps_unpriced_payments(self) -> bool:

@@ -31,8 +31,3 @@ def has_month_first(cells: Iterable[str]) -> bool:
             day_first_count += 1
 
     return month_first_count > day_first_count and (month_first_count > 1 or date_count <= _FEW_DATES)
-
-
-def swap_month_and_day(cell: str) -> str:
-    """Rewrite a month-first date as day-first: 12/31/2026 becomes 31/12/2026."""
-    return _DATE_START.sub(r"\g<second>/\g<first>/", cell)
