@@ -46,50 +46,52 @@ def is_safe_ole_file(data: bytes) -> bool:
     rows, columns and strings, because the reader allocates memory for them.
     """
     try:
-        return _has_sound_structure(data)
+        streams = read_workbook_streams(data)
+        return streams is not None and all(map(_has_plausible_sizes, streams))
     except (struct.error, IndexError):
         return False
 
 
-def _has_sound_structure(data: bytes) -> bool:
+def read_workbook_streams(data: bytes) -> list[bytes] | None:
+    """Return the workbooks of a compound file; None if a chain is broken. Raises ``struct.error`` or ``IndexError``."""
     shift, mini_shift = struct.unpack_from("<HH", data, _SHIFTS_OFFSET)
     if shift not in _SECTOR_SHIFTS or mini_shift != _MINI_SECTOR_SHIFT:
-        return False
+        return None
 
     size = 1 << shift
     fat_count, first_directory = struct.unpack_from("<II", data, _FAT_COUNT_OFFSET)
     cutoff, first_mini, _mini_count, first_list, _list_count = struct.unpack_from("<5I", data, _CUTOFF_OFFSET)
     if fat_count > len(data) // size + 1:
-        return False
+        return None
     fat = _read_fat(data, size, fat_count, first_list)
     if fat is None:
-        return False
+        return None
 
     directory = _follow_chain(first_directory, fat)
     mini_fat_sectors = _follow_chain(first_mini, fat)
     if directory is None or mini_fat_sectors is None:
-        return False
+        return None
     mini_fat = [number for sector in mini_fat_sectors for number in _read_sector_numbers(data, sector, size)]
 
+    streams = []
     mini_stream = b""  # holds the streams that are shorter than ``cutoff``
     for entry in _iter_entries(_read_sectors(data, directory, size)):
         if entry.length > len(data):
-            return False
+            return None
         if entry.kind not in (_STREAM, _ROOT) or not entry.length:
             continue
 
         is_small = entry.kind == _STREAM and entry.length < cutoff
         chain = _follow_chain(entry.first_sector, mini_fat if is_small else fat)
         if chain is None:
-            return False
+            return None
         if entry.kind == _ROOT:
             mini_stream = _read_sectors(data, chain, size)
 
         if entry.name in ("Workbook", "Book"):
             stream = _read_mini_sectors(mini_stream, chain) if is_small else _read_sectors(data, chain, size)
-            if not _has_plausible_sizes(stream[: entry.length]):
-                return False
-    return True
+            streams.append(stream[: entry.length])
+    return streams
 
 
 def _read_fat(data: bytes, size: int, fat_count: int, list_sector: int) -> list[int] | None:
@@ -118,20 +120,24 @@ def _iter_entries(directory: bytes) -> Iterator[_DirectoryEntry]:
         yield _DirectoryEntry(name.decode("utf-16-le", "replace"), kind, first_sector, length)
 
 
-def _has_plausible_sizes(stream: bytes) -> bool:
-    position = 0
-    end = len(stream)
-    while position + 4 <= end:
+def iter_records(stream: bytes, position: int = 0) -> Iterator[tuple[int, bytes]]:
+    """Yield the type and the content of each record of a workbook, from a position on."""
+    while position + 4 <= len(stream):
         record, length = struct.unpack_from("<HH", stream, position)
-        if record == _DIMENSIONS and length >= 14:
-            first_row, last_row, first_column, last_column = struct.unpack_from("<IIHH", stream, position + 4)
+        position += 4 + length
+        yield record, stream[position - length : position]
+
+
+def _has_plausible_sizes(stream: bytes) -> bool:
+    for record, content in iter_records(stream):
+        if record == _DIMENSIONS and len(content) >= 14:
+            first_row, last_row, first_column, last_column = struct.unpack_from("<IIHH", content)
             if last_row > _MAX_ROWS or last_column > _MAX_COLUMNS or first_row > last_row or first_column > last_column:
                 return False
         elif record == _TEXTS:
-            _use_count, text_count = struct.unpack_from("<II", stream, position + 4)
-            if text_count > end:
+            _use_count, text_count = struct.unpack_from("<II", content)
+            if text_count > len(stream):
                 return False
-        position += 4 + length
     return True
 
 

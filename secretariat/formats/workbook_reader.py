@@ -14,7 +14,7 @@ from typing import IO, TYPE_CHECKING, NamedTuple
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.formats.header_detection import MAX_PREAMBLE_ROWS, find_header_layout
 from secretariat.formats.list_limits import check_row_count
-from secretariat.formats.table_types import Row, UnreadableFileError
+from secretariat.formats.table_types import ZIP_SIGNATURES, Row, UnreadableFileError
 from secretariat.formats.workbook_errors import (
     build_damaged_workbook_error,
     build_locked_workbook_error,
@@ -28,6 +28,7 @@ from secretariat.formats.worksheet_annotations_reader import (
     read_worksheet_metadata,
 )
 from secretariat.formats.worksheet_choice import choose_worksheet
+from secretariat.formats.xls_error_reader import read_xls_errors
 
 if TYPE_CHECKING:
     from python_calamine import CalamineSheet, CalamineWorkbook
@@ -140,7 +141,10 @@ def _read_visible_rows(workbook: CalamineWorkbook, name: str, data: bytes, warni
     """Return a worksheet's visible rows, repeating vertically merged cells on each row."""
     worksheet = workbook.get_sheet_by_name(name)
     rows = _build_rows(worksheet.iter_rows())
-    marks = read_worksheet_metadata(data, name)
+    if data.startswith(ZIP_SIGNATURES):
+        marks = read_worksheet_metadata(data, name)
+    else:
+        marks = WorksheetMetadata(errors=read_xls_errors(data, workbook.sheet_names.index(name)))
     rows = _correct_cells(rows, worksheet, marks)
 
     visible = [row for row in rows if row.line not in marks.hidden]

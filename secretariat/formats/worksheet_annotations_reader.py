@@ -13,7 +13,6 @@ from itertools import product
 import msgspec
 
 from secretariat.core.structs import Struct
-from secretariat.formats.table_types import ZIP_SIGNATURES
 
 _WORKSHEET_TAG = re.compile(r"<(?:\w+:)?sheet\b[^>]*>")
 _RELATION = re.compile(r"<(?:\w+:)?Relationship\b[^>]*>")
@@ -62,10 +61,7 @@ class WorksheetMetadata(Struct, frozen=True, kw_only=True):
 
 
 def read_worksheet_metadata(data: bytes, worksheet: str) -> WorksheetMetadata:
-    """Read the hidden rows, highlights and other metadata of an XLSX or ODS sheet; empty for XLS."""
-    if not data.startswith(ZIP_SIGNATURES):
-        return WorksheetMetadata()
-
+    """Read the hidden rows, highlights and other metadata of an XLSX or ODS sheet."""
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         if "content.xml" in archive.namelist():
             return _read_ods_metadata(archive.read("content.xml"), worksheet)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, datetime
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -313,6 +314,12 @@ def test_errors_and_percentages_of_ods_are_read_as_its_csv_shows_them() -> None:
     )
     table = read_table(_ods(rows), has_header=False)
     assert [row.cells for row in table.rows] == [("10%", "10%", "#REF!")] * 2
+
+
+def test_errors_of_xls_are_read_as_its_csv_shows_them() -> None:
+    # Written with xlwt. The last cell is a formula whose stored result is an error.
+    table = read_table(Path(__file__).parent / "data" / "errors.xls", sheet="Liste")
+    assert [row.cells[2] for row in table.rows] == ["40", "#REF!", "#DIV/0!"]
 
 
 def test_xlsx_gives_the_cells_of_its_csv() -> None:
