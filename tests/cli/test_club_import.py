@@ -2,12 +2,14 @@
 
 import json
 import re
+from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
 import pytest
 
 from tests.helpers.cli.runner import Run
+from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list
 
 pytestmark = pytest.mark.gate
 
@@ -109,7 +111,8 @@ def test_yes_takes_the_proposed_kind_and_price_but_lowers_no_due(run: Run, tmp_p
     assert run("--yes", *command).code == 0
 
     source.write_text("Nom;Prénom;Montant dû\nRoux;Léa;70\n", encoding="utf-8")
-    assert "--lower-dues" in run("--yes", *command).err
+    unanswered = run("--yes", *command)
+    assert (unanswered.code, "--lower-dues" in unanswered.err) == (3, True)
     assert "90,00" in run(*database, "debts").out
     assert run(*command, "--lower-dues").code == 0
 
@@ -117,6 +120,22 @@ def test_yes_takes_the_proposed_kind_and_price_but_lowers_no_due(run: Run, tmp_p
     assert "--kind" in run(*command).err
     assert run("--yes", *command).code == 0
     assert "25,00" in run(*database, "debts").out
+
+
+def test_question_of_a_form_is_listed_with_the_option_that_answers_it(run: Run, tmp_path: Path) -> None:
+    database = _create_club(run, tmp_path)
+    source = tmp_path / "liste.csv"
+    command = (*database, "members", "import", source)
+    source.write_text("Nom;Prénom;Tarif\nRoux;Léa;Jeune\n", encoding="utf-8")
+    run(*command)
+    run(*database, "dues", "pay", "0001", "50", "--method", "cash")
+    order = SampleOrder(1, date(2026, 12, 20), "Léa Roux", [OrderedMember("Léa Roux", "Adulte", 80)])
+    source.write_bytes(build_members_list(order))
+
+    assert "--alternative 1" in run(*command, "--dry-run").err
+    assert run(*command, "--alternative", "2").code == 1
+    assert run(*command, "--alternative", "1", "--no-instalments").code == 0
+    assert "80,00\u00a0€ attendus" in run(*database, "dues", "list").out
 
 
 def _create_club(run: Run, folder: Path) -> tuple[str, Path]:

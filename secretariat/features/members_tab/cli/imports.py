@@ -94,6 +94,8 @@ def add_import_command(members: Subparsers) -> None:
     import_parser.add_argument("--lower-dues", action=BooleanOptionalAction, help=lower_help)
     change_help = _("change the dues that the list contradicts, also those that were requested or paid")
     import_parser.add_argument("--change-dues", action="store_true", help=change_help)
+    other_help = _("give its second answer to the question that --dry-run lists under this number")
+    import_parser.add_argument("--alternative", action="append", default=[], type=int, metavar="N", help=other_help)
 
     import_parser.add_argument("--doubtful", action="store_true", help=_("create the possible duplicates too"))
     import_parser.add_argument("--sheet", metavar=_("NAME"), help=_("the worksheet to import"))
@@ -137,6 +139,8 @@ def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAn
             proposed = preview(answers)
             kind = proposed.kind if proposed.is_kind_open else kind
             answers = _take_proposals(proposed, answers, preview)
+        for number in sorted(arguments.alternative):  # one answer may bring further questions
+            answers = _choose_alternative(preview(answers), answers, number)
         if arguments.settled or arguments.owing:
             answers = replace(answers, owing=_find_line_keys(preview(answers), arguments.owing))
         return run(answers, dry_run=arguments.dry_run)
@@ -195,6 +199,13 @@ def _take_proposals(
     return answers if before and after and after.season_asked < before.season_asked else with_ties
 
 
+def _choose_alternative(report: ImportReport, answers: ImportAnswers, number: int) -> ImportAnswers:
+    """Return the answers with the alternative of a form's question, counted from 1. Raises ``UserError``."""
+    if not 1 <= number <= len(report.form_questions):
+        raise UserError(N_("There is no question {number}. Run the import with --dry-run to list them."), number=number)
+    return replace(answers, alternatives={**answers.alternatives, report.form_questions[number - 1]: True})
+
+
 def _accept_prices(questions: Sequence[RateQuestion]) -> dict[str, RateAnswer]:
     from secretariat.features.member_import.rows import RateAnswer
 
@@ -234,7 +245,8 @@ def import_members(context: CommandContext, arguments: Namespace) -> None:
         echo(_("This was a dry run. Nothing was saved."))
 
     has_open_values = any(question.key not in answers.values for question in report.value_questions)
-    if not arguments.dry_run and (has_open_values or report.count_left_out()):
+    has_kept_dues = bool(report.season.lowered_dues) and answers.lowers_dues is None
+    if not arguments.dry_run and (has_open_values or has_kept_dues or report.count_left_out()):
         echo_error(_("Some lines or payments were left out, as explained above. The rest was imported."))
         raise DoneInPartError
 
@@ -277,8 +289,14 @@ def _echo_import_problems(report: ImportReport, answers: ImportAnswers) -> None:
     if report.season.lowered_dues and answers.lowers_dues is None:
         lowering = format_lowering_question(report.season.lowered_dues, report.currency)
         echo_error(_("{refusal} Add --lower-dues or --no-lower-dues.", refusal=lowering))
-    for form_question in report.form_questions:
-        echo_error(f"{form_question.title} {form_question.text}")
+    for number, asked in enumerate(report.form_questions, start=1):
+        choices = _(
+            "The answer is “{proposed}”, unless you add --alternative {number} for “{alternative}”.",
+            proposed=asked.proposed,
+            number=number,
+            alternative=asked.alternative,
+        )
+        echo_error(f"{asked.title} {asked.text} {choices}")
 
     if report.undecided_count:
         echo_error(_("Possible duplicates are skipped. Review them in the window, or add --doubtful to create them."))
