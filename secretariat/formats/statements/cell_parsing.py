@@ -17,7 +17,9 @@ MONTH_FIRST = "mdy"
 _YEAR_LAST = re.compile(r"(?P<first>\d{1,2})[-/. ](?P<second>\d{1,2})[-/.' ]{1,2}(?P<year>\d{4}|\d{2})(?:[ ,T]+\d.*)?")
 _DATE_START = re.compile(r"(?:[^\W\d_]+\.?,? +)?\d")
 _NUMBER = re.compile(r"(?!(?:19|20)\d{6})\d+(?:[.,]\d+)?")  # but not « 20260905 »
-_LAST_DAY = date(2060, 12, 31)  # later two-digit years are read as 19…
+_FULL_YEAR = re.compile(r"\d{4}")
+_LAST_SHORT_YEAR_DAY = date(2060, 12, 31)  # later two-digit years are read as 19…
+_LAST_DAY = date(2299, 12, 31)  # a mistyped year is still a date, so that the import refuses the file and names it
 _UNORDERED_SPAN = 1_000_000
 
 
@@ -29,8 +31,9 @@ def parse_date_cell(cell: str, order: str = DAY_FIRST) -> date | None:
     """
     if not _DATE_START.match(cell) or _NUMBER.fullmatch(cell):
         return None
+    last_day = _LAST_DAY if _FULL_YEAR.search(cell) else _LAST_SHORT_YEAR_DAY
     try:
-        return read_date(cell, _LAST_DAY, DateTense.ORIGIN, is_month_first=order == MONTH_FIRST, require_year=True)
+        return read_date(cell, last_day, DateTense.ORIGIN, is_month_first=order == MONTH_FIRST, require_year=True)
     except UserError:
         return None
 

@@ -79,21 +79,24 @@ class ListedLedger:
 
     def _note_payments(self, session: Session) -> dict[int, RecordedPayment]:
         """Return all payments by id, after noting the dates of members' payments and those that were imported."""
-        query = select(Payment.id, Payment.party_id, Payment.paid_on, Payment.amount, Payment.operation)
-        query = query.add_columns(Payment.method, Payment.cheque_number, Payment.deposit_from, Payment.reference)
-        query = query.add_columns(Payment.payer_name, Payment.guardian_id)
+        columns = (Payment.id, Payment.amount, Payment.method, Payment.cheque_number, Payment.paid_on)
+        origin = (Payment.party_id, Payment.operation, Payment.payer_name, Payment.guardian_id, Payment.reference)
 
         payments = {}
-        for row in session.execute(query.order_by(Payment.id)):
-            payment_id, party_id, day, amount, operation, method, cheque_number, deposit_from, *_origin = row
-            year = _parse_imported_year(operation)
+        for row in session.execute(select(*columns, *origin).add_columns(Payment.deposit_from).order_by(Payment.id)):
+            payment_id = row.id
+            party_id = row.party_id
+            day = row.paid_on
+            year = _parse_imported_year(row.operation)
             is_default_payer = row.guardian_id is not None and year is None  # a form names the guardian unasked
             payer = "" if is_default_payer else row.payer_name
-            payments[payment_id] = RecordedPayment(payment_id, amount, method, cheque_number, day, payer, row.reference)
+            payments[payment_id] = RecordedPayment(
+                payment_id, row.amount, row.method, row.cheque_number, day, payer, row.reference
+            )
             if party_id is None:
                 continue
 
-            self.payment_dates |= {(party_id, day), (party_id, deposit_from or day)}
+            self.payment_dates |= {(party_id, day), (party_id, row.deposit_from or day)}
             if year is not None:
                 self.payment_years[payment_id] = year
                 self._imported_payments[party_id, year].append(payments[payment_id])
