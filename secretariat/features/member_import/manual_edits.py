@@ -98,7 +98,7 @@ def _iter_field_values(
 ) -> Iterator[tuple[str, Any]]:
     """Yield ``(field, value)`` for a packed row of the journal, with a group's name in place of its id."""
     for name, value in (unpack_row_values(snapshot) or {}).items():
-        key = "headcount" if name == Headcount.count.key else name.removesuffix("_id")
+        key = name.removesuffix("_id")
         if name in _GROUP_MODELS and value:
             value = getattr(session.get(_GROUP_MODELS[name], value), "name", value)
         elif name in kind.__table__.c:
@@ -136,4 +136,4 @@ def _iter_form_entered_values(session: Session) -> Iterator[tuple[int, str, Any]
     headcount_ids = created_ids.where(change.table_name == Headcount.__tablename__)
     counted = Headcount.id.in_(headcount_ids) & (Headcount.version == 1)  # never edited
     for id_, count in session.execute(select(Headcount.party_id, Headcount.count).where(counted)):
-        yield id_, "headcount", count
+        yield id_, Headcount.count.key, count

@@ -16,7 +16,7 @@ class TitleHint(enum.Enum):
     NOT_MONEY = (
         r"^(?:n|no|num\w*|nb\w*|nombre|dates?|jours?|mois|age|annee|ans?|code|id|lot|ref|reference|taille|poids|pointure|duree|heures?|niveau|classe"
         r"|classement|points?|dossard|groupe|equipe|qf|quotient|dep\w*t|anciennete|banque)\b"
-        r"|\b(?:interieur|capital|chiffre|ca|effectifs?|salaries|surface|voix)\b"
+        r"|\b(?:postal|interieur|capital|chiffre|ca|effectifs?|salaries|surface|voix)\b"
         r"|\b(?:no|num|numeros?)$|\b(?:ch|vir|recu|remise)\w*(?: \d)? n$"
     )
     METHOD = r"^(?:mode|moyen|type de (?:paie|regl))"

@@ -325,7 +325,8 @@ def _compare_headcount(change: MemberImportUpdate, values: dict[str, Any], defau
     if before == count:
         return
 
-    manual_edits = change.get_manual_edits(change.member.party_id, "headcount")
+    # Kept under the column's name, these edits escape the rule of other fields: a typed count does not hold for ever.
+    manual_edits = change.get_manual_edits(change.member.party_id, "count")
     if manual_edits is not None:
         # For a count without a date, the member's earlier counts are replaced values too.
         counted = change.member.headcounts
