@@ -38,6 +38,7 @@ _CLUB_WORDS = frozenset(("association", "club"))
 _PERSON_WORDS = frozenset(("individu", "person", "personne", "user", "utilisateur"))
 _CONTACT_WORDS = frozenset(word for word, subject in SUBJECT_BY_WORD.items() if subject is Subject.CONTACT)
 _BILLING_WORDS = frozenset(("billing", "compta", "comptabilite", "facturation", "facture", "invoice", "invoicing"))
+_PAYER_HEADERS = ("payepar", "reglepar", "versepar")
 _ORDER_HEADERS = frozenset(("referencecommande", "montantadhesion"))
 _ORDER_KEYS = {"statut": "order_status", "date": "ordered_on", "numero": ""}
 _CONTACT_KEYS = (*_PERSON_NAMES, *_PHONES, "civility", "first_name", "function", "email", "born_on", "profession")
@@ -73,6 +74,7 @@ class MemberListRules:
         self._drop_payment_statuses()
         self._read_parent_header()
         self._read_role_headers()
+        self._set_payer_apart()
 
         if not self._has_only_persons and not self._find("name"):
             self._find_club()
@@ -162,6 +164,18 @@ class MemberListRules:
             if is_role and is_name and (not column.cells or are_mostly(cells.is_text, column.cells)):
                 column.key = "full_name"
                 column.evidence = Evidence.UNDERSTOOD
+
+    def _set_payer_apart(self) -> None:
+        """Read « Payé par » as the payer, and the first other column of people as the member if none is known."""
+        payers = [column for column in self._columns if normalize_header(column.header) in _PAYER_HEADERS]
+        others = (column for column in self._columns if not column.key and column not in payers)
+        named = next((column for column in others if are_people(column.cells, are_expected=True)), None)
+        has_member = any(column not in payers for column in self._find(*_NAMES))
+        if payers and named is not None and not has_member:
+            named.assign("full_name")
+            for column in payers:
+                column.key = ""
+                column.subject = Subject.PAYER
 
     def _find_club(self) -> None:
         """Read « Club » as the member if the lines are about clubs, and not about the players of several clubs."""

@@ -72,6 +72,8 @@ def find_worded_role(header: str, cells: Sequence[str]) -> ColumnRole | None:
     filled = [cell for cell in cells if not is_blank(cell)]
     are_ticks = are_mostly(is_tick, filled)
 
+    if find_payer_role(header, filled) is ColumnRole.PAYER and not are_ticks:
+        return None  # names under « Payé par » do not say whether it is paid
     if is_payment_status_column(header, cells):
         return ColumnRole.PAID_MARK
     if title in _SUBJECT_TITLES:

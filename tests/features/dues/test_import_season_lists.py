@@ -27,6 +27,10 @@ def import_lines(club, *lines, **answers):
     return import_members_list(club.app, "\n".join(lines).encode(), **answers)
 
 
+def preview_lines(club, *lines):
+    return club.app.imports.preview(club.app.imports.read_source("\n".join(lines).encode()))
+
+
 def order(rate="Adulte", price=120, promo=0):
     return SampleOrder(1, date(2026, 11, 20), "Marc Leroy", [OrderedMember("Marc Leroy", rate, price, promo=promo)])
 
@@ -150,3 +154,53 @@ def test_later_list_of_payments_adds_the_second_instalment(club):
     import_lines(club, PAYMENTS_HEADER, "12/11/2026;Leroy;Marc;60;Virement;;")
 
     assert club.dues() == {"Marc": (120, 120)}
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ("Nom;Prénom;2ème versement;Encaissé le", "Leroy;Marc;40;10/11/2026", "Said;Karim;;"),
+        ("Nom;Prénom;N° du chèque;Montant payé", "Leroy;Marc;1200456;40", "Said;Karim;;"),
+        (PAYMENTS_HEADER, "15/09/2026;Leroy;Marc;40;Chèque;;"),
+    ],
+    ids=["instalment", "cheque", "days apart"],
+)
+@pytest.mark.parametrize("is_retried", [False, True])
+def test_payment_that_may_be_recorded_is_asked_about_and_then_added_once(club, lines, is_retried):
+    import_lines(club, PAID_HEADER, "Leroy;Marc;Adulte;50;Chèque;12/09/2026", "Said;Karim;Adulte;;;")
+    if is_retried:
+        import_lines(club, *lines)
+
+    (question,) = preview_lines(club, *lines).form_questions
+    import_lines(club, *lines, alternatives={question: True})
+
+    assert "40,00" in question.text
+    assert club.dues()["Marc"] == (120, 90)
+    assert not preview_lines(club, *lines).form_questions
+
+
+def test_two_lines_that_nothing_tells_apart_are_two_payments_if_the_user_says_so(club):
+    club.add_adult("Marc", "Leroy")
+    lines = (PAYMENTS_HEADER, *["12/11/2026;Leroy;Marc;60;Virement;;"] * 2)
+
+    (question,) = preview_lines(club, *lines).form_questions
+    report = import_lines(club, *lines, alternatives={question: True})
+
+    assert [payment.amount for payment in club.app.dues.payments()] == [60, 60]
+    assert not report.left_out
+    assert not preview_lines(club, *lines).form_questions
+
+
+def test_payments_go_to_the_child_whom_a_line_names_beside_its_payer(club):
+    club.add_adult("Alice", "Marin")
+    club.add_adult("Basile", "Nore")
+
+    import_lines(
+        club,
+        "Enfant;Payé par;Montant payé;Date de paiement",
+        "Alice Marin;M. Marin (père);60;02/10/2026",
+        "Alice Marin;Mme Roche (mère);60;02/10/2026",
+        "Basile Nore;Papa;50;03/10/2026",
+    )
+
+    assert club.dues() == {"Alice": (120, 120), "Basile": (120, 50)}

@@ -28,6 +28,7 @@ class ListedAccount(Struct):
     """Hold what a list says about one season's dues of a member, of a household, or of a couple on one line.
 
     ``price`` is what they will have been asked once the list is imported; None if that is not known.
+    ``is_additional`` means that the claims add to the recorded payments of other days and cheques.
     """
 
     year: int  # the season's starting year
@@ -35,6 +36,8 @@ class ListedAccount(Struct):
     is_household: bool
     price: Decimal | None = None
     claims: list[ListedClaim] = msgspec.field(default_factory=list)
+    repeated: list[ListedClaim] = msgspec.field(default_factory=list)  # as in ``SortedClaims``
+    is_additional: bool = False
 
 
 def sum_account_dues(amounts: Sequence[Decimal], *, is_household: bool) -> Decimal:

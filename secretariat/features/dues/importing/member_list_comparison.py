@@ -14,8 +14,10 @@ from secretariat.features.dues.importing.member_list_findings import ListFinding
 from secretariat.features.dues.importing.member_list_ledger import ListedLedger
 from secretariat.features.dues.importing.recorded_payments import (
     compute_new_amounts,
+    is_identified,
     is_other_payment,
     is_other_transaction,
+    may_be_same_event,
 )
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.queries.open_charges import CalledDueTotals
@@ -75,7 +77,11 @@ def list_new_amounts(
     # A recorded payment that cannot be one of the list's is other money, if the due has room for both.
     entries = [claim.entry for claim in claims]
     payments = ledger.list_payments(party_ids, account.year)
-    if context.source.kind is ListKind.PAYMENTS and not context.source.was_imported:
+    is_new_payment_list = context.source.kind is ListKind.PAYMENTS and not context.source.was_imported
+    if account.is_additional:
+        told = entries if not is_new_payment_list else [entry for entry in entries if is_identified(entry)]
+        others = [paid for paid in payments if not any(may_be_same_event(entry, paid) for entry in told)]
+    elif is_new_payment_list:
         others = [paid for paid in payments if all(is_other_transaction(entry, paid) for entry in entries)]
     else:  # a list of members gives all that each has paid so far
         amounts = {entry.amount for entry in entries}

@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.text_normalization import normalize
+from secretariat.features.dues.importing.further_payments import settle_further_payments
 from secretariat.features.dues.importing.list_loading import DuesLoader
 from secretariat.features.dues.importing.list_plan import DuesPlan
 from secretariat.features.dues.importing.member_list_amounts import ListedAmounts
@@ -470,6 +471,8 @@ class DuesListReader:
         share_family_payments(self.findings, self._lines, self._get_season)
         for account in self.findings.accounts.values():
             self._drop_repeated_claims(account)
+        settle_further_payments(self.context, self.findings)
+        self._warn_of_repeated_claims()
         self._drop_duplicates()
         for account in self.findings.accounts.values():
             self._preview_account(account)
@@ -743,9 +746,13 @@ class DuesListReader:
             if not (has_own_claim or claim.member.couple):
                 warn_of_shared_payment(self.findings, claim)
 
-        for claim in claims.repeated:
-            warning = _("This payment may repeat that of an earlier line. If it is a second payment, enter it.")
-            self.findings.warnings[claim.member.position].append(warning)
+        account.repeated = claims.repeated
+
+    def _warn_of_repeated_claims(self) -> None:
+        warning = _("This payment may repeat that of an earlier line. If it is a second payment, enter it.")
+        for account in self.findings.accounts.values():
+            for claim in account.repeated:
+                self.findings.warnings[claim.member.position].append(warning)
 
     def _report_recorded_part(self, account: ListedAccount, claim: ListedClaim, label: str, *, is_whole: bool) -> None:
         """Account for what recorded payments cover of a claim, unless it may be other money; warn where needed."""

@@ -66,6 +66,17 @@ def is_other_transaction(entry: ParsedDuesEntry, payment: RecordedPayment) -> bo
     return not has_same_cheque and (is_far or is_other_payment(entry, payment) or has_other_origin(entry, payment))
 
 
+def is_identified(entry: ParsedDuesEntry) -> bool:
+    """Return whether an entry has a date or a cheque number."""
+    return bool(entry.received_on or entry.cheque_number)
+
+
+def may_be_same_event(entry: ParsedDuesEntry, payment: RecordedPayment) -> bool:
+    """Return whether an entry has the day or the cheque of a recorded payment, or gives neither."""
+    has_same_cheque = bool(entry.cheque_number) and entry.cheque_number.lstrip("0") == payment.cheque_number.lstrip("0")
+    return has_same_cheque or entry.received_on == payment.paid_on or not is_identified(entry)
+
+
 def has_other_origin(entry: ParsedDuesEntry, other: ParsedDuesEntry | RecordedPayment) -> bool:
     """Return whether two payments name different payers or references."""
     payers = {name_key(entry.payer), name_key(other.payer)} - {""}
