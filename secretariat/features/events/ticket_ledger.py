@@ -28,6 +28,7 @@ from secretariat.features.events.rules.events import (
     RegistrationState,
     get_registration_day,
 )
+from secretariat.features.events.rules.participant_import.match_types import ParticipantCandidate
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.corrections import announce_correction_date, ask_if_new_fact
 from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice
@@ -65,7 +66,11 @@ _Place = Registration | SimpleNamespace
 
 
 class TicketMoney(NamedTuple):
-    """Hold money received for a registration, or refunded if negative; ``reference`` is that of the online order."""
+    """Hold money received for a registration, or refunded if negative; ``reference`` is that of the online order.
+
+    ``other_shares`` are the (registration id, amount) that the same payment also pays. ``payer`` is by default the
+    debtor of the registration.
+    """
 
     registration_id: int
     amount: Decimal
@@ -74,6 +79,12 @@ class TicketMoney(NamedTuple):
     is_online: bool = False
     ticket: str = ""
     reference: str = ""
+    other_shares: Sequence[tuple[int, Decimal]] = ()
+    payer: ParticipantCandidate | None = None
+
+    @property
+    def shares(self) -> list[tuple[int, Decimal]]:
+        return [(self.registration_id, self.amount), *self.other_shares]
 
 
 class TicketLedger:
@@ -262,7 +273,7 @@ class TicketLedger:
         if not entries:
             return []
 
-        ids = {entry.registration_id for entry in entries}
+        ids = {id_ for entry in entries for id_, _amount in entry.shares}
         span = Registration.id.between(min(ids), max(ids))
         unbooked = self._session.scalars(select(Registration).where(span, Registration.receivable_id.is_(None)))
         self.create_receivables([row for row in unbooked if row.id in ids])
@@ -286,12 +297,13 @@ class TicketLedger:
         incoming = []
         for entry in entries:
             debt = debts[entry.registration_id]
+            splits = [SplitDraft(amount, debts[id_].id) for id_, amount in entry.shares]
             values = {
                 "kind": TransactionKind.PAYMENT if is_numbered and entry.amount > 0 else TransactionKind.OTHER,
                 "account_id": online_id if entry.is_online else None,
                 "paid_on": entry.paid_on,
                 "booked_on": max(entry.paid_on, self.open_on),
-                "amount": entry.amount,
+                "amount": sum(split.amount for split in splits),
                 "method": entry.method,
                 "description": debt.description,
                 "party_id": debt.party_id,
@@ -299,7 +311,9 @@ class TicketLedger:
                 "reference": entry.reference,
                 "ticket": entry.ticket,
             }
-            incoming.append(IncomingMoney(values, [SplitDraft(entry.amount, debt.id)]))
+            if entry.payer is not None:
+                values |= {"party_id": _get_debtor_id(entry.payer), "payer": _get_counterparty(entry.payer)}
+            incoming.append(IncomingMoney(values, splits))
         return receive_money_in_bulk(self._unit, incoming)
 
     def _take_references(self, count: int) -> list[str]:
@@ -471,13 +485,13 @@ def _get_last_day(event: Event) -> date:
     return event.ends_at.astimezone(ZoneInfo(event.time_zone)).date()
 
 
-def _get_debtor_id(row: _Place) -> int | None:
+def _get_debtor_id(row: _Place | ParticipantCandidate) -> int | None:
     """Return the party that is charged for a place: the organisation, else the person; None for a guest."""
     party_id: int | None = row.organisation_id or row.person_id
     return party_id
 
 
-def _get_counterparty(row: _Place) -> str:
+def _get_counterparty(row: _Place | ParticipantCandidate) -> str:
     """Return the name under which a guest is charged; empty for a party of the directory."""
     if _get_debtor_id(row) is not None:
         return ""

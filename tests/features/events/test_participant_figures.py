@@ -73,6 +73,38 @@ def test_column_without_a_sure_meaning_is_asked_about_and_saves_nothing(
     assert app.events.registrations(meal) == ()
 
 
+@pytest.mark.parametrize(
+    ("header", "first", "second"),
+    [
+        ("Nom;Reçu", "Luc Roy;35", "Zoé Vignol;70"),
+        ("Nom;Billets", "Luc Roy;2", "Zoé Vignol;3"),
+        ("Nom;N° commande;Reçu", "Luc Roy;A1;35", "Zoé Vignol;A2;70"),
+        ("Nom;Reçu", "Luc Roy;35 chq", "Zoé Vignol;offert"),
+        ("Nom;Acompte année", "Luc Roy;35", "Zoé Vignol;70"),
+        ("Nom;Table", "Luc Roy;35 €", "Zoé Vignol;70 €"),
+        ("Nom;Discount", "Luc Roy;5", "Zoé Vignol;2"),
+        ("Nom;Prix à payer;Mode d'inscription;Reçu", "Luc Roy;70;Fichier;35", "Zoé Vignol;70;Fichier;70"),
+        ("Nom;Prix à payer;Mode d'inscription;Acompte", "Luc Roy;70;Fichier;35", "Zoé Vignol;70;Fichier;70"),
+    ],
+)
+def test_no_column_of_figures_is_left_out_without_an_answer(
+    app: Application, meal: int, header: str, first: str, second: str
+) -> None:
+    assert list(list_open_columns(app, build_list_import(meal, header, first, second))) == header.split(";")[-1:]
+
+
+def test_first_column_of_places_is_not_taken_for_line_numbers(app: Application, meal: int) -> None:
+    assert list_open_columns(app, build_list_import(meal, "Nb repas;Nom", "1;Luc Roy", "2;Zoé Vignol"))
+
+
+def test_column_of_sums_is_asked_about_when_another_is_given_its_field(app: Application, meal: int) -> None:
+    command = build_list_import(meal, "Nom;Payé;Acompte", "Luc Roy;5;2")
+    layout = app.tickets.understand_participants(command).layout
+    assert layout is not None
+    answers = layout.list_answers([layout.roles[0], "", "paid"])
+    assert list_open_columns(app, replace(command, columns=answers)) == {"Payé": 5}
+
+
 @pytest.mark.parametrize(("answer", "places"), [("quantity", 3), ("companions", 4), ("skip", 1), ("question", 1)])
 def test_answer_about_a_column_is_remembered_for_its_layout(
     app: Application, meal: int, answer: str, places: int

@@ -13,8 +13,8 @@ from secretariat.features.events.rules.participant_import.import_planner import 
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAnswers,
     ParticipantImportContext,
-    ParticipantImportStep,
 )
+from secretariat.features.events.rules.participant_import.planned_payments import RowPayment, group_payments
 from secretariat.features.ledger.duplicates import NewMoney, find_duplicates
 from secretariat.features.ledger.models import Receivable, Split, Transaction
 from secretariat.features.ledger.queries.conditions import is_held, select_splits
@@ -30,9 +30,10 @@ def flag_repeated_payments(
 
     # The money of an order that a list of payments has named is taken from that list.
     paid_references = load_paid_references(session)
-    steps = [
+    steps = plan_participant_import(context, answers).steps
+    paying = [
         step
-        for step in plan_participant_import(context, answers).steps
+        for step in steps
         if step.money > 0 and step.replaced_payment is None and step.line.reference not in paid_references
     ]
 
@@ -42,8 +43,11 @@ def flag_repeated_payments(
     excluded_ids = set(session.scalars(of_places.where(Receivable.kind == ReceivableKind.TICKET, ~is_held())))
     excluded_ids.update(filter(None, session.scalars(select(OrderItem.payment_id))))
 
-    duplicates = find_duplicates(session, [_build_money(context, step) for step in steps], excluded_ids=excluded_ids)
-    line_ids = {step.id for step, duplicate in zip(steps, duplicates, strict=True) if duplicate}
+    payments = group_payments(paying, steps)
+    entries = [_build_money(context, payment) for payment in payments]
+    duplicates = find_duplicates(session, entries, excluded_ids=excluded_ids)
+    repeated = [payment for payment, duplicate in zip(payments, duplicates, strict=True) if duplicate]
+    line_ids = {step.id for payment in repeated for step in payment.steps}
     lines = [
         match._replace(line=replace(match.line, repeats_payment=True)) if match.line.id in line_ids else match
         for match in context.lines
@@ -51,14 +55,14 @@ def flag_repeated_payments(
     return replace(context, lines=lines)
 
 
-def _build_money(context: ParticipantImportContext, step: ParticipantImportStep) -> NewMoney:
-    assert step.registration is not None
-    participant = step.registration.participant
+def _build_money(context: ParticipantImportContext, payment: RowPayment) -> NewMoney:
+    participant = payment.payer
+    line = payment.steps[0].line
     transaction = Transaction(
         party_id=participant.organisation_id or participant.person_id,
         payer=participant.name,
-        paid_on=context.get_order_date(step.line),
-        amount=step.money,
-        method=step.line.method,
+        paid_on=context.get_payment_date(line),
+        amount=sum(step.money for step in payment.steps),
+        method=line.method,
     )
     return NewMoney(transaction)

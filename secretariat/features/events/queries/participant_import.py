@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any, NamedTuple
@@ -212,11 +212,12 @@ def _load_registration_snapshots(session: Session, event_id: int) -> list[Planne
             tickets[registration.id].append(ticket)
 
     rows = load_registration_rows(session, event_id)
-    return [_build_registration_snapshot(row, stored[row.id], tickets[row.id]) for row in rows]
+    held_tickets = {row.ticket for row in rows} - {""}
+    return [_build_registration_snapshot(row, stored[row.id], tickets[row.id], held_tickets) for row in rows]
 
 
 def _build_registration_snapshot(
-    row: RegistrationRow, stored: Registration, ordered_tickets: Iterable[str]
+    row: RegistrationRow, stored: Registration, ordered_tickets: Iterable[str], held_tickets: Collection[str]
 ) -> PlannedRegistration:
     # The ticket of a known order brings no money again, even if its payment was refunded or has not come yet.
     by_ticket = dict.fromkeys(ordered_tickets, ZERO)
@@ -225,7 +226,9 @@ def _build_registration_snapshot(
     for payment in row.payments:
         # A ticket site's statement may have been imported first: its lines are those of the registration's ticket.
         is_from_statement = payment.is_online and not (payment.ticket or payment.is_editable)
-        ticket = row.ticket if is_from_statement else payment.ticket
+        # A cheque for several places bears the ticket of the first.
+        is_of_row = not payment.is_online and payment.ticket in held_tickets
+        ticket = row.ticket if is_from_statement or is_of_row else payment.ticket
         if ticket:
             by_ticket[ticket] = by_ticket.get(ticket, ZERO) + payment.amount
         elif is_from_statement:

@@ -45,7 +45,8 @@ def save_participants(
     paid_days: dict[RegistrationKey, date] = {}
     for payment in lines.payments:
         if payment.sold_for:
-            paid_days[payment.place_key] = min(payment.paid_on, paid_days.get(payment.place_key, date.max))
+            for key in (payment.place_key, *dict(payment.other_shares)):
+                paid_days[key] = min(payment.paid_on, paid_days.get(key, date.max))
 
     inserted_ids = TicketLedger(unit).insert_registrations(list(new.values()), [paid_days.get(key) for key in new])
     ids.update(zip(new, inserted_ids, strict=True))

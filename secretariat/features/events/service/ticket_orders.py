@@ -82,6 +82,8 @@ class TicketListRecorder:
             is_online=line.is_online,
             ticket=line.ticket,
             reference=line.reference,
+            other_shares=[(self._ids[key], amount) for key, amount in line.other_shares],
+            payer=line.payer,
         )
 
     def _adopt_typed_payment(self, line: ListedTicketPayment, typed: TicketPaymentEntry) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import islice
@@ -10,6 +11,7 @@ from typing import NamedTuple
 from secretariat.core.i18n import _
 from secretariat.core.name_recognition import is_first_name, is_person_name
 from secretariat.core.text_normalization import split_words
+from secretariat.features.events.rules.participant_import.count_values import split_companions
 from secretariat.features.events.rules.participant_import.deciding_values import (
     Participation,
     are_known_statuses,
@@ -22,9 +24,10 @@ from secretariat.features.events.rules.participant_import.fields import (
     STATUS_LIKE_FIELD,
     ParticipantColumn,
 )
+from secretariat.features.events.rules.participant_import.figure_titles import is_money_title
 from secretariat.features.events.rules.participant_import.payment_values import is_payment_mark
 from secretariat.formats.table_types import ParsedTable, Row
-from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_mostly
+from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_mostly, is_amount, is_date, is_text
 from secretariat.importing.fields import ColumnMatch, Subject
 from secretariat.importing.headers import get_vocabulary, normalize_header
 from secretariat.importing.matcher import match_columns
@@ -38,6 +41,17 @@ _DECIDING_COLUMNS = frozenset({ParticipantColumn.ATTENDS, *COUNT_COLUMNS})
 _TITLED_FIGURES = frozenset(map(ParticipantColumn, ("quantity", "companions", "paid", "amount", "discount", "fees")))
 _PAYMENT_WORDS = frozenset({"paye", "payee", "regle", "reglee", "paid", "paiement", "payment", "encaisse"})
 _EXPORT_TITLES = frozenset({"prixapayer", "modedinscription"})  # of this program's list of participants
+_SITE_CHARGES = frozenset({"fees", "processing", "tax"})
+_PAYMENT_DATE_TITLE = re.compile(
+    r"date (?:d[eu] )?(?:paiement|reglement|versement|cheque)|(?:paye|regle|verse|encaisse)e?(?: e)? le"
+    r"|date (?:d )?encaissement|payment date|date paid|paid on"
+)
+_NAMES_OF = r"(?:(?:noms?|prenoms?|et|des?|du|l|votre|vos|s) )*"
+_COMPANIONS_TITLE = re.compile(
+    rf"{_NAMES_OF}(?:accompagnante?s?(?: [es\d])*|accompagnee?s?(?: [es])*(?: de| par)?|vient avec)"
+)
+# These people may be named without coming, or without needing a place.
+_POSSIBLE_COMPANIONS_TITLE = re.compile(rf"{_NAMES_OF}(?:conjointe?|invitee?s?|accompagnateurs?|avec)(?: [es\d])*")
 _FIELDS = (*PARTICIPANT_FIELDS, SITE_FIELD, STATUS_LIKE_FIELD)
 
 
@@ -71,11 +85,13 @@ def detect_participant_columns(table: ParsedTable) -> ParticipantColumns:
         if _is_answer_contradicted(table, matches, answer_index):
             doubtful.add(answer_index)
 
+    _assign_payment_dates(roles, headers, rows)
+    doubtful |= _assign_named_companions(roles, headers, rows)
     doubtful |= _assign_unread_statuses(roles, matches, rows)
     doubtful |= _assign_payment_marks(roles, headers, matches, rows)
     sure_figures = {index for index in range(len(roles)) if _is_sure_figure(index, roles, headers, matches)}
     if _EXPORT_TITLES.issubset(map(normalize_header, headers)):
-        sure_figures = set(range(len(roles)))
+        sure_figures |= _find_exported_columns(headers)
     return ParticipantColumns(
         tuple(roles), _identifies_people(matches), tuple(sorted(doubtful)), frozenset(sure_figures - doubtful)
     )
@@ -85,13 +101,63 @@ def _is_sure_figure(
     index: int, roles: Sequence[ParticipantColumn], headers: Sequence[str], matches: Sequence[ColumnMatch]
 ) -> bool:
     role = roles[index]
-    if role is ParticipantColumn.NOTHING:
-        is_fee = not {"fees", "processing"}.isdisjoint(split_words(headers[index]))
+    if role is ParticipantColumn.NOTHING:  # only the detail of what a ticket site charges is left out unasked
+        charges = _SITE_CHARGES.intersection(split_words(headers[index]))
+        is_of_site = ParticipantColumn.ORDER in roles and matches[index].topic == SITE_FIELD.key
+        is_fee = bool(charges - {"tax"})
         may_be_in_payment = is_fee and ParticipantColumn.PAID in roles and ParticipantColumn.FEES not in roles
-        return matches[index].topic == SITE_FIELD.key and not may_be_in_payment
+        return is_of_site and bool(charges) and not may_be_in_payment
     if role is ParticipantColumn.OPTION_AMOUNT:  # in a hand-made list, « Montant repas » may be the whole price
         return ParticipantColumn.ORDER in roles
     return role in _TITLED_FIGURES
+
+
+def _find_exported_columns(headers: Sequence[str]) -> set[int]:
+    """Return the positions of the answers to questions in this program's export, without the columns added by hand."""
+    titles = list(map(normalize_header, headers))
+    first = titles.index("prixapayer")
+    last = titles.index("notes") if "notes" in titles else titles.index("modedinscription")
+    return {index for index in range(first, last) if not is_money_title(headers[index])}
+
+
+def _assign_payment_dates(
+    roles: list[ParticipantColumn], headers: Sequence[str], rows: Sequence[Sequence[str]]
+) -> None:
+    """Give their role to the columns of payment dates: by their title, or as dates under a title such as « Payé »."""
+    for index, header in enumerate(headers):
+        cells = [row[index] for row in rows if row[index]]
+        has_dates = any(map(is_date, cells)) and not any(map(is_amount, cells))
+        is_titled = _PAYMENT_DATE_TITLE.fullmatch(" ".join(split_words(header)))
+        if is_titled or (roles[index] is ParticipantColumn.PAID and has_dates):
+            roles[index] = ParticipantColumn.PAID_ON
+
+
+def _assign_named_companions(
+    roles: list[ParticipantColumn], headers: Sequence[str], rows: Sequence[Sequence[str]]
+) -> set[int]:
+    """Give their role to the columns that name companions, unless the list counts its places. Return the unsure."""
+    if not {ParticipantColumn.ORDER, *COUNT_COLUMNS}.isdisjoint(roles):
+        return set()
+
+    free_roles = {ParticipantColumn.QUESTION, ParticipantColumn.NOTHING}
+    if ParticipantColumn.FIRST_NAME in roles and ParticipantColumn.LAST_NAME in roles:
+        free_roles.add(ParticipantColumn.NAME)  # « Invité » is then somebody else
+
+    unsure = set()
+    people = set()
+    for index, header in enumerate(headers):
+        title = " ".join(split_words(header))
+        person = re.sub(f"^{_NAMES_OF}", "", title)  # a last name and a first name may have a column each
+        cells = [row[index] for row in rows if row[index]]
+        if roles[index] not in free_roles or person in people:
+            continue
+        if _POSSIBLE_COMPANIONS_TITLE.fullmatch(title) and any(map(split_companions, cells)):
+            unsure.add(index)
+        elif not (_COMPANIONS_TITLE.fullmatch(title) and any(map(is_text, cells))):
+            continue
+        roles[index] = ParticipantColumn.COMPANIONS
+        people.add(person)
+    return unsure
 
 
 def _is_answer_contradicted(table: ParsedTable, matches: Sequence[ColumnMatch], answer_index: int) -> bool:

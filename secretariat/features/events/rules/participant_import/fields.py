@@ -30,6 +30,7 @@ class ParticipantColumn(TextChoices):
     ATTENDS = "attends", N_("Attending (yes or no)")
     TARIFF = "tariff", N_("Ticket type")
     PAID = "paid", N_("Paid (amount, yes or no)")
+    PAID_ON = "paid_on", N_("Payment date")
     METHOD = "method", N_("Means of payment")
     NOTE = "note", N_("Notes")
     DAY = "day", N_("Order date")
@@ -142,6 +143,7 @@ PARTICIPANT_FIELDS: tuple[ImportField, ...] = (
         ParticipantColumn.PAID,
         "total paid, total paye, montant paye, montant regle, paye, regle, paid, reglement, paiement",
     ),
+    _declare(ParticipantColumn.PAID_ON, is_repeatable=True),
     _declare(
         ParticipantColumn.METHOD,
         "moyen paiement, mode paiement, mode reglement, order type, type commande, payment type",

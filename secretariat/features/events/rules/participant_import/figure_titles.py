@@ -18,7 +18,12 @@ from secretariat.importing.headers import normalize_header
 _LABEL_TITLE = re.compile(
     r"\b(?:age|annee|code|cp|departement|id|numero|phone|portable|postal|table|tel|telephone|zip)\b|^n(?:o|um)?\b"
 )
-_COUNTING_TITLE = re.compile(r"\b(?:nombre|nbre?|nb|combien|personnes?|places?|montant|prix)\b")
+_COUNTING_TITLE = re.compile(r"\b(?:nombre|nbre?|nb|combien|personnes?|places?|montant|prix|participation|tarif)\b")
+_MONEY_TITLE = re.compile(
+    r"^(?!n(?:o|um|umero)?\b|code\b|date\b).*\b(?:acomptes?|arrhes|dons?|encaissee?s?|montant|paiements?|payee?s?"
+    r"|recue?s?|reglee?s?|reglements?|solde|somme|total|versee?s?|versements?)\b(?! n(?:o|um|umero)?$)"
+)
+_SUM_WITH_WORDS = re.compile(r"\d{1,4}(?:[.,]\d\d?)? ?(?:€|[^\W\d])\D*")
 _CODE = re.compile(r"0\d+|\d{7,}")
 _COUNT_WORDS = frozenset({"nombre", "nbre", "nbr", "nb", "de", "d", "place", "repa"})
 _AGE_GROUPS = (frozenset({"adulte"}), frozenset({"enfant"}))
@@ -41,11 +46,24 @@ def find_figure(cell: str, decimal_mark: str = "") -> Decimal | None:
         return None if count is None else Decimal(count)
 
 
-def are_labels(header: str, cells: Sequence[str]) -> bool:
+def is_money_title(header: str) -> bool:
+    return bool(_MONEY_TITLE.search(" ".join(split_words(header))))
+
+
+def has_sums(header: str, cells: Sequence[str]) -> bool:
+    """Return whether a column has a sum of money, whatever its other cells: « 35 € », or « 35 chq » under « Reçu »."""
+    if is_money_title(header):
+        return any(find_figure(cell) or _SUM_WITH_WORDS.fullmatch(cell) for cell in set(cells))
+    return any("€" in cell and find_figure(cell) for cell in set(cells))
+
+
+def are_labels(header: str, cells: Sequence[str], *, is_first: bool) -> bool:
     """Return whether a column of numbers holds what nobody adds up, such as ages, postcodes or line numbers."""
     title = " ".join(split_words(header))
     if _COUNTING_TITLE.search(title):
         return False
+    if is_first and list(map(find_figure, cells)) == list(range(1, len(cells) + 1)):
+        return True
     return bool(_LABEL_TITLE.search(title)) or all(_CODE.fullmatch(cell) or is_phone(cell) for cell in cells)
 
 

@@ -70,7 +70,7 @@ def plan_participant_import(
 
     active = planner.share_rows([match for match in latest if match.line.is_active])
     active.sort(key=lambda match: (match.line.ordered_at is None, match.line.ordered_at))
-    steps = [planner.plan_active_order(match) for match in active]
+    steps = planner.plan_active_orders(active)
     steps += [planner.plan_ended_order(match) for match in latest if not match.line.is_active]
 
     steps += planner.plan_dropped_companions(steps)
@@ -129,7 +129,20 @@ class _ParticipantImportPlanner:
         category = self.context.get_price_category(step.participant or match.best_choice, match.line)
         return RowPlace(match.line, category, registration)
 
-    def plan_active_order(self, match: ParticipantMatch) -> ParticipantImportStep:
+    def plan_active_orders(self, matches: Sequence[ParticipantMatch]) -> list[ParticipantImportStep]:
+        """Return the steps of the valid orders. A row's payment waits whole while its person needs an answer."""
+        steps = []
+        open_rows = set()
+        for match in matches:
+            line = match.line
+            if line.row in open_rows and not line.is_online:
+                match = match._replace(line=replace(line, awaits_payer=True))
+            steps.append(self._plan_active_order(match))
+            if line.row and not line.is_companion and steps[-1].is_open:
+                open_rows.add(line.row)
+        return steps
+
+    def _plan_active_order(self, match: ParticipantMatch) -> ParticipantImportStep:
         """Return the import step for a line whose ticket order is still valid."""
         line = match.line
         step, registration = self._identify(match)

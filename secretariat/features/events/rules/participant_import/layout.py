@@ -20,6 +20,7 @@ from secretariat.features.events.rules.participant_import.figure_titles import (
     are_ticks,
     find_figure,
     find_titled_roles,
+    has_sums,
     is_price_title,
 )
 from secretariat.features.events.rules.participant_import.participant_line import is_summary_label
@@ -33,6 +34,8 @@ from secretariat.importing.figure_columns import NOT_IMPORTED, FigureColumn, Fig
 ColumnAnswers = Mapping[int, str]
 """What the user says that columns are, by position: the value of a ``ParticipantColumn``, or ``NOT_IMPORTED.key``."""
 
+_REOPENED = "?"  # in place of an answer, for a column of figures that is to be asked about
+
 _MEANINGS = (
     *(FigureMeaning(role.value, role.label, is_count=True) for role in COUNT_COLUMNS),
     FigureMeaning(ParticipantColumn.PAID.value, N_("Amount received")),
@@ -43,7 +46,8 @@ _MEANINGS = (
 )
 _FIGURE_ROLES = frozenset(ParticipantColumn(meaning.key) for meaning in _MEANINGS)
 # These take a title such as « Participants » or « Tarif » even above numbers.
-_TEXT_ROLES = frozenset(map(ParticipantColumn, ("", "question", "tariff", "name")))
+_TEXT_ROLES = frozenset(map(ParticipantColumn, ("", "question", "tariff", "name", "method", "promo_code")))
+_PAYMENT_ROLES = frozenset(map(ParticipantColumn, ("paid", "paid_on", "balance", "order")))
 _NAME_ROLES = (ParticipantColumn.NAME, ParticipantColumn.FIRST_NAME, ParticipantColumn.LAST_NAME)
 
 
@@ -75,12 +79,19 @@ class ParticipantLayout(Struct, frozen=True, kw_only=True):
     def list_answers(self, keys: Sequence[str]) -> dict[int, str]:
         """Return what the user has said by confirming these field keys for the first columns.
 
-        A column of figures that she leaves as it is keeps waiting.
+        A column of figures that she leaves as it is keeps waiting. One whose field she gives to another column is
+        asked about, since it would be dropped without her saying so.
         """
         confirmed = set(self.doubtful)
         if not self.has_known_headers:
             confirmed |= {index for index, key in enumerate(keys) if key in IDENTIFYING_COLUMNS}
-        return {index: key for index, key in enumerate(keys) if key != self.roles[index] or index in confirmed}
+        answers = {index: key for index, key in enumerate(keys) if key != self.roles[index] or index in confirmed}
+
+        given = set(answers.values()) - {""}
+        for column in self.figures:
+            if answers.get(column.position) == "" and self.roles[column.position] in given:
+                answers[column.position] = _REOPENED
+        return answers
 
 
 def read_layout(table: ParsedTable, answers: ColumnAnswers, prices: EventPrices) -> ParticipantLayout:
@@ -89,6 +100,7 @@ def read_layout(table: ParsedTable, answers: ColumnAnswers, prices: EventPrices)
     chosen = {
         position: ParticipantColumn.NOTHING if key == NOT_IMPORTED.key else ParticipantColumn(key)
         for position, key in answers.items()
+        if key != _REOPENED
     }
     roles = dict(enumerate(detected.roles)) | chosen
     name_positions = [position for position, role in roles.items() if role in _NAME_ROLES]
@@ -102,6 +114,7 @@ def read_layout(table: ParsedTable, answers: ColumnAnswers, prices: EventPrices)
         if _holds_figures(table.headers[position], cells[position], role, is_first=not position)
     ]
     sure = _find_sure_roles(table, detected, chosen, positions, cells, prices)
+    sure = {position: role for position, role in sure.items() if answers.get(position) != _REOPENED}
 
     return ParticipantLayout(
         table=table,
@@ -139,10 +152,12 @@ def _has_letters(text: str) -> bool:
 
 
 def _holds_figures(header: str, cells: Sequence[str], role: ParticipantColumn, *, is_first: bool) -> bool:
-    if role is ParticipantColumn.DAY:  # « Inscrits » is read as « Inscrit le »
+    if role in (ParticipantColumn.DAY, ParticipantColumn.PAID_ON):  # « Inscrits » is read as « Inscrit le »
         return bool(cells) and all(find_count(cell) is not None for cell in cells)
     if role not in _FIGURE_ROLES | _TEXT_ROLES or (role is ParticipantColumn.PAID and are_ticks(cells)):
         return False
+    if role in (ParticipantColumn.NOTHING, ParticipantColumn.QUESTION) and has_sums(header, cells):
+        return True
 
     decimal_mark = detect_decimal_mark(dict.fromkeys(cells))
     figures = {cell: find_figure(cell, decimal_mark) for cell in set(cells)}
@@ -151,9 +166,8 @@ def _holds_figures(header: str, cells: Sequence[str], role: ParticipantColumn, *
     if role in _FIGURE_ROLES:
         return True
 
-    numbers_lines = is_first and [figures[cell] for cell in cells] == list(range(1, len(cells) + 1))
     text_count = sum(figures[cell] is None and _has_letters(cell) for cell in cells)
-    return text_count * 2 <= len(cells) and not numbers_lines and not are_labels(header, cells)
+    return text_count * 2 <= len(cells) and not are_labels(header, cells, is_first=is_first)
 
 
 def _find_sure_roles(
@@ -186,8 +200,7 @@ def _find_sure_roles(
                 sure[position] = ParticipantColumn.QUESTION
 
     statuses = (cell for position, role in sure.items() if role is ParticipantColumn.STATUS for cell in cells[position])
-    payment_roles = {ParticipantColumn.PAID, ParticipantColumn.BALANCE, ParticipantColumn.ORDER}
-    says_who_paid = bool(roles & payment_roles) or any(map(is_paid_status, statuses))
+    says_who_paid = bool(roles & _PAYMENT_ROLES) or any(map(is_paid_status, statuses))
     left = [position for position in positions if position not in sure]
     has_counts = len(left) > 1 or not roles.isdisjoint(COUNT_COLUMNS)
 

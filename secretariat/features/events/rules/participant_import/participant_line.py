@@ -100,6 +100,8 @@ class ParticipantLine(Struct, frozen=True, kw_only=True):
     kept: Decimal = ZERO  # for a negative line whose sale is in the same list, the part of the sale that stays paid
     method: PaymentMethod = PaymentMethod.UNKNOWN
     is_online: bool = False
+    paid_on: date | None = None
+    awaits_payer: bool = False  # its row's payment is left out until the user answers about the person of the row
     repeats_payment: bool = False  # it may be money that is recorded for something else, and is left out
 
     @property

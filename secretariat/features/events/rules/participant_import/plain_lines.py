@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
 from secretariat.core.structs import Struct
-from secretariat.features.events.rules.participant_import.match_types import ParticipantCandidateKind
+from secretariat.features.events.rules.participant_import.match_types import (
+    ParticipantCandidate,
+    ParticipantCandidateKind,
+)
 from secretariat.features.events.rules.participant_import.plan_types import (
     ADDING_ACTIONS,
     ParticipantImportContext,
@@ -15,6 +19,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     PlannedRegistration,
     RegistrationKey,
 )
+from secretariat.features.events.rules.participant_import.planned_payments import RowPayment, group_payments
 from secretariat.features.events.rules.tickets import TicketPaymentEntry
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.name_parsing import split_full_name
@@ -34,6 +39,8 @@ class ListedTicketPayment(Struct, frozen=True, kw_only=True):
     """Money received for a place, or refunded if negative. ``reference`` is that of its order.
 
     Attributes:
+        other_shares: What the same payment brings to the other places of its row, on top of ``amount``.
+        payer: Who paid, if not the holder of the place.
         is_dated: False for a refund that the list does not date. ``paid_on`` is then the day of its sale.
         sold_for: The amount of a new ticket, even if a statement has brought its money.
         typed_payment: The payment entered by hand that is this money.
@@ -43,6 +50,8 @@ class ListedTicketPayment(Struct, frozen=True, kw_only=True):
     place_key: RegistrationKey
     name: str
     amount: Decimal
+    other_shares: Sequence[tuple[RegistrationKey, Decimal]]
+    payer: ParticipantCandidate | None
     paid_on: date
     is_dated: bool
     method: PaymentMethod
@@ -70,16 +79,15 @@ def list_plain_lines(context: ParticipantImportContext, plan: ParticipantImportP
     """Return the persons, places and payments of the ticked steps."""
     contacts = []
     places = {}
-    payments = []
     for step in plan.ticked:
         place = step.registration
         assert place is not None
         places[place.key] = place
         if step.action in ADDING_ACTIONS and place.participant.kind is ParticipantCandidateKind.NEW_CONTACT:
             contacts.append(_build_contact(step, place))
-        if step.money or step.sold_for:
-            payments.append(_build_payment(context, step, place))
 
+    paying = (step for step in plan.ticked if step.money or step.sold_for)
+    payments = [_build_payment(context, payment) for payment in group_payments(paying, plan.steps)]
     references = {step.line.reference for step in plan.steps if step.line.is_active}
     return PlainParticipantLines(
         contacts=contacts, places=list(places.values()), payments=payments, valid_references=references
@@ -103,11 +111,12 @@ def _build_contact(step: ParticipantImportStep, place: PlannedRegistration) -> L
     )
 
 
-def _build_payment(
-    context: ParticipantImportContext, step: ParticipantImportStep, place: PlannedRegistration
-) -> ListedTicketPayment:
+def _build_payment(context: ParticipantImportContext, payment: RowPayment) -> ListedTicketPayment:
+    step, *others = payment.steps
+    place = step.registration
+    assert place is not None
     line = step.line
-    day = context.get_order_date(line)
+    day = context.get_payment_date(line) if step.money >= 0 else context.get_order_date(line)
     is_dated = step.money >= 0 or place.get_refund_day(line) is not None
     if not is_dated:
         day = place.first_paid_on or line.ordered_on or day
@@ -116,6 +125,8 @@ def _build_payment(
         place_key=place.key,
         name=step.name,
         amount=step.money,
+        other_shares=[(other.registration.key, other.money) for other in others if other.registration],
+        payer=None if payment.payer == place.participant else payment.payer,
         paid_on=day,
         is_dated=is_dated,
         method=line.method,

@@ -147,6 +147,10 @@ class ParticipantImportContext(Struct, frozen=True, kw_only=True):
         """Return the order date of a line, or today if it is missing or in the future."""
         return min(line.ordered_on or self.today, self.today)
 
+    def get_payment_date(self, line: ParticipantLine) -> date:
+        """Return the date of a line's payment, by default that of its order."""
+        return line.paid_on or self.get_order_date(line)
+
     def get_price_category(self, candidate: ParticipantCandidate, line: ParticipantLine) -> ParticipantPriceCategory:
         """Return whether a candidate is priced as a member, late member or guest on the order date."""
         parties = (candidate.organisation_id, candidate.person_id)

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from decimal import Decimal
+from typing import NamedTuple
 
 from secretariat.features.events.rules.events import RegistrationState
+from secretariat.features.events.rules.participant_import.match_types import ParticipantCandidate
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportStep,
@@ -13,6 +17,36 @@ from secretariat.features.events.rules.participant_import.plan_types import (
 )
 from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.ledger.rules.kinds import PaymentMethod
+
+
+class RowPayment(NamedTuple):
+    """One payment, with the steps of the places that share it."""
+
+    payer: ParticipantCandidate
+    steps: Sequence[ParticipantImportStep]
+
+
+def group_payments(paying: Iterable[ParticipantImportStep], steps: Iterable[ParticipantImportStep]) -> list[RowPayment]:
+    """Return the payments of the ``paying`` ones of a plan's steps. The money of a row is one, from its person."""
+    hosts = {step.line.row: step.participant for step in steps if not step.line.is_companion}
+    groups: defaultdict[int | str, list[ParticipantImportStep]] = defaultdict(list)
+    for step in paying:
+        groups[step.line.row if _is_share_of_row(step) else step.id].append(step)
+
+    payments = []
+    for group in groups.values():
+        first = group[0]
+        assert first.registration is not None
+        host = hosts.get(first.line.row) if first.line.is_companion and _is_share_of_row(first) else None
+        payments.append(RowPayment(host or first.registration.participant, group))
+    return payments
+
+
+def _is_share_of_row(step: ParticipantImportStep) -> bool:
+    """Return whether a step brings new money that is not online, and that a later list can find from its place."""
+    line = step.line
+    is_own_ticket = step.registration is not None and line.ticket in ("", step.registration.ticket)
+    return bool(line.row) and step.money > 0 and is_own_ticket and not (line.is_online or step.replaced_payment)
 
 
 def add_payment(
@@ -33,7 +67,7 @@ def add_payment(
         is_another = registration.is_paid_by_other_means(line) and not registration.is_imported
         if not money and is_another and listed_amount <= registration.left:
             money = listed_amount
-    if not money or line.repeats_payment:
+    if not money or line.repeats_payment or line.awaits_payer:
         return replace(step, registration=registration)
 
     step = replace(step, sold_for=money)

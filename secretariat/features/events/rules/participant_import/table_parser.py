@@ -6,7 +6,7 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime, time
+from datetime import date, datetime, time
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -20,6 +20,7 @@ from secretariat.features.events.rules.participant_import.count_values import (
     COMPANION_CHOICES,
     PLACE_CHOICES,
     find_count,
+    split_companions,
 )
 from secretariat.features.events.rules.participant_import.deciding_values import (
     ANSWER_CHOICES,
@@ -58,6 +59,7 @@ from secretariat.features.members.rules.name_parsing import detect_name_order, s
 from secretariat.formats.cell_readers import detect_decimal_mark, read_amount, read_date
 from secretariat.formats.statements.cell_parsing import DAY_FIRST, detect_date_order
 from secretariat.formats.table_types import Row
+from secretariat.importing.cells import is_yes_no
 from secretariat.importing.values import ValueAnswers, ValueQuestion, list_value_questions, read_choice
 
 _MAX_CELL_LENGTH = 200
@@ -69,12 +71,14 @@ _TIME = re.compile(
 )
 _ANSWER_COLUMNS = (ParticipantColumn.ATTENDS, ParticipantColumn.STATUS)
 _PRICE_COLUMNS = (ParticipantColumn.AMOUNT, ParticipantColumn.TOTAL, ParticipantColumn.PAID)
+_DATE_COLUMNS = (ParticipantColumn.DAY, ParticipantColumn.PAID_ON)
 _FLAG_COLUMNS = (ParticipantColumn.REFUNDED, ParticipantColumn.CANCELLED, ParticipantColumn.WAITING)
 _CHOICES_BY_COLUMN = {
     **{role: build_flag_choices(Participation(role.value)) for role in _FLAG_COLUMNS},
     ParticipantColumn.ATTENDS: ANSWER_CHOICES,
     ParticipantColumn.STATUS: PARTICIPATION_CHOICES,
     ParticipantColumn.PAID: PAYMENT_CHOICES,
+    ParticipantColumn.PAID_ON: PAYMENT_CHOICES,
     ParticipantColumn.QUANTITY: PLACE_CHOICES,
     ParticipantColumn.COMPANIONS: COMPANION_CHOICES,
 }
@@ -161,8 +165,10 @@ class _ParticipantTableReader:
 
         # What can only be told from whole columns.
         self._decimal_mark = detect_decimal_mark(collect_cells(*_PRICE_COLUMNS))
-        date_order = detect_date_order(collect_cells(ParticipantColumn.DAY), is_french=True) or DAY_FIRST
+        date_order = detect_date_order(collect_cells(*_DATE_COLUMNS), is_french=True) or DAY_FIRST
         self._is_month_first = date_order != DAY_FIRST
+        paid_cells = (row.cells[index] for index in self._paid_amount_indexes for row in layout.rows)
+        self._has_paid_amounts = any(map(self._find_amount, paid_cells))
         self._has_orders = ParticipantColumn.ORDER in roles
         self._answer_indexes = [self._indexes[role][0] for role in _ANSWER_COLUMNS if collect_cells(role)]
         self._has_attendance = any(
@@ -172,6 +178,9 @@ class _ParticipantTableReader:
             collect_cells(ParticipantColumn.NAME, ParticipantColumn.LAST_NAME),
             next((headers[index] for index in self._indexes[ParticipantColumn.NAME]), ""),
         )
+        self._listed_names = set()
+        if ParticipantColumn.COMPANIONS in roles:
+            self._listed_names = {_get_name_words(self._read_name(row, "")[0]) for row in layout.rows}
         self._rows_per_order = Counter(collect_cells(ParticipantColumn.ORDER))
 
         # What earlier rows have shown: the first name in each order, and the number of companions of each person.
@@ -202,12 +211,18 @@ class _ParticipantTableReader:
 
         An empty answer is one of them when other rows have an answer.
         """
+        # In a list that gives what each has paid, a date without its amount may be that of a promise.
+        paid_cells = (row.cells[index] for index in self._indexes[ParticipantColumn.PAID])
+        lacks_amount = self._has_paid_amounts and not any(paid_cells)
+
         cells = {}
         for index in self._deciding_indexes:
             cell = _read_cell(row, index)
             is_count = index in self._counted_types and (cell == "-" or find_count(cell) is not None)
             is_amount = index in self._paid_amount_indexes and self._find_amount(cell) is not None
-            if cell and not is_count and not is_amount:
+            is_named = self._roles[index] is ParticipantColumn.COMPANIONS and bool(split_companions(cell))
+            is_day = self._roles[index] is ParticipantColumn.PAID_ON and self._find_payment_day(cell) is not None
+            if cell and not (is_count or is_amount or is_named or (is_day and not lacks_amount)):
                 cells[index] = cell
 
         # An empty balance may be nothing left, or nothing paid.
@@ -262,11 +277,13 @@ class _ParticipantTableReader:
         yield replace(line, amount=amounts[0])
 
         shared = replace(line, total=None, received=None, balance=None, extras={}, options={}, discount=ZERO)
+        names = iter(self._list_companion_names(row, choices))
         for rank in range(1, len(ticket_types)):
             ticket = f"{line.ticket}{TICKET_RANK_SEPARATOR}{rank}" if line.ticket else ""
             place = replace(
                 shared, id=f"{line.id}+{rank}", ticket=ticket, amount=amounts[rank], ticket_type=ticket_types[rank]
             )
+            place = replace(place, note=join_details(next(names, ""), line.note))
             yield self._build_companion(place, line.name or line.email) if line.name or line.email else place
 
     def _list_places(self, row: Row, choices: Mapping[int, str | None]) -> list[str]:
@@ -281,10 +298,30 @@ class _ParticipantTableReader:
         is_counted = False
         for index, ticket_type in self._counted_types.items():
             count = find_count(choices.get(index) or _read_cell(row, index))
+            if count is None and self._roles[index] is ParticipantColumn.COMPANIONS:
+                count = len(self._find_companions(_read_cell(row, index)))
             if count is not None:
                 places += [ticket_type or own_type] * count
                 is_counted = is_counted or self._roles[index] is ParticipantColumn.QUANTITY
         return places if is_counted else [own_type, *places]
+
+    def _find_companions(self, cell: str) -> list[str]:
+        """Return the people named in a cell who have no row of their own."""
+        return [name for name in split_companions(cell) if _get_name_words(name) not in self._listed_names]
+
+    def _list_companion_names(self, row: Row, choices: Mapping[int, str | None]) -> list[str]:
+        """Return what a row calls each of its companions.
+
+        These go into the notes. The places keep their host's name, by which a later list finds them and their money,
+        even if it names somebody else.
+        """
+        names = []
+        for index in self._indexes[ParticipantColumn.COMPANIONS]:
+            cell = _read_cell(row, index)
+            names += self._find_companions(cell)
+            if not is_yes_no(cell):
+                names += [cell] * int(choices.get(index) or 0)
+        return names
 
     def _build_companion(self, line: ParticipantLine, name: str) -> ParticipantLine:
         self._companions[name] += 1
@@ -343,6 +380,7 @@ class _ParticipantTableReader:
             discount=abs(self._add_up(row, ParticipantColumn.DISCOUNT) or ZERO),
             method=method,
             is_online=is_online,
+            paid_on=None if is_online else self._read_payment_day(row),
             options=self._read_options(row),
             came=Participation.CAME in meanings if self._has_attendance else None,
         )
@@ -395,10 +433,22 @@ class _ParticipantTableReader:
 
     def _read_payment_mark(self, row: Row, choices: Mapping[int, str | None]) -> bool | None:
         """Return whether a row says in words that it is paid, or that it is not; None if it says neither."""
-        indexes = (*self._indexes[ParticipantColumn.PAID], *self._indexes[ParticipantColumn.BALANCE])
-        if keys := [choices[index] for index in indexes if index in choices]:
+        roles = (ParticipantColumn.PAID, ParticipantColumn.PAID_ON, ParticipantColumn.BALANCE)
+        if keys := [key for index, key in choices.items() if self._roles[index] in roles]:
             return PAID.key in keys
+        if self._read_payment_day(row):
+            return True
         return any(is_paid_status(self.get_cell(row, role)) for role in _ANSWER_COLUMNS) or None
+
+    def _read_payment_day(self, row: Row) -> date | None:
+        """Return the latest of a row's payment dates."""
+        days = (self._find_payment_day(row.cells[index]) for index in self._indexes[ParticipantColumn.PAID_ON])
+        return max(filter(None, days), default=None)
+
+    def _find_payment_day(self, cell: str) -> date | None:
+        """Return the date in a cell, unless it is still to come."""
+        paid_at = self._parse_time(cell)
+        return paid_at.date() if paid_at and paid_at.date() <= self._now.date() else None
 
     def _read_options(self, row: Row) -> dict[str, str]:
         """Return the row's answers to the questions of the form, by question."""
@@ -459,6 +509,7 @@ class _ParticipantTableReader:
         for index in self._indexes[ParticipantColumn.PAID]:
             # A list may have a column of amounts for each means.
             texts.append(self._headers[index] if self._find_amount(row.cells[index]) else row.cells[index])
+        texts += (row.cells[index] for index in self._indexes[ParticipantColumn.PAID_ON])
         methods = {METHODS_BY_WORD[word] for word in split_words(" ".join(texts)) if word in METHODS_BY_WORD}
         method = methods.pop() if len(methods) == 1 else None
 
@@ -516,6 +567,10 @@ class _ParticipantTableReader:
 
 def _read_cell(row: Row, index: int) -> str:
     return collapse_spaces(row.cells[index])[:_MAX_CELL_LENGTH]
+
+
+def _get_name_words(name: str) -> frozenset[str]:
+    return frozenset(split_words(name))
 
 
 def _parse_time_of_day(cell: str) -> time:
