@@ -447,7 +447,8 @@ def test_a_list_that_adds_members_and_payments_leaves_no_advance_beside_a_debt(t
     enter_on(treasurer, today, order_yoga(today, 2027))
     enter_facts(treasurer, PaymentsFile(today, (family,)), AcceptProposals(today))
 
-    enter_facts(treasurer, MembersFile(today, 2027, (family, other)))
+    # She answers that the campaign has no instalments, so this list records Lou's payment itself.
+    enter_facts(treasurer, MembersFile(today, 2027, (family._replace(instalments=()), other)))
 
     assert read_figures(treasurer)["season 2027, received"] == 450
 
