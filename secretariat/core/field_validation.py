@@ -6,6 +6,7 @@ import enum
 from collections.abc import Callable
 from dataclasses import fields
 from datetime import date
+from functools import cache
 from typing import Any
 
 from secretariat.core.date_parsing import find_year_errors
@@ -16,7 +17,13 @@ from secretariat.core.structs import set_frozen_field
 from secretariat.core.text_normalization import collapse_spaces
 
 MAX_NAME_LENGTH = 200
-_NAME_FIELDS = ("name", "short_name", "first_name", "last_name", "payer", "payer_name", "counterparty")
+
+
+@cache
+def _list_name_fields(request_type: Any) -> tuple[str, ...]:
+    """List the fields of a command that hold the name of somebody or something. A file's name is not ours to limit."""
+    keys = (spec.name for spec in fields(request_type) if spec.name != "file_name")
+    return tuple(key for key in keys if key.split("_")[-1] == "name" or key in ("payer", "counterparty"))
 
 
 def find_name_length_error(name: object) -> UserError | None:
@@ -105,8 +112,9 @@ class FieldValidator:
             self._errors.setdefault(prefix + field, error)
 
     def _check_name_lengths(self) -> None:
-        for field in _NAME_FIELDS:
-            if error := find_name_length_error(getattr(self.request, field, None)):
+        request_type: Any = type(self.request)
+        for field in _list_name_fields(request_type):
+            if error := find_name_length_error(getattr(self.request, field)):
                 self._errors.setdefault(field, error)
 
     def finish(self) -> None:

@@ -53,7 +53,7 @@ _MAX_CLASS_PRICES = 3
 _MAX_LICENCE_PRICE = 500  # a higher figure is the number of the licence
 
 
-class AmountColumn(Struct, eq=False):
+class MoneyColumn(Struct, eq=False):
     """A column of amounts, one per line, with what is known of it so far.
 
     ``is_summed`` says that another column adds it up, and ``is_proven`` that a sum confirms its role.
@@ -73,9 +73,7 @@ class AmountColumn(Struct, eq=False):
         self.is_asked = True
 
 
-def read_amount_column(
-    position: int, header: str, cells: Sequence[str], role: ColumnRole | None
-) -> AmountColumn | None:
+def read_amount_column(position: int, header: str, cells: Sequence[str], role: ColumnRole | None) -> MoneyColumn | None:
     """Return a column with the role of its title; None unless it holds amounts. ``role`` is that of a known price."""
     title = " ".join(split_header_words(header))
     hint = TitleHint.FEE if role else find_title_hint(header)
@@ -93,7 +91,7 @@ def read_amount_column(
         values = [abs(value) for value in values]
     if hint in (TitleHint.NONE, TitleHint.NOT_MONEY) and max(values) < _MIN_PRICE:
         return None
-    column = AmountColumn(position, title, hint, values, role or _ROLES_BY_HINT.get(hint))
+    column = MoneyColumn(position, title, hint, values, role or _ROLES_BY_HINT.get(hint))
     if hint is TitleHint.NONE and title.startswith(("licence", "assurance")) and _may_be_one_class(column):
         column.role = ColumnRole.ACTIVITY if max(values) < _MAX_LICENCE_PRICE else None
     return column
@@ -110,7 +108,7 @@ class MoneyColumnDetector:
 
     def __init__(
         self,
-        columns: Sequence[AmountColumn],
+        columns: Sequence[MoneyColumn],
         lines: Sequence[Sequence[str]],
         other_roles: Mapping[int, ColumnRole],
         totals: Mapping[int, Decimal],
@@ -158,30 +156,30 @@ class MoneyColumnDetector:
                 return max(columns, key=lambda column: sum(column.values)).position
         return None
 
-    def _list_columns(self, *roles: ColumnRole | None) -> list[AmountColumn]:
+    def _list_columns(self, *roles: ColumnRole | None) -> list[MoneyColumn]:
         """Return the columns of amounts that have one of the roles; None selects those without a role."""
         return [column for column in self._columns if column.role in roles]
 
-    def _find_payments(self) -> list[AmountColumn]:
+    def _find_payments(self) -> list[MoneyColumn]:
         """Return the columns of all that was paid, or else those of its instalments."""
         return self._list_columns(ColumnRole.PAYMENT) or self._list_columns(ColumnRole.INSTALMENT)
 
-    def _find_without_vouchers(self, *roles: ColumnRole) -> list[AmountColumn]:
+    def _find_without_vouchers(self, *roles: ColumnRole) -> list[MoneyColumn]:
         return [column for column in self._list_columns(*roles) if column.hint is not TitleHint.VOUCHER]
 
-    def _find_prices(self) -> list[AmountColumn]:
+    def _find_prices(self) -> list[MoneyColumn]:
         return self._list_columns(ColumnRole.AMOUNT_DUE) or self._list_columns(
             ColumnRole.PRICE, ColumnRole.FEE, ColumnRole.ACTIVITY
         )
 
-    def _find_terms(self, total: AmountColumn) -> dict[AmountColumn, int]:
+    def _find_terms(self, total: MoneyColumn) -> dict[MoneyColumn, int]:
         """Return the columns to the left that add up to a column, each with its sign; empty if there are none."""
         if total.hint not in _SUM_HINTS:
             return {}
         left = [column for column in self._columns if column.position < total.position and not column.is_summed]
         rows = [row for row in self._compared_rows if total.values[row] or total.hint is TitleHint.BALANCE]
 
-        best: dict[AmountColumn, int] = {}
+        best: dict[MoneyColumn, int] = {}
         min_count = 2 if total.hint is TitleHint.NONE else 1
         best_count = max(len(rows) * _MIN_SHARE, min_count)
         for start in reversed(range(len(left) - 1)):
@@ -191,7 +189,7 @@ class MoneyColumnDetector:
                 best_count = count
         return best
 
-    def _read_sum(self, total: AmountColumn, terms: dict[AmountColumn, int]) -> None:
+    def _read_sum(self, total: MoneyColumn, terms: dict[MoneyColumn, int]) -> None:
         """Give their roles to a total and its signed terms: a balance, a sum of payments or a sum of prices."""
         added = [column for column, sign in terms.items() if sign > 0]
         taken_off = [column for column, sign in terms.items() if sign < 0]
@@ -222,7 +220,7 @@ class MoneyColumnDetector:
         elif not adds_payments:
             self._read_price_sum(total, added, taken_off)
 
-    def _read_price_sum(self, total: AmountColumn, added: list[AmountColumn], taken_off: list[AmountColumn]) -> None:
+    def _read_price_sum(self, total: MoneyColumn, added: list[MoneyColumn], taken_off: list[MoneyColumn]) -> None:
         total.role = ColumnRole.AMOUNT_DUE
         total.is_proven = True
         for column in added:
@@ -319,7 +317,7 @@ class MoneyColumnDetector:
         for column in doubtful:
             column.turn_into_question()
 
-    def _read_net_price(self, price: AmountColumn) -> None:
+    def _read_net_price(self, price: MoneyColumn) -> None:
         """Take a price as net of the discounts if it was paid despite them. Ask if it merely follows them."""
         payments = self._find_payments()
         rows = {row for rows in self._discounts.values() for row in rows if _sum_row(payments, row)}
@@ -349,7 +347,7 @@ class MoneyColumnDetector:
                 if total.hint is not TitleHint.PAID:
                     total.role = ColumnRole.SUBTOTAL if self._find_prices() else ColumnRole.AMOUNT_DUE
 
-    def _is_proven_paid(self, column: AmountColumn) -> bool:
+    def _is_proven_paid(self, column: MoneyColumn) -> bool:
         """Return whether a total paid or a balance counts an instalment on every line that has one."""
         parts = self._list_columns(ColumnRole.INSTALMENT)
         paid = {row: _sum_row(parts, row) for row in self._compared_rows if column.values[row]}
@@ -385,7 +383,7 @@ class MoneyColumnDetector:
                 if column.title == "solde":
                     column.turn_into_question()
 
-    def _read_payment_beside(self, total: AmountColumn, parts: Sequence[AmountColumn]) -> None:
+    def _read_payment_beside(self, total: MoneyColumn, parts: Sequence[MoneyColumn]) -> None:
         """Make a column of payments an instalment unless it counts the ``parts``. In doubt, ask."""
         if _RANK.search(total.title) or re.search(TitleHint.PERIOD.value, total.title):  # « Versement 1 »
             total.role = ColumnRole.INSTALMENT
@@ -409,25 +407,25 @@ class MoneyColumnDetector:
             total.turn_into_question()
 
 
-def _sum_row(columns: Iterable[AmountColumn], row: int) -> Decimal:
+def _sum_row(columns: Iterable[MoneyColumn], row: int) -> Decimal:
     return sum((column.values[row] for column in columns), Decimal(0))
 
 
-def _looks_like_prices(column: AmountColumn) -> bool:
+def _looks_like_prices(column: MoneyColumn) -> bool:
     amounts = [str(value) for value in column.values if value]
     are_round = compute_share(lambda amount: not Decimal(amount) % _MIN_PRICE, amounts) > _MIN_SHARE
     return are_round or len(set(amounts)) <= max(len(amounts) // 4, 1)
 
 
-def _may_be_one_class(column: AmountColumn) -> bool:
+def _may_be_one_class(column: MoneyColumn) -> bool:
     """Return whether a column has few prices or few takers, unlike a total."""
     amounts = [value for value in column.values if value]
     return len(set(amounts)) <= _MAX_CLASS_PRICES or len(amounts) < len(column.values) * _MIN_SHARE
 
 
 def _fit_signs(
-    total: AmountColumn, columns: Sequence[AmountColumn], rows: Sequence[int]
-) -> tuple[dict[AmountColumn, int], int]:
+    total: MoneyColumn, columns: Sequence[MoneyColumn], rows: Sequence[int]
+) -> tuple[dict[MoneyColumn, int], int]:
     """Return the signs with which some columns best give a total, and on how many rows they do."""
     signs = {}
     is_after_total = False

@@ -11,7 +11,7 @@ from secretariat.features.member_import.amount_cells import is_blank
 from secretariat.features.member_import.club_columns import DETAIL_ROLES, DUE_ROLES, PAID_ROLES, ColumnRole
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.list_kinds import ListKind
-from secretariat.features.member_import.money_columns import AmountColumn, MoneyColumnDetector, read_amount_column
+from secretariat.features.member_import.money_columns import MoneyColumn, MoneyColumnDetector, read_amount_column
 from secretariat.features.member_import.money_titles import TitleHint, is_dues_title, is_payment_status_column
 from secretariat.features.member_import.payment_details import (
     MEANS_CELL,
@@ -25,7 +25,9 @@ from secretariat.importing.cells import DITTO_MARKS, are_mostly
 _YEAR = re.compile(r" ?\b(?:20)?(?P<start>[23]\d)(?P<end> ?[-/–] ?(?:20)?[23]\d)?\b(?! ?(?:€|ans|h))")
 _MAX_UNPAID_SHARE = 0.1
 _NO_FIELD = ("", KEPT_AS_EXTRA)
-_PAYMENT_LIST_KEYS = (*_NO_FIELD, "number", "email", "notes", "civility", "ordered_on")
+_MEMBER_ID_KEYS = ("number", "email")
+_PAYMENT_DETAIL_KEYS = ("notes", "ordered_on")
+_PAYMENT_LIST_KEYS = (*_NO_FIELD, *_MEMBER_ID_KEYS, *_PAYMENT_DETAIL_KEYS, "civility")
 
 
 class MoneyRoles:
@@ -53,7 +55,7 @@ class MoneyRoles:
         self._totals = totals
         self._custom_titles = set(map(normalize, custom_titles))
         self._this_year = this_year
-        self._amounts: list[AmountColumn] = []
+        self._amounts: list[MoneyColumn] = []
         self._worded: dict[int, ColumnRole] = {}
         self.price_position: int | None = None
         self.summed_positions: set[int] = set()
@@ -160,7 +162,7 @@ class MoneyRoles:
                 self._worded[position] = ColumnRole.PAID_MARK
             return
 
-    def _get_lone_amount(self) -> AmountColumn | None:
+    def _get_lone_amount(self) -> MoneyColumn | None:
         """Return the only column of amounts, if it has no role and a title such as « Montant » or « Cotisation »."""
         if len(self._amounts) != 1 or self._amounts[0].role is not None:
             return None

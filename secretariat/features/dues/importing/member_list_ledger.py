@@ -91,7 +91,7 @@ class ListedLedger:
             is_default_payer = row.guardian_id is not None and year is None  # a form names the guardian unasked
             payer = "" if is_default_payer else row.payer_name
             payments[payment_id] = RecordedPayment(
-                payment_id, row.amount, row.method, row.cheque_number, day, payer, row.reference
+                payment_id, row.amount, row.method, row.cheque_number, day, payer, row.reference, row.deposit_from
             )
             if party_id is None:
                 continue

@@ -22,6 +22,7 @@ class RecordedPayment(NamedTuple):
     paid_on: date
     payer: str
     reference: str
+    deposit_from: date | None
 
 
 def compute_new_amounts(
@@ -61,9 +62,15 @@ def is_other_payment(entry: ParsedDuesEntry, payment: RecordedPayment) -> bool:
 
 def is_other_transaction(entry: ParsedDuesEntry, payment: RecordedPayment) -> bool:
     """Return whether a line of a list of payments is not a recorded one, going also by its origin and its date."""
-    is_far = entry.paid_on is not None and abs(entry.paid_on - payment.paid_on) > _DATE_TOLERANCE
+    is_far = entry.paid_on is not None and not _may_be_dated(payment, entry.paid_on)
     has_same_cheque = bool(entry.cheque_number) and entry.cheque_number.lstrip("0") == payment.cheque_number.lstrip("0")
     return not has_same_cheque and (is_far or is_other_payment(entry, payment) or has_other_origin(entry, payment))
+
+
+def _may_be_dated(payment: RecordedPayment, day: date) -> bool:
+    """Return whether a list may show a payment under a day. A held cheque goes to the bank any time after its date."""
+    is_released = payment.deposit_from is not None and day >= payment.deposit_from
+    return is_released or abs(day - payment.paid_on) <= _DATE_TOLERANCE
 
 
 def is_identified(entry: ParsedDuesEntry) -> bool:

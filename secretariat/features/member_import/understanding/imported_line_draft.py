@@ -17,6 +17,7 @@ from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_A
 from secretariat.features.members.rules.field_definitions import PERSON_FACTS
 from secretariat.features.members.rules.members import STATE_LABELS, PartyKind, State, adapt_state_to_kind
 
+STATE_DATE_KEYS = ("state_since", "left_on")  # the first that is filled dates the state
 LARGE_VALUE_KEYS = ("notes", KEPT_AS_EXTRA)
 """Fields of unlimited length, which are not used for matching."""
 

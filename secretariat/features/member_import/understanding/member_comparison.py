@@ -17,7 +17,7 @@ from secretariat.features.member_import.understanding.contact_comparison import 
     compare_contacts,
     move_details_to_contact,
 )
-from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.understanding.imported_line_draft import STATE_DATE_KEYS, MemberImportDraft
 from secretariat.features.member_import.understanding.known_records import ManualEdits
 from secretariat.features.member_import.understanding.member_update import (
     APPEND_ONLY_KEYS,
@@ -59,7 +59,7 @@ _PLAIN_KEYS = tuple(
     for key in BY_KEY
     if key in (*PARTY_FACTS, *MEMBERSHIP_FACTS, *GROUP_KEYS, "parent") and key not in APPEND_ONLY_KEYS
 )
-_LIFECYCLE_KEYS = frozenset(("state", "state_since", "left_on"))
+_LIFECYCLE_KEYS = frozenset(("state", *STATE_DATE_KEYS))
 # Dates of one-time events: an import may fill them in but never changes them.
 _WRITE_ONCE_KEYS = frozenset(("joined_on", "admitted_on"))
 _NAME_KEYS = frozenset(("name", *FullName._fields))

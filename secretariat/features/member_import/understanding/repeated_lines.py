@@ -13,7 +13,11 @@ from secretariat.core.name_comparison import is_same_name
 from secretariat.core.name_recognition import LEGAL_FORMS
 from secretariat.core.text_normalization import name_key_from_normalized, normalize, split_words
 from secretariat.features.member_import.understanding.image_answers import IMAGE_KEY
-from secretariat.features.member_import.understanding.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
+from secretariat.features.member_import.understanding.imported_line_draft import (
+    LARGE_VALUE_KEYS,
+    STATE_DATE_KEYS,
+    MemberImportDraft,
+)
 from secretariat.features.member_import.understanding.matches import (
     CERTAIN_SCORE,
     MemberImportMatches,
@@ -37,7 +41,6 @@ from secretariat.features.members.rules.field_definitions import (
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.name_parsing import FullName
 
-_STATE_DATE_KEYS = ("state_since", "left_on")  # the first that is filled dates the state
 _PER_CONTACT_KEYS = frozenset((*CONTACT_FACTS, "contacts", IMAGE_KEY, NEWSLETTER_KEY, *LARGE_VALUE_KEYS))
 
 
@@ -127,7 +130,7 @@ def merge_repeated_draft(first: MemberImportDraft, draft: MemberImportDraft) -> 
         first_values[IMAGE_KEY] = image_answer.combine(first_values.get(IMAGE_KEY))
 
     if _has_later_state(draft, first):
-        for key in ("state", *_STATE_DATE_KEYS):
+        for key in ("state", *STATE_DATE_KEYS):
             first_values.pop(key, None)
         first.is_state_inferred = False
 
@@ -153,7 +156,7 @@ def _has_later_state(draft: MemberImportDraft, first: MemberImportDraft) -> bool
 
 
 def _get_state_date(draft: MemberImportDraft) -> date | None:
-    return next((draft.values[key] for key in _STATE_DATE_KEYS if draft.values.get(key)), None)
+    return next((draft.values[key] for key in STATE_DATE_KEYS if draft.values.get(key)), None)
 
 
 def _merge_texts(values: dict[str, Any], later: dict[str, Any], label: str = "") -> None:

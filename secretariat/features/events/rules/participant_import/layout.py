@@ -46,8 +46,19 @@ _MEANINGS = (
 )
 _FIGURE_ROLES = frozenset(ParticipantColumn(meaning.key) for meaning in _MEANINGS)
 # These take a title such as « Participants » or « Tarif » even above numbers.
-_TEXT_ROLES = frozenset(map(ParticipantColumn, ("", "question", "tariff", "name", "method", "promo_code")))
-_PAYMENT_ROLES = frozenset(map(ParticipantColumn, ("paid", "paid_on", "balance", "order")))
+_TEXT_ROLES = frozenset(
+    (
+        ParticipantColumn.NOTHING,
+        ParticipantColumn.QUESTION,
+        ParticipantColumn.TARIFF,
+        ParticipantColumn.NAME,
+        ParticipantColumn.METHOD,
+        ParticipantColumn.PROMO_CODE,
+    )
+)
+_PAYMENT_ROLES = frozenset(
+    (ParticipantColumn.PAID, ParticipantColumn.PAID_ON, ParticipantColumn.BALANCE, ParticipantColumn.ORDER)
+)
 _NAME_ROLES = (ParticipantColumn.NAME, ParticipantColumn.FIRST_NAME, ParticipantColumn.LAST_NAME)
 
 
