@@ -14,7 +14,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.money import Currency, check_amount
-from secretariat.core.name_comparison import is_same_name
+from secretariat.core.name_comparison import NamesakeGroups, is_same_name
 from secretariat.core.text_normalization import collapse_spaces, name_key, split_words
 from secretariat.features.events.rules.participant_import.count_values import (
     COMPANION_CHOICES,
@@ -178,9 +178,10 @@ class _ParticipantTableReader:
             collect_cells(ParticipantColumn.NAME, ParticipantColumn.LAST_NAME),
             next((headers[index] for index in self._indexes[ParticipantColumn.NAME]), ""),
         )
-        self._listed_names = set()
+        self._rows_by_name = NamesakeGroups[Row]()
         if ParticipantColumn.COMPANIONS in roles:
-            self._listed_names = {_get_name_words(self._read_name(row, "")[0]) for row in layout.rows}
+            for row in layout.rows:
+                self._rows_by_name[self._read_name(row, "")[0]].append(row)
         self._rows_per_order = Counter(collect_cells(ParticipantColumn.ORDER))
 
         # What earlier rows have shown: the first name in each order, and the number of companions of each person.
@@ -307,7 +308,7 @@ class _ParticipantTableReader:
 
     def _find_companions(self, cell: str) -> list[str]:
         """Return the people named in a cell who have no row of their own."""
-        return [name for name in split_companions(cell) if _get_name_words(name) not in self._listed_names]
+        return [name for name in split_companions(cell) if not self._rows_by_name[name]]
 
     def _list_companion_names(self, row: Row, choices: Mapping[int, str | None]) -> list[str]:
         """Return what a row calls each of its companions.
@@ -567,10 +568,6 @@ class _ParticipantTableReader:
 
 def _read_cell(row: Row, index: int) -> str:
     return collapse_spaces(row.cells[index])[:_MAX_CELL_LENGTH]
-
-
-def _get_name_words(name: str) -> frozenset[str]:
-    return frozenset(split_words(name))
 
 
 def _parse_time_of_day(cell: str) -> time:
