@@ -6,14 +6,14 @@ from decimal import Decimal
 from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
-from secretariat.features.dues.commit_steps import use_advances
 from secretariat.features.dues.queries.expected_dues import load_payment_season
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
 from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.allocations import allocate_credit
 from secretariat.features.dues.service.family_dues import ask_family_dues
+from secretariat.features.dues.service.freed_money import complete_other_debts
 from secretariat.features.dues.service.payer_debts import load_payer_debts, lock_debts
-from secretariat.features.ledger.models import Payment, Split
+from secretariat.features.ledger.models import Payment, ReceivableAdjustment, Split
 from secretariat.features.ledger.queries.allocations import PaymentCredit, load_credits, load_held_amounts
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.queries.households import load_household_ids
@@ -42,7 +42,7 @@ def offer_credits_to_relatives(unit: WriteUnit, party_ids: Collection[int]) -> N
         return
 
     # Only what is left by the other debts of its payment, and by the holder's own dues, is offered.
-    use_advances.run(unit)
+    complete_other_debts(unit, unit.list_changed_ids(ReceivableAdjustment))
     holder_ids = sorted(load_credits(session, family_ids))
     redo_allocations(unit, holder_ids)
 
