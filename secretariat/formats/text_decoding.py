@@ -25,8 +25,8 @@ def decode_text(
     import chardet
 
     if not encoding:
-        found = chardet.detect(data, max_bytes=len(data) or 1, include_encodings=candidates, compat_names=False)
-        encoding = found["encoding"]
+        detection = chardet.detect(data, max_bytes=len(data) or 1, include_encodings=candidates, compat_names=False)
+        encoding = detection["encoding"]
     if encoding is None:
         raise UnreadableFileError(N_("This file holds unreadable characters: it is damaged. Save or export it again."))
 

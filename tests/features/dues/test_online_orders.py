@@ -100,7 +100,7 @@ def test_three_files_in_any_order_and_twice_give_the_same_accounts(club: Club, f
 
 def test_members_list_alone_makes_one_payment_and_a_gift_of_the_payer(club: Club) -> None:
     club.app.association.set_feature_enabled("bank", False)
-    report = club.import_members(FAMILY_ORDER)
+    report = club.import_members(FAMILY_ORDER, accepts_all=True)  # the payer is ticked as guardian
     assert report.new_fields == ()
     assert report.warnings == 0
 
@@ -578,7 +578,7 @@ def test_the_list_of_members_files_a_matched_payment_under_the_member_ordered_fo
     if is_locked:
         club.app.closing.lock(OCTOBER)
 
-    club.import_members(order)
+    club.import_members(order, accepts_all=True)  # the payer is ticked as guardian
 
     (payment,) = club.app.dues.payments()
     (addressee,) = club.app.dues_letters.prepare_receipts([payment.id]).addressees

@@ -164,7 +164,7 @@ def test_a_payer_with_another_email_is_a_known_guardian_only_if_she_pays_for_her
 
 
 def test_payer_of_children_becomes_their_guardian(app: Application, tmp_path: Path) -> None:
-    report = import_list(app, tmp_path, ORDERS, ticks={"guardian:4": False})
+    report = import_list(app, tmp_path, ORDERS, ticks={"guardian:3": True, "guardian:4": False})
     boxes = [(proposal.line, proposal.is_accepted) for proposal in report.proposals if proposal.is_guardian]
     assert boxes == [(2, True), (3, True), (4, False)]
     assert not any("payeur" in note for note in report.notes)
@@ -189,6 +189,9 @@ def test_a_payer_is_proposed_for_each_member_of_unknown_age_whatever_the_rate(ap
     emma, jules = (proposal for proposal in import_list(app, tmp_path, order).proposals if proposal.is_guardian)
     assert "Emma Faure" in emma.text
     assert "Jules Faure" in jules.text
+    assert not load_guardians(app)
+
+    import_list(app, tmp_path, order, ticks={emma.key: True, jules.key: True})
     assert load_guardians(app) == dict.fromkeys(("Emma", "Jules"), ("Claire Faure", "claire@example.org", ""))
 
 

@@ -27,7 +27,7 @@ from secretariat.features.members.season_rows import SeasonChoice
 
 
 class OrdersPlan(Struct, frozen=True, kw_only=True):
-    """What a list of online orders adds to the stored ones.
+    """Hold the changes that a list of online orders makes to the stored orders.
 
     Attributes:
         enrolments: None if the user's role may not set amounts.

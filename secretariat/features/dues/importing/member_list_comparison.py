@@ -79,8 +79,8 @@ def list_new_amounts(
     payments = ledger.list_payments(party_ids, account.year)
     is_new_payment_list = context.source.kind is ListKind.PAYMENTS and not context.source.was_imported
     if account.is_additional:
-        told = entries if not is_new_payment_list else [entry for entry in entries if is_identified(entry)]
-        others = [paid for paid in payments if not any(may_be_same_event(entry, paid) for entry in told)]
+        compared = entries if not is_new_payment_list else [entry for entry in entries if is_identified(entry)]
+        others = [paid for paid in payments if not any(may_be_same_event(entry, paid) for entry in compared)]
     elif is_new_payment_list:
         others = [paid for paid in payments if all(is_other_transaction(entry, paid) for entry in entries)]
     else:  # a list of members gives all that each has paid so far

@@ -60,7 +60,7 @@ class EnrolmentDraft(Struct, frozen=True, kw_only=True):
 
 
 class FreedMoney(Struct, frozen=True, kw_only=True):
-    """What becomes of the money that was paid beyond lowered dues.
+    """Describe where the overpaid money goes when dues are lowered.
 
     Attributes:
         refundable: By payment id, what is left once ``passed_on`` and ``offered`` are spent.

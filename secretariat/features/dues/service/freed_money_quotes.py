@@ -21,7 +21,7 @@ from secretariat.features.members.queries.season_members import narrow_to_partie
 
 
 class PaymentsSnapshot:
-    """What the payments of some members' households pay, before their dues change in a unit that is rolled back."""
+    """Record the allocations of some households' payments, to compare them after a trial change of their dues."""
 
     def __init__(self, unit: WriteUnit, year: int, party_ids: Collection[int]) -> None:
         self._unit = unit

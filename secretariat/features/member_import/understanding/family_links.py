@@ -399,13 +399,12 @@ class FamilyLinks:
         if any(self.has_guardian(person.ref) and person.born_on is None for person in namesakes):
             return  # she counts as a minor herself
 
-        # A member who pays for somebody of unknown age is as likely a spouse as a parent.
-        is_member = any(person.ref in self._drafts or person.ref in self._member_ids for person in namesakes)
-        may_be_spouse = is_member and child.born_on is None
+        # Who pays for somebody of unknown age may be a spouse, and a guardian gets the member's tax receipts.
+        is_new_minor = is_unsaved_ref(child.ref) and is_minor(child.born_on, self._today)
 
         draft = self._drafts[child.ref]
         key = f"guardian:{draft.key}"
-        is_accepted = self._answers.accepts(key, by_default=is_unsaved_ref(child.ref) and not may_be_spouse)
+        is_accepted = self._answers.accepts(key, by_default=is_new_minor)
         if is_accepted:
             self._plan_guardian(child, payer)
         if is_accepted or is_new:

@@ -58,7 +58,7 @@ class ParsedDuesEntry(Struct, frozen=True, kw_only=True):
     is_held: bool = False
     """Whether it is a cheque to deposit from ``planned_on``."""
     payer: str = ""
-    """Who paid, as a list of payments writes it; empty if it does not say."""
+    """The payer's name in a list of payments; empty if the list gives none."""
     reference: str = ""
     """The reference that a list of payments gives this one, such as that of a transfer."""
 

@@ -45,7 +45,7 @@ PAID_BY_ANOTHER_PATTERN = re.compile(r"(?:avec|voir|cf)\b")
 
 
 class PaymentCell(NamedTuple):
-    """What one cell says of a payment. ``other_means`` is one such as « Pass’Sport »; ``year`` is as written."""
+    """Hold the payment details of one cell. ``other_means`` is a voucher like « Pass’Sport »; ``year`` is as typed."""
 
     says_paid: bool | None = None
     amount: Decimal | None = None
