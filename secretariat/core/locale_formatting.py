@@ -146,7 +146,13 @@ def _get_name(message: str, index: int) -> str:
 @retranslatable
 def format_weekday(date: date) -> str:
     """Return the translated name of a date's weekday."""
-    return _get_name(_WEEKDAYS, date.weekday())
+    return format_weekday_number(date.weekday())
+
+
+@retranslatable
+def format_weekday_number(weekday: int) -> str:
+    """Return the translated name of a weekday, which is 0 for Monday."""
+    return _get_name(_WEEKDAYS, weekday)
 
 
 @retranslatable

@@ -1,6 +1,6 @@
 """Define the ORM models of dues (scales, campaigns, enrolments, dues, online orders) and their personal data."""
 
-from datetime import date
+from datetime import date, time
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
@@ -116,6 +116,47 @@ class ActivityPrice(Record):
     year: Mapped[int]
     amount: Mapped[Decimal | None] = mapped_column(Cents)
     is_never_reduced: Mapped[bool] = mapped_column(default=False, server_default=false())
+
+
+class ClassSchedule(Record):
+    """A class's dates, teacher and number of places, from the season that starts in ``year`` until its next schedule.
+
+    Read it with ``load_schedules``.
+    """
+
+    __tablename__ = "class_schedule"
+    __extra__ = (UniqueConstraint("activity_id", "year"),)
+
+    activity_id: Mapped[int] = mapped_column(ForeignKey("activity.id"))
+    year: Mapped[int]
+    starts_on: Mapped[date | None] = mapped_column(default=None)
+    ends_on: Mapped[date | None] = mapped_column(default=None)
+    teacher: Mapped[str] = mapped_column(default="")
+    capacity: Mapped[int | None] = mapped_column(default=None)
+
+
+class ClassSlot(Record):
+    """A weekly lesson of a class. ``weekday`` is 0 for Monday."""
+
+    __tablename__ = "class_slot"
+
+    schedule_id: Mapped[int] = mapped_column(ForeignKey("class_schedule.id"), index=True)
+    weekday: Mapped[int]
+    starts: Mapped[time | None] = mapped_column(default=None)
+    ends: Mapped[time | None] = mapped_column(default=None)
+    place: Mapped[str] = mapped_column(default="")
+
+
+class WaitingPupil(Record):
+    """Somebody who waits for a place in a class, in the season that starts in ``year``."""
+
+    __tablename__ = "waiting_pupil"
+    __extra__ = (UniqueConstraint("party_id", "activity_id", "year"),)
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=DELETE_WITH_PARTY)
+    activity_id: Mapped[int] = mapped_column(ForeignKey("activity.id"), index=True)
+    year: Mapped[int]
+    since: Mapped[date]
 
 
 class Campaign(Record):
@@ -400,6 +441,14 @@ PERSONAL_DATA_SPECS = (
         ),
         whose=(StoredShare.party_id,),
     ),
+    PersonalDataSpec(
+        WaitingPupil,
+        N_("Waiting lists"),
+        (kept_column(WaitingPupil.activity_id, N_("Activity")), kept_column(WaitingPupil.since, N_("Date"))),
+        whose=(WaitingPupil.party_id,),
+        delete_on_erasure=True,
+    ),
+    *ownerless_tables(N_("Activities"), ClassSchedule, ClassSlot),
     *ownerless_tables(N_("Dues"), Scale, ScaleLine, ScaleReduction, ActivityPrice, Campaign, OrderList, OrderRefund),
 )
 PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=50)

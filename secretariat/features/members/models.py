@@ -284,13 +284,17 @@ class FormerChoice(Record):
 
 
 class Activity(Record):
-    """Store something that members take besides their rate, such as a class. The dues feature prices it."""
+    """Store something that members take besides their rate. The dues feature prices it.
+
+    It is a class, unless it is a supplement such as a licence, which stays out of cards, lists and figures of classes.
+    """
 
     __tablename__ = "activity"
     __extra__ = (UniqueConstraint("name"),)
 
     name: Mapped[str]
     position: Mapped[int] = mapped_column(default=0)
+    is_supplement: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class MemberActivity(Record):

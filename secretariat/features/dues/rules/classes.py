@@ -1,0 +1,26 @@
+"""Define when and where a class takes place in a season."""
+
+from __future__ import annotations
+
+from datetime import date, time
+
+from secretariat.core.structs import Struct
+
+
+class Slot(Struct, frozen=True, kw_only=True):
+    """A weekly lesson. ``weekday`` is 0 for Monday."""
+
+    weekday: int
+    starts: time | None = None
+    ends: time | None = None
+    place: str = ""
+
+
+class Schedule(Struct, frozen=True, kw_only=True):
+    """A class's lessons, teacher and number of places in one season. Each is optional."""
+
+    slots: tuple[Slot, ...] = ()
+    starts_on: date | None = None
+    ends_on: date | None = None
+    teacher: str = ""
+    capacity: int | None = None
