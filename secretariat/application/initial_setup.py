@@ -15,8 +15,8 @@ from secretariat.core.time_zones import NOUMEA, detect_french_zone
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind, Territory
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
-from secretariat.features.dues.rules.rate_validation import find_rate_errors
-from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.rules.rate_validation import find_activity_errors, find_rate_errors
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import compute_vat
 from secretariat.features.ledger.rules.invoice_tax import Taxation
@@ -53,9 +53,10 @@ class InitialSetup(Struct, frozen=True):
     brackets: tuple[ScaleLineRow, ...] = ()
     taxation: Taxation | None = None
     family_discount: FamilyDiscount | None = None
+    activities: tuple[PricedActivity, ...] = ()
 
     def __post_init__(self) -> None:
-        if errors := list(find_rate_errors(self.rates).values()):
+        if errors := [*find_rate_errors(self.rates).values(), *find_activity_errors(self.activities).values()]:
             raise errors[0]
         if not self.association.member_kind.has_persons and any(rate.is_per_household for rate in self.rates):
             raise UserError(N_("A rate per household is only possible when some members are individuals."))
@@ -94,6 +95,8 @@ class InitialSetup(Struct, frozen=True):
         dues_taxation = self.taxation.value if self.taxation else None
         app.association.create_association(replace(self.association, dues_taxation=dues_taxation))
         self._save_prices(app)
+        if self.activities:
+            app.dues.save_activities([replace(item, amount=self._add_vat(item.amount)) for item in self.activities])
         if self.family_discount is not None:
             app.dues.save_family_discount(self.family_discount)
 

@@ -226,6 +226,28 @@ def test_first_month_follows_the_kind_of_members_until_the_user_chooses_one(wind
     dialog.deleteLater()
 
 
+def test_classes_and_supplements_are_typed_at_the_creation(window: MainWindow, run_creation: RunCreation) -> None:
+    def answer(dialog: NewAssociationDialog) -> None:
+        dialog.name.edit.setText("Judo club")
+        dialog.actor.edit.setText("Anne")
+        dialog.activities_link.click()
+        dialog.activities.add_rate()
+        for line in dialog.activities.lines:
+            line.name.setText("Judo")
+            line.amount.setText("38")
+        licence = dialog.activities.lines[1]
+        licence.supplement.click()
+        dialog.start_empty()
+        assert "existe déjà" in licence.error
+
+        licence.name.setText("Licence")
+        dialog.start_empty()
+
+    run_creation(answer)
+    activities = window.context.opened.dues.activities()
+    assert [(item.name, item.is_supplement) for item in activities] == [("Judo", False), ("Licence", True)]
+
+
 def test_wrong_answers_are_explained_and_create_nothing(
     window: MainWindow, run_creation: RunCreation, home: Path
 ) -> None:

@@ -14,7 +14,7 @@ from secretariat.features.dues.rows.dues import format_due_status
 from secretariat.features.dues.rows.season_list import SeasonList
 from secretariat.features.dues.text.enrolment_phrases import format_family_rule
 from secretariat.features.dues.text.payment_phrases import format_means
-from secretariat.features.members.models import Category
+from secretariat.features.members.models import Activity, Category
 
 
 @FULL_EXPORT.implement(FEATURE)
@@ -75,7 +75,13 @@ def _export_prices(archive: ExportArchive) -> None:
 
     archive.add_records(
         (_("Dues"), _("Activities")),
-        {N_("Year"): ActivityPrice.year, N_("Activity"): ActivityPrice.activity_id, N_("Amount"): ActivityPrice.amount},
+        {
+            N_("Year"): ActivityPrice.year,
+            N_("Activity"): ActivityPrice.activity_id,
+            N_("Amount"): ActivityPrice.amount,
+            N_("Supplement"): Activity.is_supplement,
+        },
+        Activity.id == ActivityPrice.activity_id,
     )
 
 

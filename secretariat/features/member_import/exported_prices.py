@@ -15,9 +15,13 @@ from secretariat.formats.table_reader import ParsedTable
 
 
 @document_language()
-def format_exported_price(name: str, amount: Decimal, *, is_per_household: bool = False) -> str:
+def format_exported_price(
+    name: str, amount: Decimal, *, is_per_household: bool = False, is_supplement: bool = False
+) -> str:
     """Return a price as one line of a cell: « Famille : 60,00 par famille »."""
     text = f"{name} : " + f"{amount:.2f}".replace(".", ",")
+    if is_supplement:
+        return text + " " + _("supplement")
     return text + " " + _("per household") if is_per_household else text
 
 
@@ -39,10 +43,14 @@ def propose_exported_prices(
     proposals = []
     for question in questions:
         price = prices.get(build_rate_key(question.name), "")
-        if (amount := sum_cell(price)) is not None:
+        if (amount := sum_cell(price.removesuffix(_("supplement")))) is not None:
             is_per_household = price.endswith((_("per household"), "par foyer"))  # the wording of earlier exports
             question = replace(
-                question, proposed_amount=amount, has_varying_price=False, is_per_household=is_per_household
+                question,
+                proposed_amount=amount,
+                has_varying_price=False,
+                is_per_household=is_per_household,
+                is_supplement=price.endswith(_("supplement")),
             )
         proposals.append(question)
     return tuple(proposals)

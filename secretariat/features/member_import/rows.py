@@ -57,6 +57,7 @@ class RateAnswer(Struct, frozen=True, kw_only=True):
     name: str
     amount: Decimal | None = None
     is_per_household: bool = False
+    is_supplement: bool = False  # for a new activity
 
 
 class RateQuestion(Struct, frozen=True, kw_only=True):
@@ -72,6 +73,7 @@ class RateQuestion(Struct, frozen=True, kw_only=True):
     proposed_amount: Decimal | None = None
     has_varying_price: bool = False
     is_per_household: bool = False
+    is_supplement: bool = False
 
 
 class ImportProposal(Struct, frozen=True, kw_only=True):

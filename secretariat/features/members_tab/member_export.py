@@ -241,7 +241,9 @@ def _iter_price_columns(
     cells = {}
     for party_id, member in members.items():
         taken = [activity for activity in activities if activity.activity_id in member.activity_ids]
-        cells[party_id] = "\n".join(format_exported_price(activity.name, activity.amount) for activity in taken)
+        cells[party_id] = "\n".join(
+            format_exported_price(item.name, item.amount, is_supplement=item.is_supplement) for item in taken
+        )
     if any(cells.values()):
         yield activity_header, cells
 

@@ -170,7 +170,7 @@ def _list_main_fields(member_kind: MemberKind) -> list[MemberFilterField]:
         MemberFilterField("departement", _("Département"), FilterFieldType.WORD, get("departement")),
         MemberFilterField("status", _("Status"), FilterFieldType.WORD, get("status")),
         MemberFilterField("category", get_category_title(member_kind), FilterFieldType.WORD, get("category_id")),
-        MemberFilterField(ACTIVITY, _("Activity"), FilterFieldType.WORD, lambda row: tuple(map(str, row.activities))),
+        MemberFilterField(ACTIVITY, _("Activity"), FilterFieldType.WORD, _list_taken_activities),
         MemberFilterField(
             ACTIVITY_OR_RENEWAL, _("Activity, with those to renew"), FilterFieldType.WORD, _list_expected_activities
         ),
@@ -219,8 +219,15 @@ def get_filter_field(key: str, fields: Mapping[str, MemberFilterField]) -> Membe
     return fields.get(key) or MemberFilterField(key, name, FilterFieldType.TEXT, partial(_get_custom_value, name))
 
 
+def _list_taken_activities(row: MemberRow) -> tuple[str, ...]:
+    # Filters offer only classes, but a saved list may name an activity that has since been marked as a supplement.
+    return tuple(map(str, (*row.activities, *row.supplement_ids))) if row.is_enrolled else ()
+
+
 def _list_expected_activities(row: MemberRow) -> tuple[str, ...]:
-    return tuple(map(str, row.renewal_activities if row.is_to_renew else row.activities))
+    if row.is_to_renew:
+        return tuple(map(str, (*row.renewal_activities, *row.supplement_ids)))
+    return _list_taken_activities(row)
 
 
 def _get_date(date_field: MemberDateField, row: MemberRow) -> date | bool | None:

@@ -96,8 +96,9 @@ class MemberRow(Struct, frozen=True, kw_only=True):
     is_enrolled: bool
     is_to_renew: bool
     took_part: bool  # the listed season is over, and she was enrolled for it
-    activities: Mapping[int, str]  # the names by id of those in which she is enrolled
+    activities: Mapping[int, str]  # the names by id of the classes in which she is enrolled
     renewal_activities: Mapping[int, str]  # if she is not enrolled, those that she would renew with
+    supplement_ids: frozenset[int]  # those of her enrolment, or that she would renew with
     discount: Discount | None
     shared_dues: tuple[SharedDue, ...]
     renewal: Decimal | None

@@ -100,12 +100,13 @@ def _hash_file(file: Path) -> str:
 def create_association(context: CommandContext, arguments: Namespace) -> None:
     """Create the database of a new association. No file is left if that fails.
 
-    Raises ``UserError`` if a rate or the family discount cannot be parsed.
+    Raises ``UserError`` if a price or the family discount cannot be parsed.
     """
     from secretariat.application.initial_setup import InitialSetup, get_default_start_month
     from secretariat.core.money import get_currency
     from secretariat.features.association.rules import Territory
     from secretariat.features.dues.rules.family_discount import parse_family_discount
+    from secretariat.features.dues.rules.rates import parse_activity
     from secretariat.features.dues.text.enrolment_phrases import format_family_rule
 
     kind = MemberKind(arguments.members)
@@ -118,7 +119,10 @@ def create_association(context: CommandContext, arguments: Namespace) -> None:
         arguments.accounts_start,
     )
     rule = parse_family_discount(arguments.family_discount or "0", get_currency(arguments.currency))
-    setup = replace(setup, family_discount=rule)
+    currency = get_currency(arguments.currency)
+    classes = [parse_activity(text, currency) for text in arguments.activity]
+    supplements = [replace(parse_activity(text, currency), is_supplement=True) for text in arguments.supplement]
+    setup = replace(setup, family_discount=rule, activities=(*classes, *supplements))
 
     file = check_output_path(arguments.file) if "://" not in arguments.file else arguments.file
     app = context.create(str(file))

@@ -87,6 +87,9 @@ def _add_creation_commands(commands: Subparsers) -> None:
         metavar=_("NAME=AMOUNT"),
         help=_("a rate, such as Normal=40 or Couple=65/household; repeat it for each rate"),
     )
+    extras = {"--activity": _("a class, such as Piano=150"), "--supplement": _("a supplement, such as Licence=38")}
+    for option, text in extras.items():
+        new.add_argument(option, action="append", default=[], metavar=_("NAME=AMOUNT"), help=text)
     new.add_argument(
         "--family-discount",
         metavar=_("DISCOUNT"),

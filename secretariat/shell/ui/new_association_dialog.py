@@ -20,7 +20,7 @@ from secretariat.core.structs import Struct
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.ui.shared.brackets_editor import BracketsEditor
 from secretariat.features.dues.ui.shared.family_discount_field import FamilyDiscountField
-from secretariat.features.dues.ui.shared.rates_editor import RatesEditor
+from secretariat.features.dues.ui.shared.rates_editor import ActivitiesEditor, RatesEditor
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.shell.ui.cloud_backups import ask_online_backups
 from secretariat.shell.ui.unsafe_database_location_banner import format_new_file_warning, get_default_database_folder
@@ -131,11 +131,16 @@ class NewAssociationDialog(ModalDialog):
         self._network_choices = wrap_layout(row(self.has_brackets, (self.vat, 1), margins=(0, 0, 0, 6)))
         self._vat_hint = label(_("The tax will be added: rates and dues are then shown with it."), "muted", wrap=True)
         self._rates_hint = label(_("Optional if your list gives the rates and the amounts."), "muted", wrap=True)
+        self.activities = ActivitiesEditor()
+        self.activities_link = button(_("Classes and supplements…"), "link", compact=True, on=self._show_activities)
+        self._activities_box = wrap_layout(column(label(_("Activities"), "strong"), self.activities, spacing=4))
+        self._activities_box.hide()
         self.family_discount = FamilyDiscountField()
         self.family_link = button(_("Family discount") + "…", "link", compact=True, on=self._show_family_discount)
         self._family_box = wrap_layout(column(label(_("Family discount"), "strong"), self.family_discount, spacing=4))
         self._family_box.hide()
-        self._family_line = wrap_layout(column(row(self.family_link, None), self._family_box, margins=(0, 6, 0, 0)))
+        links = row(self.activities_link, self.family_link, None)
+        self._club_prices = wrap_layout(column(self._activities_box, links, self._family_box, margins=(0, 6, 0, 0)))
         self.actor = RequiredTextField(context.settings.actor, _("Type your name."))
         self.more = button(_("More options"), "link", compact=True, on=self._show_options)
         self.options = self._build_options()
@@ -169,7 +174,7 @@ class NewAssociationDialog(ModalDialog):
         grid.setColumnStretch(1, 1)
         self.month.setMinimumWidth(180)
         prices = column(self._network_choices, self.rates, self.brackets, self._rates_hint, self._vat_hint, spacing=2)
-        prices.addWidget(self._family_line)
+        prices.addWidget(self._club_prices)
 
         lines = (
             (_("Name of the association"), self.name, self.name.edit),
@@ -195,6 +200,7 @@ class NewAssociationDialog(ModalDialog):
         self.member_kind.value_changed.connect(self._follow_member_kind)
         self.month.activated.connect(self._on_month_chosen)
         self.rates.finished.connect(self.actor.edit.setFocus)
+        self.activities.finished.connect(self.actor.edit.setFocus)
         self.has_brackets.currentIndexChanged.connect(self._show_prices)
         self.vat.currentIndexChanged.connect(self._show_prices)
         self.brackets.changed.connect(self._set_tab_order)
@@ -206,7 +212,8 @@ class NewAssociationDialog(ModalDialog):
         stops += [self.has_brackets, self.vat, *self.brackets.list_tab_stops()]
         for line in self.rates.lines:
             stops += [line.name, line.amount, line.payer]
-        stops += [self.rates.add_button, self.family_link, *self.family_discount.list_tab_stops(), self.actor.edit]
+        stops += [self.rates.add_button, *self.activities.list_tab_stops(), self.activities_link]
+        stops += [self.family_link, *self.family_discount.list_tab_stops(), self.actor.edit]
         stops += [self.import_button, self.start_button, self.form_footer.close_button, self.more, self.caledonia_box]
         set_tab_order(self, stops)
 
@@ -277,7 +284,7 @@ class NewAssociationDialog(ModalDialog):
     def _validate(self) -> bool:
         # From the bottom up, so that the first error keeps the focus.
         prices = self.brackets if self.has_brackets.value() else self.rates
-        answers = [field.validate() for field in (self.actor, self.family_discount, prices, self.name)]
+        answers = [field.validate() for field in (self.actor, self.family_discount, self.activities, prices, self.name)]
         return all(answers)
 
     def _finish(self, member_list: Path | None) -> None:
@@ -287,13 +294,22 @@ class NewAssociationDialog(ModalDialog):
             self.name.value(), self.member_kind.value(), self.month.value(), self._get_territory(), rates
         )
         setup = replace(
-            setup, brackets=brackets, taxation=self._get_taxation(), family_discount=self.family_discount.value()
+            setup,
+            brackets=brackets,
+            taxation=self._get_taxation(),
+            family_discount=self.family_discount.value(),
+            activities=self.activities.activities(),
         )
         self.request = NewAssociationRequest(self.file(), setup, self.actor.value(), member_list)
         self.accept()
 
     def _get_input(self) -> tuple[object, ...]:
-        prices = (self.rates.rates(), self.brackets.brackets(), self.family_discount.value())
+        prices = (
+            self.rates.rates(),
+            self.brackets.brackets(),
+            self.activities.activities(),
+            self.family_discount.value(),
+        )
         return self.name.value(), prices, self.actor.value()
 
     def _get_taxation(self) -> Taxation | None:
@@ -307,6 +323,7 @@ class NewAssociationDialog(ModalDialog):
         currency = get_currency(CURRENCIES[territory])
         self.rates.set_currency(currency)
         self.brackets.set_currency(currency)
+        self.activities.set_currency(currency)
         self.family_discount.set_currency(currency)
 
         taxes = [taxation for taxation in Taxation if taxation.rate and taxation.territory is territory]
@@ -321,8 +338,9 @@ class NewAssociationDialog(ModalDialog):
         if not self._is_month_chosen:
             self.month.set_value(get_default_start_month(kind))
 
-        self._family_line.setVisible(kind.has_persons)
+        self._club_prices.setVisible(kind.has_persons)
         if not kind.has_persons:
+            self.activities.set_activities(())
             self.family_discount.set_value(None)
 
         self._network_choices.setVisible(kind.has_organisations)
@@ -336,6 +354,12 @@ class NewAssociationDialog(ModalDialog):
         self.brackets.setVisible(self.has_brackets.value())
         self.rates.setVisible(not self.has_brackets.value())
         self._vat_hint.setVisible(self._get_taxation() is not None)
+
+    def _show_activities(self) -> None:
+        self._activities_box.show()
+        self.activities.setFocus()
+        scroll_into_view(self.activities)
+        self.activities_link.hide()
 
     def _show_family_discount(self) -> None:
         self._family_box.show()

@@ -63,8 +63,8 @@ def test_activities_are_added_then_repriced_for_one_season(run: Run, demo: Path)
 
     following = run_json(run, demo, "dues", "activities", "--year", year + 1, "salon=95")
     assert following == [
-        {"name": "Salon", "amount": "95.00", "never_reduced": False},
-        {"name": "Club", "amount": "10.00", "never_reduced": False},
+        {"name": "Salon", "amount": "95.00", "never_reduced": False, "supplement": False},
+        {"name": "Club", "amount": "10.00", "never_reduced": False, "supplement": False},
     ]
     assert run_json(run, demo, "dues", "activities")[0]["amount"] == "90.00"
 

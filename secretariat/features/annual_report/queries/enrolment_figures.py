@@ -21,7 +21,7 @@ from secretariat.features.annual_report.queries.figure_builders import (
 from secretariat.features.annual_report.queries.report_context import UNKNOWN, ReportContext
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Guardianship, Party
-from secretariat.features.members.queries.dues_options import load_activity_names
+from secretariat.features.members.queries.dues_options import load_class_names
 from secretariat.features.members.queries.former_places import load_former_guardian_towns
 from secretariat.features.members.rules.age import is_minor
 from secretariat.features.members.rules.members import Gender, infer_gender, read_sex_field
@@ -44,7 +44,7 @@ def count_enrolments(context: ReportContext, span: AccountingPeriod) -> Iterator
     yield build_count_figure("enrolled", map(context.build_member_line, members))
     yield from _count_renewals(context, span)
 
-    for activity_id, name in load_activity_names(context.session).items():
+    for activity_id, name in load_class_names(context.session).items():
         if pupil_ids := [id_ for id_, member in members.items() if activity_id in member.activity_ids]:
             yield build_count_figure(f"activity:{activity_id}", map(context.build_member_line, pupil_ids), name=name)
 

@@ -1,7 +1,7 @@
 """Read and show « exclu des réductions » in the commands that set prices."""
 
 from argparse import ArgumentParser, Namespace
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _
@@ -17,7 +17,12 @@ def add_never_reduced_options(parser: ArgumentParser) -> None:
 
 def read_never_reduced(arguments: Namespace, known_names: Collection[str]) -> dict[str, bool]:
     """Return by normalized name whether each price named is never reduced. Raises ``NotFoundError``."""
-    marks = dict.fromkeys(arguments.reducible, False) | dict.fromkeys(arguments.never_reduced, True)
+    return read_price_marks(arguments.never_reduced, arguments.reducible, known_names)
+
+
+def read_price_marks(marked: Iterable[str], unmarked: Iterable[str], known_names: Collection[str]) -> dict[str, bool]:
+    """Return by normalized name whether each price named is marked. Raises ``NotFoundError``."""
+    marks = dict.fromkeys(unmarked, False) | dict.fromkeys(marked, True)
     for name in marks:
         if normalize(name) not in known_names:
             raise NotFoundError(N_("There is no price named “{name}”. Check its spelling."), name=name)

@@ -57,6 +57,7 @@ class DuesCertificateLetters(LetterCorrespondence):
         has_left = certificate.is_archived or (left_on is not None and left_on <= today)
 
         own_shares, household_shares = self._split_shares(addressee.party_id)
+        activities = [(share.activity_id, share.label) for share in own_shares if share.activity_id]
         amount = self._format_money(sum_shares(certificate.shares))
         if certificate.is_shared:
             amount = _("{amount} for the household", amount=amount)
@@ -70,7 +71,7 @@ class DuesCertificateLetters(LetterCorrespondence):
             "member_until": format_date(left_on) if left_on else "",
             "called": amount,
             "household_lines": self._describe_household_lines(household_shares),
-            "activities": format_activity_names([share.label for share in own_shares if share.activity_id]),
+            "activities": format_activity_names(activities, certificate.supplement_ids),
             "is_paid_at_once": _is_paid_at_once(certificate),
             "paid": format_list([self._describe_payment(part) for part in certificate.payments if part.amount]),
             "owed": self._format_money(certificate.unpaid) if certificate.unpaid else "",

@@ -132,6 +132,7 @@ class DuesCallLetters(DebtLetters):
     year: int
     enrollees: Mapping[int, tuple[Enrollee, ...]] = field(default_factory=dict)  # by due id
     activity_names: Mapping[int, str] = field(default_factory=dict)
+    supplement_ids: frozenset[int] = frozenset()
     is_taxed: bool = False
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
@@ -163,7 +164,7 @@ class DuesCallLetters(DebtLetters):
             "period": format_due_period(due),
             "headcount": _format_headcount(due.headcount) if due.bracket else "",
             "reduction": reduction,
-            "activities": format_activities_phrase(enrollees, self.activity_names),
+            "activities": format_activities_phrase(enrollees, self.activity_names, self.supplement_ids),
             "discount": format_applied_discount(enrollees, due.reduction, self.stationery.association.currency),
             "earlier_dues": format_earlier_dues([other for other in debtor.dues if other is not due]),
         }

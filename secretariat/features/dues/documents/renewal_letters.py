@@ -45,6 +45,7 @@ class RenewalLetters(LetterCorrespondence):
     earlier_debts: Mapping[int, Mapping[int, Decimal]]  # then by due id, since relatives may share one
     credits: Mapping[int, Decimal]
     activity_names: Mapping[int, str]
+    supplement_ids: frozenset[int]
 
     @property
     def has_joint_letters(self) -> bool:
@@ -125,7 +126,7 @@ class RenewalLetters(LetterCorrespondence):
             "total_to_pay": format_money(expected - credit + debt, currency),
             "earlier_debt": format_money(debt, currency) if debt else "",
             "credit": format_money(credit, currency) if credit else "",
-            "activities": format_activities_phrase(members, self.activity_names),
+            "activities": format_activities_phrase(members, self.activity_names, self.supplement_ids),
             "discount": discounts.pop() if len(discounts) == 1 else "",
             "family_discount": format_money(family_discount, currency) if family_discount else "",
         }

@@ -56,7 +56,10 @@ def write_new_prices(unit: WriteUnit, new_prices: NewPrices, season: MembershipP
         Rate(name=rate.name, amount=rate.amount or ZERO, is_per_household=rate.is_per_household)
         for rate in new_prices.rates
     ]
-    activities = [PricedActivity(name=new.name, amount=new.amount or ZERO) for new in new_prices.activities]
+    activities = [
+        PricedActivity(name=new.name, amount=new.amount or ZERO, is_supplement=new.is_supplement)
+        for new in new_prices.activities
+    ]
 
     with following_prices(unit):
         if rates:

@@ -25,6 +25,7 @@ from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.queries.refunds import load_refund_origins
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentReversal
 from secretariat.features.members.models import Party
+from secretariat.features.members.queries.dues_options import load_supplement_ids
 from secretariat.features.members.queries.family_directory import FamilyDirectory
 from secretariat.features.members.queries.season_members import load_season_members
 from secretariat.features.members.rules.members import PartyKind
@@ -48,6 +49,7 @@ def load_certificates(
     shares = load_named_shares(session, certified)
     members = load_season_members(session, year, party_ids or None)
     family_reductions = load_family_reductions(session, year)
+    supplement_ids = load_supplement_ids(session)
     certificates = {}
     for due in certified:
         for party_id in due.party_ids:
@@ -61,6 +63,7 @@ def load_certificates(
                 left_on=member.left_on if leaves_early else None,
                 is_archived=member.is_archived and on <= due.ends_on,
                 has_family_reduction=not family_reductions.keys().isdisjoint(due.party_ids),
+                supplement_ids=supplement_ids,
             )
     return certificates
 

@@ -49,6 +49,7 @@ class DuesCertificate(Struct, frozen=True, kw_only=True):
     left_on: date | None
     is_archived: bool
     has_family_reduction: bool = False
+    supplement_ids: frozenset[int] = frozenset()
 
     @property
     def is_shared(self) -> bool:

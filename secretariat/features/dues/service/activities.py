@@ -8,7 +8,6 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_validation import find_name_length_error
 from secretariat.core.i18n import N_
 from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import normalize
@@ -18,6 +17,7 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.models import ActivityPrice, Enrolment, EnrolmentActivity, StoredShare
 from secretariat.features.dues.queries.rates import load_activity_prices, load_never_reduced
+from secretariat.features.dues.rules.rate_validation import build_taken_activity_error, find_activity_errors
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.renaming import resolve_activity_name
 from secretariat.features.members.models import Activity, MemberActivity
@@ -57,6 +57,7 @@ def write_activities(
             activity_id = unit.add(Activity(name=activity.name, position=position)).id
             if unchanged_from is not None:
                 _set_price(unit, activity_id, unchanged_from.year, None)
+        unit.get(Activity, activity_id).is_supplement = activity.is_supplement
         listed_ids.add(activity_id)
         _set_price(unit, activity_id, year, activity.amount, is_never_reduced=activity.is_never_reduced)
 
@@ -90,27 +91,19 @@ def _check_not_taken(session: Session, activity: Activity, of_seasons: ColumnEle
 def _check_activities(session: Session, activities: Sequence[PricedActivity], ids_by_name: Mapping[str, int]) -> None:
     currency = load_currency(session)
     listed_ids = {activity.activity_id for activity in activities}
-    seen = set()
-    errors = {}
+    errors = {f"activities.{index}": error for index, error in find_activity_errors(activities).items()}
 
     for index, activity in enumerate(activities):
-        key = normalize(activity.name)
-        namesake_id = ids_by_name.get(key, activity.activity_id)
+        namesake_id = ids_by_name.get(normalize(activity.name), activity.activity_id)
         # A new activity may take over its namesake, unless that one is also in the list.
         is_new = activity.activity_id is None
         is_taken = namesake_id != activity.activity_id and (not is_new or namesake_id in listed_ids)
         try:
-            if not activity.name:
-                raise UserError(N_("Give this activity a name."))
-            if too_long := find_name_length_error(activity.name):
-                raise too_long
-            if key in seen or is_taken:
-                raise UserError(N_("The activity “{name}” already exists. Choose another name."), name=activity.name)
-            if check_amount(activity.amount, currency) < 0:
-                raise UserError(N_("A price cannot be negative. Enter 0 if the activity is free."))
+            if is_taken:
+                raise build_taken_activity_error(activity.name)
+            check_amount(activity.amount, currency)
         except UserError as error:
-            errors[f"activities.{index}"] = error
-        seen.add(key)
+            errors.setdefault(f"activities.{index}", error)
 
     if errors:
         raise ValidationError(errors)

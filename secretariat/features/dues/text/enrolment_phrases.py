@@ -1,6 +1,6 @@
 """Name, in letters, the activities and the discounts that a due counts."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from decimal import Decimal
 
 from secretariat.core.i18n import _, ngettext
@@ -11,17 +11,26 @@ from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.members.text import format_discount_size
 
 
-def format_activities_phrase(enrollees: Sequence[Enrollee], activity_names: Mapping[int, str]) -> str:
-    """Format a phrase such as « les activités Piano et Solfège »; empty without activities."""
+def format_activities_phrase(
+    enrollees: Sequence[Enrollee], activity_names: Mapping[int, str], supplement_ids: Collection[int]
+) -> str:
+    """Format a phrase such as « les activités Piano et Solfège et le supplément Costume »; empty without any."""
     taken_ids = {activity_id for member in enrollees for activity_id in member.activities}
-    return format_activity_names([name for activity_id, name in activity_names.items() if activity_id in taken_ids])
+    return format_activity_names(
+        [(id_, name) for id_, name in activity_names.items() if id_ in taken_ids], supplement_ids
+    )
 
 
-def format_activity_names(names: Sequence[str]) -> str:
-    """Format the phrase of :func:`format_activities_phrase` from the activities' names."""
-    if not names:
-        return ""
-    return ngettext("the activity {names}", "the activities {names}", len(names), names=format_list(names))
+def format_activity_names(activities: Sequence[tuple[int, str]], supplement_ids: Collection[int]) -> str:
+    """Format the phrase of :func:`format_activities_phrase` from ``(id, name)`` pairs."""
+    phrases = []
+    if names := [name for id_, name in activities if id_ not in supplement_ids]:
+        phrases.append(ngettext("the activity {names}", "the activities {names}", len(names), names=format_list(names)))
+    if names := [name for id_, name in activities if id_ in supplement_ids]:
+        phrases.append(
+            ngettext("the supplement {names}", "the supplements {names}", len(names), names=format_list(names))
+        )
+    return format_list(phrases)
 
 
 def format_applied_discount(enrollees: Sequence[Enrollee], reduction: str, currency: str) -> str:

@@ -17,7 +17,7 @@ from secretariat.features.events.queries.registrations import load_registration_
 from secretariat.features.events.rows.events import AttendanceListRow, last_name_sort_key
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.members.models import Category, Contact, Membership, Party
-from secretariat.features.members.queries.dues_options import load_activity_names
+from secretariat.features.members.queries.dues_options import load_class_names
 from secretariat.features.members.queries.search_details import load_search_details
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.season_rows import SeasonMember
@@ -55,9 +55,9 @@ def load_attendance_list(session: Session, event: Event) -> tuple[AttendanceList
 def _add_groups(
     session: Session, rows: list[AttendanceListRow], members: Mapping[int, SeasonMember], event: Event
 ) -> tuple[AttendanceListRow, ...]:
-    """Complete the members' lines with their rate, their activities and whether they are expected."""
+    """Complete the members' lines with their rate, their classes and whether they are expected."""
     rate_names = {row.id: row.name for row in session.execute(select(Category.id, Category.name))}
-    activity_names = load_activity_names(session)
+    activity_names = load_class_names(session)
     search_keys = load_search_details(session, event.first_day)
 
     def complete(row: AttendanceListRow) -> AttendanceListRow:

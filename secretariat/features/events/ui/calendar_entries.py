@@ -83,7 +83,10 @@ def load_year_calendar(app: Application, year: int) -> YearCalendar:
         kinds=app.events.kinds(),
         rooms=app.events.venues(),
         activities={
-            activity.activity_id: activity.name for season in seasons for activity in app.events.activities(season.year)
+            activity.activity_id: activity.name
+            for season in seasons
+            for activity in app.events.activities(season.year)
+            if not activity.is_supplement
         },
         groups=tuple(group for load in organiser_loaders for group in load(app)),
     )

@@ -27,6 +27,7 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _NEW_RATE = ""  # the choice « Nouveau tarif », among the names of the existing ones
+_NEW_SUPPLEMENT = " "  # no name is blank
 
 
 class ImportRateRow(QWidget):
@@ -40,8 +41,11 @@ class ImportRateRow(QWidget):
         self.is_activity = is_activity
         self.is_edited = False
 
-        new_text = _("New activity") if is_activity else _("New rate")
-        self.rate = ComboField([(_NEW_RATE, new_text), *((name, name) for name in names if name != self.name)])
+        if is_activity:
+            new_choices = [(_NEW_RATE, _("New activity")), (_NEW_SUPPLEMENT, _("New supplement"))]
+        else:
+            new_choices = [(_NEW_RATE, _("New rate"))]
+        self.rate = ComboField([*new_choices, *((name, name) for name in names if name != self.name)])
         self.rate.setAccessibleName(_("Rate for “{name}”", name=self.name))
         self.amount = MoneyEdit(currency=get_currency(currency))
         self.amount.setAccessibleName(_("Amount"))
@@ -53,7 +57,7 @@ class ImportRateRow(QWidget):
             self.payer.addItem(_("per household"), True)
         self.payer.setAccessibleName(_("Per person or per household"))
 
-        for widget, width in ((self.rate, 160), (self.amount, 90), (self.payer, 140)):
+        for widget, width in ((self.rate, 180), (self.amount, 90), (self.payer, 140)):
             widget.setFixedWidth(theme.current().px(width))
         title = ngettext("“{name}” ({count} person)", "“{name}” ({count} people)", question.count, name=self.name)
         self.setLayout(row((ElidedLabel(title), 1), self.rate, self.amount, self.payer))
@@ -68,6 +72,7 @@ class ImportRateRow(QWidget):
         if self.is_edited:
             return
         with QSignalBlocker(self):
+            self.rate.set_value(_NEW_SUPPLEMENT if question.is_supplement else _NEW_RATE)
             self.amount.set_value(question.proposed_amount)
             self.payer.set_value(question.is_per_household)
         self.is_edited = False  # filling the fields has set it
@@ -77,20 +82,29 @@ class ImportRateRow(QWidget):
         self.amount.set_value(other.amount.value())
         self.payer.set_value(other.payer.value())
 
+    @property
+    def _is_new(self) -> bool:
+        return self.rate.value() in (_NEW_RATE, _NEW_SUPPLEMENT)
+
     def _on_changed(self) -> None:
         self.is_edited = True
         for widget in (self.amount, self.payer):
-            widget.setEnabled(self.rate.value() == _NEW_RATE)
+            widget.setEnabled(self._is_new)
         self.changed.emit()
 
     def answer(self) -> RateAnswer | None:
         """Return the answer, or None while a new rate has no valid amount."""
-        if self.rate.value() != _NEW_RATE:
+        if not self._is_new:
             return RateAnswer(name=self.rate.value())
         if (amount := self.amount.value()) is None or amount < 0:
             return None
         name, _price = split_priced_name(self.name[:1].upper() + self.name[1:])
-        return RateAnswer(name=name, amount=amount, is_per_household=bool(self.payer.value()))
+        return RateAnswer(
+            name=name,
+            amount=amount,
+            is_per_household=bool(self.payer.value()),
+            is_supplement=self.rate.value() == _NEW_SUPPLEMENT,
+        )
 
 
 class ImportRateQuestions(QuestionRowsPanel):

@@ -11,7 +11,7 @@ from secretariat.core.i18n import _, document_language
 from secretariat.features.association.models import Association
 from secretariat.features.members.models import CustomField
 from secretariat.features.members.queries.custom_fields import load_extra_values
-from secretariat.features.members.queries.dues_options import load_activity_names
+from secretariat.features.members.queries.dues_options import load_class_names
 from secretariat.features.members.rules.extra_fields import format_extra_value
 from secretariat.features.members.season_rows import SeasonMember
 
@@ -21,7 +21,7 @@ _ACTIVITIES = "activities"
 
 def load_card_field_titles(session: Session) -> dict[str, str]:
     """Load by key the titles of the fields that a card can show. A custom field keeps its key when it is renamed."""
-    titles = {_ACTIVITIES: _("Activities")} if load_activity_names(session) else {}
+    titles = {_ACTIVITIES: _("Activities")} if load_class_names(session) else {}
     fields = session.scalars(select(CustomField).order_by(CustomField.position, CustomField.id))
     return titles | {f"custom.{field.id}": field.name for field in fields}
 
@@ -44,10 +44,9 @@ def load_card_details(session: Session, members: Mapping[int, SeasonMember]) -> 
 
 
 def _load_activity_lines(session: Session, members: Mapping[int, SeasonMember]) -> dict[int, str]:
-    names = load_activity_names(session)
-    return {
-        id_: ", ".join(member.name_activities(names).values()) for id_, member in members.items() if member.activity_ids
-    }
+    names = load_class_names(session)
+    lines = {id_: ", ".join(member.name_activities(names).values()) for id_, member in members.items()}
+    return {id_: line for id_, line in lines.items() if line}
 
 
 def _load_field_lines(session: Session, name: str) -> dict[int, str]:

@@ -49,7 +49,7 @@ from secretariat.features.members.queries.company_groups import (
     load_outside_groups,
 )
 from secretariat.features.members.queries.dues_options import (
-    load_activity_names,
+    load_class_names,
     load_current_discounts,
 )
 from secretariat.features.members.queries.duplicates import find_duplicate_members, load_non_duplicate_pairs
@@ -118,9 +118,9 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
             return load_addressees(unit.session, self._today(unit), party_ids=party_ids, with_non_members=True)
 
     def taken_activities(self) -> dict[int, str]:
-        """Return the names by id of the activities that somebody takes today, or would renew with."""
+        """Return the names by id of the classes that somebody takes today, or would renew with."""
         with self._store.read() as unit:
-            names = load_activity_names(unit.session)
+            names = load_class_names(unit.session)
             members = load_members_on(unit.session, self._today(unit)) if names else {}
         taken_ids = {id_ for member in members.values() for id_ in member.activity_ids}
         return {id_: name for id_, name in names.items() if id_ in taken_ids}

@@ -73,6 +73,10 @@ def add_import_command(members: Subparsers) -> None:
     import_parser.add_argument(
         "--activity", action="append", default=[], metavar=_("NAME=…"), dest="activities", help=activity_help
     )
+    supplement_help = _("create an unknown activity as a supplement, not as a class: Licence=38")
+    import_parser.add_argument(
+        "--supplement", action="append", default=[], metavar=_("NAME=AMOUNT"), dest="supplements", help=supplement_help
+    )
     price_help = _("take what was ordered at this rate as the whole price, not as a deposit")
     import_parser.add_argument(
         "--full-price", action="append", default=[], metavar=_("NAME"), dest="full_prices", help=price_help
@@ -211,7 +215,10 @@ def _accept_prices(questions: Sequence[RateQuestion]) -> dict[str, RateAnswer]:
 
     return {
         question.name: RateAnswer(
-            name=question.name, amount=question.proposed_amount, is_per_household=question.is_per_household
+            name=question.name,
+            amount=question.proposed_amount,
+            is_per_household=question.is_per_household,
+            is_supplement=question.is_supplement,
         )
         for question in questions
         if question.answer is None and question.proposed_amount is not None
@@ -365,10 +372,14 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
             )
         values[int(match["column"]) - 1, normalize_value(match["value"])] = match["answer"]
 
+    activities = _parse_price_options(app, arguments.activities)
+    for name, answer in _parse_price_options(app, arguments.supplements).items():
+        activities[name] = replace(answer, is_supplement=True)
+
     paid_on = parse_date(arguments.paid_on, DateTense.PAST, app.today) if arguments.paid_on else None
     return ImportAnswers(
         rates=_parse_price_options(app, arguments.rates),
-        activities=_parse_price_options(app, arguments.activities),
+        activities=activities,
         year=arguments.year,
         proposals={f"{kind}:{line}": False for line in arguments.no_family for kind in ("family", "guardian", "split")},
         accepts_all=arguments.households,

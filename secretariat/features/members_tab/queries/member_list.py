@@ -30,6 +30,7 @@ from secretariat.features.members.queries.consents import load_consent_states
 from secretariat.features.members.queries.dues_options import (
     load_activity_names,
     load_rate_names,
+    load_supplement_ids,
 )
 from secretariat.features.members.queries.family_directory import load_family_contacts
 from secretariat.features.members.queries.member_emails import MemberEmailResolver
@@ -148,6 +149,8 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
     mailboxes = MemberEmailResolver(session, on)
     tags = load_party_domains(session)
     activity_names = load_activity_names(session)
+    supplement_ids = load_supplement_ids(session)
+    class_names = {id_: name for id_, name in activity_names.items() if id_ not in supplement_ids}
     dues_statuses = load_dues_statuses(session, on, known_members=members)
     households = load_household_names(session)
     guardians = load_guardians(session, today)
@@ -229,6 +232,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
         college = colleges[college_id] if college_id is not None else ""
         headcount = headcounts.get(id_)
         activities = member.name_activities(activity_names) if member.activity_ids else no_activities
+        classes = member.name_activities(class_names) if supplement_ids else activities
         guardian_id, guardian, guardian_email, guardian_phone = guardians.get(id_, _NO_GUARDIAN)
 
         # Equivalent to search_key(), but faster because most texts are already normalized.
@@ -298,8 +302,9 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
                 is_enrolled=member.is_enrolled,
                 is_to_renew=dues.is_to_renew,
                 took_part=is_over and member.is_enrolled,
-                activities=activities if member.is_enrolled else no_activities,
-                renewal_activities=no_activities if member.is_enrolled else activities,
+                activities=classes if member.is_enrolled else no_activities,
+                renewal_activities=no_activities if member.is_enrolled else classes,
+                supplement_ids=supplement_ids and supplement_ids & member.activity_ids,
                 discount=member.discount,
                 shared_dues=shared_dues.get(id_, ()),
                 renewal=dues.renewal,

@@ -130,7 +130,7 @@ def load_member_page_settings(
 
 
 def _load_offered_activities(app: Application, year: int) -> dict[int, str]:
-    """Load the names by id of the activities of a season and of the next, which a record also prepares."""
+    """Load the names by id of the classes of a season and of the next, which a record also prepares."""
     next_year = year + 1
     activities = (*app.overview.activities(year), *app.overview.activities(next_year))
-    return {activity.activity_id: activity.name for activity in activities if activity.activity_id is not None}
+    return {item.activity_id: item.name for item in activities if item.activity_id and not item.is_supplement}

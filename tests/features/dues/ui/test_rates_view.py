@@ -195,6 +195,20 @@ def test_a_rate_and_an_activity_are_ticked_never_reduced(qtbot: QtBot, app: Appl
     assert [rate.name for rate in app.dues.rates() if rate.is_never_reduced] == ["Normal"]
 
 
+def test_an_activity_is_ticked_as_a_supplement(qtbot: QtBot, app: Application, view: RatesView) -> None:
+    view.prices.activities_link.click()
+    line = view.prices.activities.lines[0]
+    qtbot.keyClicks(line.name, "Licence")
+    qtbot.keyClicks(line.amount, "50")
+    line.supplement.click()
+    save(qtbot, view)
+
+    assert app.dues.activities()[0].is_supplement
+    assert not view.prices.is_dirty
+    view.prices.activities.set_activities(app.dues.activities())
+    assert view.prices.activities.lines[0].supplement.isChecked()
+
+
 def test_the_scale_editor_keeps_and_changes_never_reduced(qtbot: QtBot, app: Application, context: UiContext) -> None:
     app.dues.save_rates([replace(rate, is_never_reduced=True) for rate in app.dues.rates()])
     detail = app.dues.scale_detail()

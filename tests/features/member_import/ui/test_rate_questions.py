@@ -30,3 +30,19 @@ def test_a_new_activity_can_be_chosen_for_another_spelling(qtbot: QtBot, app_the
     answers = ImportAnswers(activities=panel.answers(of_activities=True))
     app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=answers))
     assert [activity.name for activity in app.dues.activities()][2:] == ["Karaté enfants"]
+
+
+def test_a_new_activity_can_be_a_supplement(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+    FamilyClub(app)
+    source = app.imports.read_source("Nom;Prénom;Tarif;Activités\nRoux;Léo;Jeune;Extérieur\n".encode())
+    panel = ImportRateQuestions()
+    qtbot.addWidget(panel)
+    panel.show_questions(app.imports.preview(source), source)
+    (row,) = panel.rows
+
+    row.rate.setCurrentText("Nouveau supplément")
+    qtbot.keyClicks(row.amount, "10")
+    answers = ImportAnswers(activities=panel.answers(of_activities=True))
+    app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=answers))
+
+    assert [(item.name, item.amount) for item in app.dues.activities() if item.is_supplement] == [("Extérieur", 10)]

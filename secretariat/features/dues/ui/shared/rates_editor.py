@@ -6,14 +6,14 @@ from collections.abc import Sequence
 from decimal import Decimal
 from itertools import pairwise
 
-from PySide6.QtCore import QEvent, QObject, Qt, Signal
+from PySide6.QtCore import QEvent, QObject, Qt, Signal, SignalInstance
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.money import EUR, Currency
-from secretariat.features.dues.rules.rate_validation import find_rate_errors
+from secretariat.features.dues.rules.rate_validation import find_activity_errors, find_rate_errors
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.theme import set_prop
@@ -60,11 +60,8 @@ class RateLine(QWidget):
         self.remove.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # emptying both fields also removes the rate
 
         self._message = FieldMessage()
-        self.setLayout(
-            column(
-                row((self.name, 1), self.amount, self.payer, self.never_reduced, self.remove), self._message, spacing=2
-            )
-        )
+        self._fields = row((self.name, 1), self.amount, self.payer, self.never_reduced, self.remove)
+        self.setLayout(column(self._fields, self._message, spacing=2))
 
         if rate is not None:
             self.name.setText(rate.name)
@@ -81,6 +78,10 @@ class RateLine(QWidget):
     @property
     def is_blank(self) -> bool:
         return not (self.name.text().strip() or self.amount.text().strip())
+
+    @property
+    def edit_signals(self) -> tuple[SignalInstance, ...]:
+        return self.name.textEdited, self.amount.textEdited, self.payer.activated, self.never_reduced.clicked
 
     def rate(self) -> Rate:
         """Return the typed rate. A missing or unreadable amount counts as zero."""
@@ -224,7 +225,7 @@ class RatesEditor(QWidget):
 
         for control in line.controls:
             control.installEventFilter(self)
-        for signal in (line.name.textEdited, line.amount.textEdited, line.payer.activated, line.never_reduced.clicked):
+        for signal in line.edit_signals:
             signal.connect(self._on_edited)
         line.remove.clicked.connect(self._on_remove_clicked)
 
@@ -263,6 +264,31 @@ class ActivityLine(RateLine):
     remove_tip = N_("Remove this activity")
     missing_amount = N_("Enter the price, or 0 if this activity is free.")
 
+    def __init__(self, rate: Rate | None, currency: Currency) -> None:
+        super().__init__(rate, currency)
+        self.supplement = QCheckBox(_("supplement"))
+        self.supplement.setToolTip(_("Not a class, such as a licence. It stays off cards and lists of classes."))
+        self._fields.insertWidget(self._fields.indexOf(self.never_reduced), self.supplement)
+
+    @property
+    def controls(self) -> tuple[QWidget, ...]:
+        return self.name, self.amount, self.supplement, self.never_reduced
+
+    @property
+    def edit_signals(self) -> tuple[SignalInstance, ...]:
+        return *super().edit_signals, self.supplement.clicked
+
+    def activity(self) -> PricedActivity:
+        """Return the typed activity. A missing or unreadable amount counts as zero."""
+        rate = self.rate()
+        return PricedActivity(
+            name=rate.name,
+            amount=rate.amount,
+            is_never_reduced=rate.is_never_reduced,
+            is_supplement=self.supplement.isChecked(),
+            activity_id=rate.category_id,
+        )
+
 
 class ActivitiesEditor(RatesEditor):
     """Edit the activities of a season and their prices."""
@@ -286,18 +312,18 @@ class ActivitiesEditor(RatesEditor):
                 for item in activities
             ]
         )
+        for line, item in zip(self._list_activity_lines(), activities, strict=False):
+            line.supplement.setChecked(item.is_supplement)
+
+    def _list_activity_lines(self) -> list[ActivityLine]:
+        return [line for line in self.lines if isinstance(line, ActivityLine) and not line.is_blank]
 
     def activities(self) -> tuple[PricedActivity, ...]:
         """Return the activities of the rows that are not blank."""
-        return tuple(
-            PricedActivity(
-                name=rate.name, amount=rate.amount, is_never_reduced=rate.is_never_reduced, activity_id=rate.category_id
-            )
-            for rate in self.rates()
-        )
+        return tuple(line.activity() for line in self._list_activity_lines())
 
     def _find_errors(self) -> dict[int, UserError]:
-        return {}  # names are checked on saving, against those of other seasons too
+        return find_activity_errors(self.activities())
 
 
 def _focus(field: QLineEdit) -> None:
