@@ -15,6 +15,7 @@ from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.features.association.queries import load_currency, load_member_kind
+from secretariat.features.dues.queries.listed_season import load_listed_day
 from secretariat.features.dues.queries.rates import load_activities, load_rates
 from secretariat.features.dues.queries.season_list import load_season_list
 from secretariat.features.dues.queries.season_periods import load_period
@@ -48,7 +49,6 @@ from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members.text import format_discount
 from secretariat.features.members_tab.export_cells import format_export_cell, get_export_cell, use_plain_spaces
 from secretariat.features.members_tab.queries.list_columns import load_guardians, load_household_names
-from secretariat.features.members_tab.queries.listed_season import load_listed_day
 from secretariat.features.members_tab.queries.member_list import load_member_rows
 from secretariat.features.members_tab.queries.membership_cells import load_membership_cells
 from secretariat.features.members_tab.rows import MemberRow

@@ -1,4 +1,4 @@
-"""Define when and where a class takes place in a season."""
+"""Define when and where a class takes place in a season, and who takes it."""
 
 from __future__ import annotations
 
@@ -24,3 +24,14 @@ class Schedule(Struct, frozen=True, kw_only=True):
     ends_on: date | None = None
     teacher: str = ""
     capacity: int | None = None
+
+
+class Pupils(Struct, frozen=True, kw_only=True):
+    """The party ids of a class's pupils, and of its former pupils who have yet to renew and so hold no place."""
+
+    enrolled_ids: frozenset[int] = frozenset()
+    to_renew_ids: frozenset[int] = frozenset()
+
+
+NO_SCHEDULE = Schedule()
+NO_PUPILS = Pupils()

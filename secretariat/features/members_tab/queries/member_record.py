@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.models import Association
 from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.queries import load_dues_statuses, load_member_dues
+from secretariat.features.dues.queries.listed_season import load_listed_day
 from secretariat.features.dues.queries.season_periods import load_period, load_season
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -27,7 +28,6 @@ from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members_tab.member_display_status import compute_member_status
-from secretariat.features.members_tab.queries.listed_season import load_listed_day
 from secretariat.features.members_tab.queries.member_attendance import load_party_attendance
 from secretariat.features.members_tab.queries.member_change_history import load_member_history
 from secretariat.features.members_tab.queries.member_timeline import load_member_journal

@@ -13,10 +13,10 @@ from typing import TYPE_CHECKING
 from secretariat.core.i18n import document_language
 from secretariat.core.progress import Progress
 from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.dues.queries.listed_season import load_listed_day, load_season_labels
 from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.season_list import load_totals_calculator
 from secretariat.features.dues.rows.season_list import SeasonTotalsCalculator
-from secretariat.features.members_tab.queries.listed_season import load_listed_day, load_season_labels
 from secretariat.features.members_tab.queries.member_counts import load_member_counts
 from secretariat.features.members_tab.queries.member_list import load_member_rows
 from secretariat.features.members_tab.rows import FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
