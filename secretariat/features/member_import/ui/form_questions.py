@@ -52,9 +52,9 @@ class ImportFormQuestions(Panel):
         return {question: value for question, value in values.items() if value is not None}
 
     def focus_problem(self) -> str:
-        """Focus the first unanswered question and return it; empty if all are answered."""
+        """Focus the first unanswered question and return what to do; empty if all are answered."""
         for question, choice_row in self.rows.items():
             if choice_row.answer.value() is None:
                 choice_row.answer.setFocus()
-                return question.title
+                return _("First answer this question: {question}", question=question.title)
         return ""

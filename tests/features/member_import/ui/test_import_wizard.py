@@ -11,7 +11,7 @@ import pytest
 from PySide6.QtCore import QCoreApplication, QMimeData, QPointF, Qt, QUrl
 from PySide6.QtGui import QDropEvent, QGuiApplication
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QLabel, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
@@ -1102,6 +1102,16 @@ def test_a_payment_left_out_is_named_before_and_after_the_import(
 
     messages: list[str] = []
     monkeypatch.setattr(UiContext, "notify", lambda _context, text, **_options: messages.append(text))
+    (question,) = wizard.review_step.form_questions.rows.values()
+    wizard.next.click()
+    context.runner.wait_idle()
+    assert wizard.focusWidget() is question.answer
+    assert question.answer.isVisible()
+    assert any("Répondez d’abord" in text.text() for text in wizard.problem.findChildren(QLabel))
+    assert not messages
+
+    question.answer.set_value(False)
+    context.runner.wait_idle()
     wizard.next.click()
     context.runner.wait_idle()
     assert messages == [warning]
