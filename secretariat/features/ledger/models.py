@@ -289,6 +289,7 @@ class Transaction(Record):
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
     payer: Mapped[str] = mapped_column(default="", server_default="")
     # Who paid for the party, if somebody else did; for its guardian of the time, also the id of that record.
+    # A party who may be a child and was named as its own payer has its own id there, and no name.
     payer_name: Mapped[str] = mapped_column(default="", server_default="")
     guardian_id: Mapped[int | None] = mapped_column(Identifier, default=None)
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("ledger_transaction.id"), index=True, default=None)

@@ -160,7 +160,8 @@ def _move_money(unit: WriteUnit, absorbed_id: int, kept_id: int, membership: Mem
     kept_name = unit.get(Party, kept_id).name
     for transaction in unit.session.query(Transaction).filter_by(guardian_id=absorbed_id).all():
         transaction.guardian_id = kept_id
-        transaction.payer_name = kept_name
+        if transaction.payer_name:  # otherwise she paid for herself
+            transaction.payer_name = kept_name
     unit.session.flush()
 
 

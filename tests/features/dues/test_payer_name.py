@@ -9,7 +9,8 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.dues.commands import EditPayment
 from secretariat.features.dues.rules.payer_names import is_relative_name
-from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.gifts.service import GiftsService
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import NewGuardian
 from secretariat.features.members.rules.members import Channel
@@ -66,6 +67,28 @@ def test_a_merged_guardian_pays_under_the_name_that_is_kept(app: Application, ch
     merge(app, kept, payment.guardian_id or 0)
 
     assert [(row.guardian_id, row.payer_name) for row in app.dues.payments()] == [(kept, "Laure Tessier-Roy")]
+
+
+@pytest.mark.parametrize("is_guardian_first", [True, False])
+@pytest.mark.parametrize(("born_on", "donor"), [(None, "Zoé Marin"), (date(2016, 5, 5), "Anne Marin")])
+def test_a_gift_in_the_members_own_name_goes_to_her_guardian_only_if_she_is_known_to_be_a_minor(
+    app: Application, born_on: date | None, donor: str, is_guardian_first: bool
+) -> None:
+    create_club(app)
+    member = add_person(app, "Zoé Marin", born_on=born_on)
+    guardian = NewGuardian(first_name="Anne", last_name="Marin")
+
+    if is_guardian_first:
+        app.members.set_guardian(member, guardian)
+    payment_id = pay(
+        app, member, 500, method=PaymentMethod.CHEQUE, payer_name="Zoé Marin", rest_category=CategoryKey.GIFTS
+    )
+    if not is_guardian_first:
+        app.members.set_guardian(member, guardian)
+    app.dues.create_deposit_slip([payment_id])
+
+    assert app.dues.payments()[0].paid_by == "Zoé Marin"
+    assert [gift.name for gift in app.service(GiftsService).party_gifts(member)] == [donor]
 
 
 def test_a_payment_moved_to_an_adult_loses_the_guardians_name(app: Application, child: int) -> None:

@@ -185,7 +185,7 @@ class DepositSlipActions(BaseService):
             adults = PayingAdults(unit.session)
             for cheque in cheques:
                 cheque.slip_id = deposit_slip.id
-                if not cheque.payer_name:  # a child's guardian may have been entered after the cheque
+                if not (cheque.payer_name or cheque.guardian_id):  # a guardian may have been entered since
                     cheque.guardian_id, cheque.payer_name = adults.identify_payer(cheque.party_id, cheque.paid_on)
 
             total = format_money(deposit_slip.amount, load_currency(unit.session))

@@ -11,6 +11,7 @@ from secretariat.core.name_comparison import is_same_name
 from secretariat.db.statement_cache import alias
 from secretariat.features.members.models import Guardianship, Party
 from secretariat.features.members.rules.age import is_adult
+from secretariat.features.members.rules.members import PartyKind
 
 
 class PayingAdult(NamedTuple):
@@ -19,7 +20,10 @@ class PayingAdult(NamedTuple):
 
 
 class NamedPayer(NamedTuple):
-    """Hold who paid for a member. Only a guardian has a ``party_id``, and the member herself has no ``name``."""
+    """Hold who paid for a member. The member herself has no ``name``.
+
+    A guardian has a ``party_id``. So has a member who was named as her own payer, unless she is known to be an adult.
+    """
 
     party_id: int | None
     name: str
@@ -57,13 +61,22 @@ class PayingAdults:
             return NamedPayer(*guardian)
 
         party = self._session.get(Party, party_id) if party_id and typed_name else None
-        if party is None or is_same_name(typed_name, party.name):
+        if party is None:
             return NamedPayer(None, "")
-        return NamedPayer(None, typed_name)
+        if not is_same_name(typed_name, party.name):
+            return NamedPayer(None, typed_name)
+
+        # Without her id, this would look like money for which nobody was named, and would go to her guardian.
+        may_be_child = party.kind is PartyKind.PERSON and not is_adult(party.born_on, paid_on)
+        return NamedPayer(party.id if may_be_child else None, "")
 
     def find_donor(self, party_id: int | None, on: date, payer_name: str, guardian_id: int | None) -> NamedPayer | None:
         """Return who gave for a party, from the payer stored with the gift; None if the party gave."""
         guardian = self.find(party_id, on)
+        if guardian_id is not None and guardian_id == party_id:
+            born_on, _guardian = self._by_child.get(party_id, (None, None))
+            return NamedPayer(*guardian) if guardian is not None and born_on is not None else None
+
         # A child gets no tax receipt, so a guardian named afterwards counts if nobody else was.
         if guardian is not None and (not payer_name or guardian.party_id == guardian_id):
             return NamedPayer(*guardian)
