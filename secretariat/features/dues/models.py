@@ -39,6 +39,9 @@ LIST_OPERATION_PREFIX = "list:"
 DATED_OPERATION_SUFFIX = ":dated"
 """End of that key if the list gave the payment's date. Otherwise its date may be the import's default."""
 
+GIFT_OPERATION_MARK = ":gift"
+"""Part of that key if the list gave a gift with the payment, unlike a credit that was made a gift afterwards."""
+
 REPLACEMENT_OPERATION_PREFIX = "after-reversal:"
 """Start of the key of a payment that replaces a locked one received on the same day; the reversal's id follows."""
 

@@ -26,6 +26,8 @@ class ColumnRole(enum.StrEnum):
     FEE = "fee"
     DEDUCTION = "deduction"
     SUBTOTAL = "subtotal"
+    GIFT = "gift"
+    INCLUDED_GIFT = "included_gift"
     PAID_MARK = "paid_mark"
     PAYMENT_DATE = "payment_date"
     PAYMENT_METHOD = "payment_method"
@@ -56,6 +58,8 @@ COLUMN_ROLE_LABELS = {
     ColumnRole.FEE: N_("Price of the membership"),
     ColumnRole.DEDUCTION: N_("Discount for this season"),
     ColumnRole.SUBTOTAL: N_("Subtotal"),
+    ColumnRole.GIFT: N_("Gift, on top of the other amounts"),
+    ColumnRole.INCLUDED_GIFT: N_("Gift, included in the total"),
     ColumnRole.PAID_MARK: N_("Shows who has paid"),
     ColumnRole.PAYMENT_DATE: N_("Payment date"),
     ColumnRole.PAYMENT_METHOD: N_("Payment method"),
@@ -80,6 +84,8 @@ PRICE_ROLES = (ColumnRole.PRICE, ColumnRole.FEE, ColumnRole.ACTIVITY)
 """Roles of the columns that add up to the amount due."""
 
 PART_PAYMENT_ROLES = (ColumnRole.INSTALMENT, ColumnRole.DEDUCTED_PAYMENT)
+
+GIFT_ROLES = (ColumnRole.GIFT, ColumnRole.INCLUDED_GIFT)
 
 DUE_ROLES = (ColumnRole.AMOUNT_DUE, *PRICE_ROLES)
 

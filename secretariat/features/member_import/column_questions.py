@@ -12,13 +12,14 @@ from secretariat.features.member_import.club_columns import (
     COLUMN_ROLE_LABELS,
     DETAIL_ROLES,
     DUE_ROLES,
+    GIFT_ROLES,
     PAID_ROLES,
     PART_PAYMENT_ROLES,
     ColumnRole,
 )
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.list_kinds import ListKind
-from secretariat.features.member_import.money_titles import TitleHint
+from secretariat.features.member_import.money_titles import TitleHint, find_title_hint, is_gift_title
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words
 from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_mostly
@@ -27,7 +28,7 @@ from secretariat.importing.figure_columns import NOT_IMPORTED, FigureColumn, Fig
 _SAMPLE_COUNT = 3
 _PAYMENT_ROLES = (ColumnRole.PAYMENT, ColumnRole.INSTALMENT)
 _DISCOUNT_ROLES = (ColumnRole.DISCOUNT, ColumnRole.DEDUCTION)
-_SUM_ROLES = {*DUE_ROLES, *PAID_ROLES, *_DISCOUNT_ROLES, ColumnRole.SUBTOTAL} - {ColumnRole.PAID_MARK}
+_SUM_ROLES = {*DUE_ROLES, *PAID_ROLES, *_DISCOUNT_ROLES, *GIFT_ROLES, ColumnRole.SUBTOTAL} - {ColumnRole.PAID_MARK}
 _MARK_MEANINGS = (
     FigureMeaning(ColumnRole.PAID_MARK, N_("Members who have paid in full"), is_count=True),
     FigureMeaning(ColumnRole.INFORMATION, N_("Members who have not paid yet"), is_count=True),
@@ -56,7 +57,8 @@ def settle_mapping(mapping: MemberColumnMapping, *, names_season: bool) -> Membe
     waiting = mapping.asked - proposed
 
     if kind is ListKind.PAYMENTS:
-        unread = [position for position, role in roles.items() if role in _SUM_ROLES and role not in _PAYMENT_ROLES]
+        unread_roles = _SUM_ROLES - {*_PAYMENT_ROLES, *GIFT_ROLES}
+        unread = [position for position, role in roles.items() if role in unread_roles]
         roles |= dict.fromkeys(unread, ColumnRole.INFORMATION)
     elif kind is ListKind.ENROLMENTS:
         waiting |= amounts
@@ -84,7 +86,7 @@ def _choose_kind(mapping: MemberColumnMapping, *, names_season: bool) -> ListKin
     if kind is ListKind.CONTACTS and names_season:
         return ListKind.ENROLMENTS
     awaits_sums = mapping.records_dues is not False and mapping.asked & mapping.figures
-    has_sums = awaits_sums or roles.intersection((*DUE_ROLES, *PAID_ROLES))
+    has_sums = awaits_sums or roles.intersection((*DUE_ROLES, *PAID_ROLES, *GIFT_ROLES))
     if mapping.chosen_kind or (kind is ListKind.CONTACTS and not has_sums):
         return kind
     return kind if kind is ListKind.PAYMENTS and roles.isdisjoint(DUE_ROLES) else ListKind.ENROLMENTS
@@ -131,6 +133,7 @@ def list_figure_columns(
         meaning = str(role or ColumnRole.INFORMATION) if mapping.keys[position] else NOT_IMPORTED.key
         is_count = role not in _SUM_ROLES and not are_mostly(sum_cell, cells[:SAMPLE_ROW_COUNT])
         roles = _list_roles(lines[:SAMPLE_ROW_COUNT], mapping, position)
+        roles = _add_gift_roles(roles, headers[position], mapping)
         meanings = tuple(FigureMeaning(role, COLUMN_ROLE_LABELS[role]) for role in roles)
         column = FigureColumn(
             position=position,
@@ -163,6 +166,20 @@ def _list_roles(lines: Sequence[Sequence[str]], mapping: MemberColumnMapping, po
     if "name" not in mapping.keys:  # a list of persons
         roles.append(ColumnRole.ACTIVITY)
     return list(dict.fromkeys((*roles, mapping.roles.get(position, ColumnRole.INFORMATION), ColumnRole.INFORMATION)))
+
+
+def _add_gift_roles(roles: list[ColumnRole], header: str, mapping: MemberColumnMapping) -> list[ColumnRole]:
+    """Offer a column as gifts: first if its title says so, and last if its title says nothing."""
+    if mapping.kind is ListKind.CONTACTS and mapping.chosen_kind is ListKind.CONTACTS:
+        return roles
+
+    has_total = not {ColumnRole.AMOUNT_DUE, *_PAYMENT_ROLES}.isdisjoint(mapping.roles.values())
+    gifts = GIFT_ROLES if has_total else (ColumnRole.GIFT,)
+    if is_gift_title(header):
+        return list(dict.fromkeys((*gifts, *roles)))
+    if find_title_hint(header) is TitleHint.NONE:
+        return list(dict.fromkeys((*roles, *gifts)))
+    return roles
 
 
 def _is_below_instalments(lines: Sequence[Sequence[str]], mapping: MemberColumnMapping, position: int) -> bool:

@@ -12,7 +12,7 @@ from decimal import Decimal
 from secretariat.core.structs import Struct
 from secretariat.features.member_import.amount_cells import is_blank, is_exemption, parse_written_amounts, sum_cell
 from secretariat.features.member_import.club_columns import PRICE_ROLES, ColumnRole
-from secretariat.features.member_import.money_titles import TitleHint, find_title_hint, has_other_subject
+from secretariat.features.member_import.money_titles import TitleHint, find_title_hint, has_other_subject, is_gift_title
 from secretariat.formats.header_detection import split_header_words
 from secretariat.importing.cells import compute_share
 
@@ -141,6 +141,7 @@ class MoneyColumnDetector:
         for column in self._columns:
             if terms := self._find_terms(column):
                 self._read_sum(column, terms)
+        self._read_gifts()
         self._read_entry_fees()
         self._read_totals()
         self._read_prices_paid_in_full()
@@ -236,6 +237,15 @@ class MoneyColumnDetector:
             column.role = ColumnRole.DEDUCTION
             if column.hint is TitleHint.VOUCHER:  # the club may get this money from somebody else
                 column.turn_into_question()
+
+    def _read_gifts(self) -> None:
+        """Keep a gift that a total adds up from becoming a price or a payment of dues."""
+        for column in self._columns:
+            if column.is_summed and is_gift_title(column.title):
+                if column.role in PRICE_ROLES:
+                    column.role = ColumnRole.INCLUDED_GIFT
+                else:
+                    column.turn_into_question()
 
     def _read_entry_fees(self) -> None:
         """Take a lone fee that few people pay beside their « Cotisation » as an entry fee, which is not their rate."""

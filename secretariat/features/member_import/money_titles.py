@@ -95,6 +95,11 @@ def is_money_title(header: str) -> bool:
     return find_title_hint(header) not in (TitleHint.NONE, TitleHint.NOT_MONEY)
 
 
+def is_gift_title(header: str) -> bool:
+    """Return whether a title names a gift, and not the dues with it as « Cotisation + don » does."""
+    return not {"don", "dons", "donation"}.isdisjoint(split_header_words(header)) and not mentions_dues(header)
+
+
 def is_voucher_title(header: str) -> bool:
     """Return whether a title names a voucher or an aid, such as « Pass'Sport »."""
     return bool(re.search(TitleHint.VOUCHER.value, " ".join(split_header_words(header))))

@@ -79,6 +79,8 @@ def read_column_totals(rows: Iterable[Sequence[str]]) -> dict[int, Decimal]:
 def compute_stated_due(totals: Mapping[int, Decimal], roles: Mapping[int, ColumnRole]) -> Decimal | None:
     """Return what the totals of the columns say is asked; None if a column that counts has no total."""
     if ColumnRole.AMOUNT_DUE in roles.values():
+        if ColumnRole.INCLUDED_GIFT in roles.values():  # that total may hold gifts, which nobody is asked
+            return None
         signs = {ColumnRole.AMOUNT_DUE: 1, ColumnRole.DEDUCTED_PAYMENT: 1}
     else:
         signs = {**dict.fromkeys(PRICE_ROLES, 1), ColumnRole.DEDUCTION: -1, ColumnRole.DISCOUNT: -1}

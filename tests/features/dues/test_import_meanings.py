@@ -91,6 +91,28 @@ def test_sums_for_something_else_than_dues_wait_for_their_meaning(app: Applicati
         assert [column.header for column in report.open_columns] == [title]
 
 
+def test_an_exemption_cancels_an_existing_due_only_after_a_question_with_its_amount(
+    app: Application, tmp_path: Path
+) -> None:
+    path = write_sheet(tmp_path, "Payé", "exonéré|oui|exonéré")
+
+    report = app.imports.import_file(path)
+    assert [due.amount for due in report.season.lowered_dues] == [60]
+    assert format_dues(app) == "60/0 60/60 0/0"
+
+    app.imports.import_file(path, answers=ImportAnswers(lowers_dues=True))
+    assert format_dues(app) == "0/0 60/60 0/0"
+    assert not app.imports.import_file(path, dry_run=True).season.lowered_dues
+
+
+def test_a_refused_exemption_keeps_the_due_and_is_not_asked_again(app: Application, tmp_path: Path) -> None:
+    path = write_sheet(tmp_path, "Payé", "exonéré|oui")
+    app.imports.import_file(path, answers=ImportAnswers(lowers_dues=False))
+
+    assert format_dues(app) == "60/0 60/60"
+    assert not app.imports.import_file(path, dry_run=True).season.lowered_dues
+
+
 def test_gift_waits_with_its_total_and_skipping_it_is_remembered(app: Application, tmp_path: Path) -> None:
     path = write_sheet(tmp_path, "Payé;Don", "60;15|;")
     with pytest.raises(UserError, match="15,00"):

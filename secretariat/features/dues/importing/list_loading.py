@@ -97,13 +97,15 @@ class DuesLoader:
     def _record_payments(
         self, unit: WriteUnit, new_ids: Mapping[int, int], reasons: Mapping[int, str], file_name: str, paid_on: date
     ) -> dict[int, str]:
-        if not (self._findings.accounts or self._findings.exemptions):
+        gifts = self._findings.gifts if self._context.source.records_payments else []
+        if not (self._findings.accounts or self._findings.exemptions or gifts):
             return {}
 
         writer = ListedPaymentWriter(unit, self._context, new_ids, reasons, file_name)
         writer.waive_dues(self._findings.exemptions)
         self.recorded = writer.record_payments(
             self._findings.accounts.values(),
+            gifts,
             self._plan.choose_dates(paid_on),
             keeps_unpriced=self._plan.keeps_unpriced_payments,
         )

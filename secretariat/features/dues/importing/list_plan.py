@@ -74,9 +74,10 @@ class DuesPlan(Struct, frozen=True, kw_only=True):
     def choose_dates(self, paid_on: date) -> dict[int, date]:
         """Return the date of the undated payments of each season, by starting year."""
         past_years = list_undated_past_years(self.context, self.findings)
+        years = {*self.context.years, *(claim.entry.year for claim, _amount in self.findings.gifts)}
         if not past_years:
-            return dict.fromkeys(self.context.years, paid_on)
+            return dict.fromkeys(years, paid_on)
 
         # The date was asked for an ended season, and would take this season's money into an earlier financial year.
         default = get_default_payment_date(self.context.today)
-        return {year: paid_on if year in past_years else default for year in self.context.years}
+        return {year: paid_on if year in past_years else default for year in years}

@@ -44,7 +44,7 @@ class ListedEnrolments:
 
         self.warnings: dict[int, list[str]] = defaultdict(list)
         self.protected_changes: list[str] = []
-        self.lowered_dues: list[LoweredDue] = []
+        self.lowered_dues: dict[tuple[int, int], LoweredDue] = {}  # by (starting year, reference of the line)
         self.unlowered_refs: set[int] = set()
         self.kept_refs: set[int] = set()
         self.kept_positions: set[int] = set()
@@ -98,10 +98,18 @@ class ListedEnrolments:
 
     def _may_lower(self, line: ListedMember, names: str, before: Decimal, after: Decimal) -> bool:
         """Add an existing due that the list lowers to the question about them, and return the answer."""
-        self.lowered_dues.append(LoweredDue(text=self._format_change(names, before, after), amount=before - after))
+        self._ask_to_lower(self._season.terms.year, line.ref, names, before, after)
         if not self._answers.lowers_dues:
             self._warn_of_kept_amount(line, after, before)
         return bool(self._answers.lowers_dues)
+
+    def may_waive(self, line: ListedMember, year: int, amount: Decimal) -> bool:
+        """Add an existing due that a line exempts to the question about lowered dues, and return the answer."""
+        self._ask_to_lower(year, line.ref, line.name, amount, ZERO)
+        return bool(self._answers.lowers_dues)
+
+    def _ask_to_lower(self, year: int, ref: int, names: str, before: Decimal, after: Decimal) -> None:
+        self.lowered_dues[year, ref] = LoweredDue(text=self._format_change(names, before, after), amount=before - after)
 
     def _format_change(self, names: str, before: Decimal, after: Decimal | None) -> str:
         return _(

@@ -24,6 +24,8 @@ class ListFindings:
         left_out: The money that is not accounted for, by (position, entry).
         accounts: What the list says was paid, by (starting year, references of the debtors).
         new_payments: The claims that are not recorded yet, each with its new amount.
+        gifts: The new gifts, each as the payment that it came with and its own amount.
+        hashes: By position, the marks by which the next import of a line knows what this one left open.
         known_count: The number of payments that are recorded already.
         paid_years: How many payments the list has for each season, by starting year, whether imported or not.
         has_announced_credit: A warning says that an excess is kept as a credit.
@@ -42,6 +44,8 @@ class ListFindings:
 
         self.accounts: dict[tuple[int, frozenset[int]], ListedAccount] = {}
         self.new_payments: list[tuple[ListedClaim, Decimal]] = []
+        self.gifts: list[tuple[ListedClaim, Decimal]] = []
+        self.hashes: dict[int, list[str]] = defaultdict(list)
         self.known_count = 0
         self.paid_years: Counter[int] = Counter()
         self.has_announced_credit = False

@@ -14,18 +14,19 @@ from sqlalchemy.orm import Session
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.recorded_payments import RecordedPayment
-from secretariat.features.dues.models import LIST_OPERATION_PREFIX
+from secretariat.features.dues.importing.recorded_payments import RecordedGift, RecordedPayment
+from secretariat.features.dues.models import GIFT_OPERATION_MARK, LIST_OPERATION_PREFIX
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.open_charges import CalledDueTotals, load_called_dues
 from secretariat.features.ledger.models import (
+    FinanceCategory,
     Payment,
     Split,
     Transaction,
 )
 from secretariat.features.ledger.queries.allocations import load_credits
 from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
-from secretariat.features.ledger.rules.kinds import ZERO, TransactionKind
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, TransactionKind
 
 _DailyAmounts = dict[tuple[int, date], dict[int, Decimal]]
 """Amounts by (party id, day), then by year."""
@@ -56,6 +57,7 @@ class ListedLedger:
         dues: The uncancelled dues by (party id, year), also for those who share a household's due.
         payment_dates: The (party id, day) of every member's payments, and of the planned deposit of her cheques.
         payment_years: By payment id, the season that it was imported for, or the earliest that it pays.
+        gifts: The gifts by party id, cancelled or not.
     """
 
     def __init__(self, session: Session, years: Mapping[int, MembershipPeriod]) -> None:
@@ -66,7 +68,8 @@ class ListedLedger:
         self.payment_dates: set[tuple[int, date]] = set()
         self.payment_years: dict[int, int] = {}
         self._imported_payments: dict[tuple[int, int], list[RecordedPayment]] = defaultdict(list)  # like ``dues``
-        payments = self._note_payments(session)
+        self.gifts: dict[int, list[RecordedGift]] = defaultdict(list)
+        payments = self._note_payments(session, self._note_gifts(session))
 
         self._typed_by_due = _load_typed_totals(session)
         self._paid_by_day = _merge_daily_amounts(self._imported_payments, _load_typed_by_day(session, dues_by_id))
@@ -77,7 +80,25 @@ class ListedLedger:
 
         self._typed_credits = _load_typed_credits(session)
 
-    def _note_payments(self, session: Session) -> dict[int, RecordedPayment]:
+    def _note_gifts(self, session: Session) -> dict[int, Decimal]:
+        """Fill ``gifts``, and return by payment id those that a list gave as such, which were never dues."""
+        query = (
+            select(Transaction.id, Transaction.party_id, Transaction.paid_on, Transaction.operation, Split.amount)
+            .join(Split, Split.transaction_id == Transaction.id)
+            .join(FinanceCategory, FinanceCategory.id == Split.category_id)
+            .where(FinanceCategory.key == CategoryKey.GIFTS, Split.amount > ZERO)
+        )
+
+        listed: dict[int, Decimal] = defaultdict(Decimal)
+        for payment_id, party_id, paid_on, operation, amount in session.execute(query):
+            year = _parse_imported_year(operation) if GIFT_OPERATION_MARK in (operation or "") else None
+            if party_id is not None:
+                self.gifts[party_id].append(RecordedGift(amount, paid_on, year))
+            if year is not None:
+                listed[payment_id] += amount
+        return listed
+
+    def _note_payments(self, session: Session, listed_gifts: Mapping[int, Decimal]) -> dict[int, RecordedPayment]:
         """Return all payments by id, after noting the dates of members' payments and those that were imported."""
         columns = (Payment.id, Payment.amount, Payment.method, Payment.cheque_number, Payment.paid_on)
         origin = (Payment.party_id, Payment.operation, Payment.payer_name, Payment.guardian_id, Payment.reference)
@@ -90,10 +111,11 @@ class ListedLedger:
             year = _parse_imported_year(row.operation)
             is_default_payer = row.guardian_id is not None and year is None  # a form names the guardian unasked
             payer = "" if is_default_payer else row.payer_name
+            amount = row.amount - listed_gifts.get(payment_id, ZERO)
             payments[payment_id] = RecordedPayment(
-                payment_id, row.amount, row.method, row.cheque_number, day, payer, row.reference, row.deposit_from
+                payment_id, amount, row.method, row.cheque_number, day, payer, row.reference, row.deposit_from
             )
-            if party_id is None:
+            if party_id is None or not amount:
                 continue
 
             self.payment_dates |= {(party_id, day), (party_id, row.deposit_from or day)}

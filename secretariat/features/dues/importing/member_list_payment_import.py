@@ -13,6 +13,7 @@ from itertools import chain
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.importing.further_payments import settle_further_payments
 from secretariat.features.dues.importing.list_loading import DuesLoader
@@ -50,6 +51,7 @@ from secretariat.features.dues.importing.member_list_summary import (
 )
 from secretariat.features.dues.importing.member_list_totals import load_listed_totals
 from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.listed_gifts import ListedGifts
 from secretariat.features.dues.importing.understanding.payment_cells import OWED_PATTERN
 from secretariat.features.dues.queries.call_headcounts import load_default_headcount_date
 from secretariat.features.dues.queries.rates import load_activities
@@ -92,6 +94,7 @@ class DuesListReader:
         self.context = ListImportContext(session, source)
         self.findings = ListFindings()
         self.notes = self.findings.notes
+        self._gifts = ListedGifts(self.context, self.findings)
 
         # A list that is for no season in particular tells of today.
         self._later_choices: dict[int, SeasonChoice] = {}
@@ -145,7 +148,7 @@ class DuesListReader:
 
     @property
     def _lists_payments(self) -> bool:
-        return bool(self.context.dues_columns.groups or self.context.itemised.payment_columns)
+        return bool(self.context.dues_columns.groups or self.context.itemised.payment_columns or self._gifts.columns)
 
     @property
     def _keeps_unpriced_payments(self) -> bool:
@@ -210,7 +213,11 @@ class DuesListReader:
                 columns=tuple(self.findings.used_columns[position]),
                 payments=tuple(self.findings.differences[position]),
                 warnings=(*enrolments.warnings[position], *self.findings.warnings[position]),
-                hashes=(*hashes.get(position, ()), *enrolments.kept_hashes.get(position, ())),
+                hashes=(
+                    *hashes.get(position, ()),
+                    *enrolments.kept_hashes.get(position, ()),
+                    *self.findings.hashes[position],
+                ),
                 keeps_enrolment=position in enrolments.kept_positions,
             )
             yield position, preview
@@ -338,6 +345,7 @@ class DuesListReader:
             or self.context.amount_column is not None
             or self.context.answers.year is not None
             or self.context.itemised.is_used
+            or bool(self._gifts.columns)
         )
 
         may_renew = self._may_renew_everybody and self.context.is_club
@@ -449,7 +457,8 @@ class DuesListReader:
         has_entries = False
         for line in lines:
             member = line._replace(rate_sharers=self._lines.get(line.ref, line).rate_sharers)
-            for entry in self.context.returned.hold(member.cells, self._parse_payments(member)):
+            entries = list(self.context.returned.hold(member.cells, self._parse_payments(member)))
+            for entry in self._gifts.take(member, entries):
                 self._expect_payment(member, entry)
                 self._count_payment(entry)
                 is_known = self._report_known_payment(member, entry)
@@ -481,6 +490,9 @@ class DuesListReader:
             check_family_balances(self.context, self.findings, self._listed_amounts, season)
 
         self._note_known_payments()
+        if self.findings.gifts and self.context.source.records_payments is not False:
+            total = format_money(sum((amount for _claim, amount in self.findings.gifts), ZERO), self.context.currency)
+            self.notes.append(_("This list includes {amount} of gifts.", amount=total))
         if has_entries and not has_paid:
             note = _("No payment was found in {columns}. The text is copied to the records.")
             self.notes.append(
@@ -524,6 +536,7 @@ class DuesListReader:
             entries = self.context.dues_columns.parse_line(line.cells, self.context.answers.values)
         for entry in entries:
             self._expect_payment(line, entry)
+        self._gifts.expect_skipped_line(line)
 
     def _count_payment(self, entry: ParsedDuesEntry) -> None:
         """Count a payment for its season or, if the file has no such season, for that of its date."""
@@ -651,7 +664,7 @@ class DuesListReader:
             price, _problem = self._find_price(member, entry.year)
             needs_waiver = bool(price)
         else:
-            needs_waiver = bool(due.amount) and not self.context.source.was_imported
+            needs_waiver = bool(due.amount) and self._may_waive(member, entry.year, due.amount)
         if needs_waiver:
             self.findings.exemptions.append(ListedClaim(member, entry))
             label = pgettext("column", "Dues {year}", year=self.context.years[entry.year].label)
@@ -660,6 +673,28 @@ class DuesListReader:
             )
             return True
         return due is not None and not due.amount
+
+    def _may_waive(self, member: ListedMember, year: int, amount: Decimal) -> bool:
+        """Ask whether an exemption cancels an existing due. The same file asks again only if it got no answer."""
+        source = self.context.source
+        unanswered = hash_imported_value("unwaived", year)
+        is_decided = source.was_imported and unanswered not in member.imported_hashes
+        if is_decided or self._enrolments is None or not source.records_payments:
+            return False
+        if self._enrolments.may_waive(member, year, amount):
+            return True
+
+        if self.context.answers.lowers_dues is None:
+            self.findings.hashes[member.position].append(unanswered)
+        warning = _(
+            "The {season} due of {name} stays at {kept}. With this list it would be {listed}.",
+            season=self.context.years[year].label,
+            name=member.name,
+            kept=format_money(amount, self.context.currency),
+            listed=format_money(ZERO, self.context.currency),
+        )
+        self.findings.warnings[member.position].append(warning)
+        return False
 
     def list_value_questions(self) -> list[ValueQuestion]:
         """Return one question per value of the compared lines that says neither paid nor unpaid."""
@@ -798,7 +833,7 @@ class DuesListReader:
         if self._enrolments is None:
             return summary
         changes = tuple(self._enrolments.protected_changes)
-        return replace(summary, protected_changes=changes, lowered_dues=tuple(self._enrolments.lowered_dues))
+        return replace(summary, protected_changes=changes, lowered_dues=tuple(self._enrolments.lowered_dues.values()))
 
     def load_totals(self, session: Session, party_ids: Collection[int]) -> ListedTotals:
         return load_listed_totals(session, self.context.year, self.context.today, party_ids)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from uuid import uuid4
@@ -14,6 +15,7 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.importing.member_list_claims import (
     ListedAccount,
     ListedClaim,
+    build_payment_key,
     merge_payment_parts,
     sum_account_dues,
 )
@@ -23,12 +25,12 @@ from secretariat.features.dues.importing.member_list_comparison import (
 from secretariat.features.dues.importing.member_list_context import ListImportContext
 from secretariat.features.dues.importing.member_list_ledger import ListedLedger
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
-from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, Due
+from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, GIFT_OPERATION_MARK, LIST_OPERATION_PREFIX, Due
 from secretariat.features.dues.queries.open_charges import CalledDueTotals
 from secretariat.features.dues.service.bulk_payments import insert_payments
 from secretariat.features.dues.service.collection import waive_due
 from secretariat.features.ledger.named_means import get_means_account_id
-from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod
 from secretariat.features.member_import.member_refs import resolve_ref
 
 
@@ -82,15 +84,21 @@ class ListedPaymentWriter:
                 self.unrecorded[member.position] = str(error)
 
     def record_payments(
-        self, accounts: Iterable[ListedAccount], dates: Mapping[int, date], *, keeps_unpriced: bool
+        self,
+        accounts: Iterable[ListedAccount],
+        gifts: Iterable[tuple[ListedClaim, Decimal]],
+        dates: Mapping[int, date],
+        *,
+        keeps_unpriced: bool,
     ) -> int:
-        """Record the new payments and return their number.
+        """Record the new payments and return their number. A gift is part of the payment that it came with.
 
         Args:
             dates: The date of those for which the list gives none, by starting year of their season.
             keeps_unpriced: Whether the payment of members without a due is recorded, as a credit.
         """
         commands = []
+        gifts_left = {build_payment_key(claim): (claim, amount) for claim, amount in merge_payment_parts(gifts)}
         for account in accounts:
             party_ids = [resolve_ref(ref, self._new_ids) for ref in sorted(account.refs)]
             if dues := self._ledger.list_dues(party_ids, account.year):
@@ -103,29 +111,44 @@ class ListedPaymentWriter:
             amounts = list_new_amounts(self._context, account, party_ids, self._ledger)
             self.amounts |= {(claim.member.position, claim.entry): amount for claim, amount in amounts}
             for claim, amount in merge_payment_parts(amounts):
-                commands.append(self._prepare_payment(account, party_ids, claim, amount, dates[account.year]))
+                allocation = self._allocate(account, party_ids, claim, amount)
+                gift = ZERO
+                # What a payment leaves over is either all credit or all gift.
+                if sum(allocation.values(), ZERO) == amount and build_payment_key(claim) in gifts_left:
+                    _claim, gift = gifts_left.pop(build_payment_key(claim))
+                commands.append(self._build_command(claim, amount, gift, allocation, dates[account.year]))
+
+        for claim, gift in gifts_left.values():
+            if claim.entry.amount != ZERO:  # the number is that of the payment of the dues
+                claim = claim._replace(entry=replace(claim.entry, cheque_number=""))
+            commands.append(self._build_command(claim, ZERO, gift, {}, dates[claim.entry.year]))
 
         return len(insert_payments(self._unit, commands, self._context.today)) if commands else 0
 
-    def _prepare_payment(
-        self, account: ListedAccount, party_ids: Sequence[int], claim: ListedClaim, amount: Decimal, paid_on: date
-    ) -> RecordPayment:
-        """Take a payment off the balances of its dues, add its means if that is new, and return its command."""
+    def _allocate(
+        self, account: ListedAccount, party_ids: Sequence[int], claim: ListedClaim, amount: Decimal
+    ) -> dict[int, Decimal]:
+        """Take a payment off the balances of its dues, and return what it pays by due id."""
         payer_id = resolve_ref(claim.member.ref, self._new_ids)
         debtor_ids = [payer_id] if account.is_household else [payer_id, *party_ids]
         allocation = _take_from_balances(amount, self._ledger.list_dues(debtor_ids, account.year), self._balances)
         self.credit += amount - sum(allocation.values(), ZERO)
+        return allocation
 
+    def _build_command(
+        self, claim: ListedClaim, amount: Decimal, gift: Decimal, allocation: Mapping[int, Decimal], paid_on: date
+    ) -> RecordPayment:
+        """Return the command of a payment of dues and a gift, after adding its means if that is new."""
         entry = claim.entry
         paid_on = min(entry.received_on or paid_on, self._context.today)
         self.has_locked_dates |= paid_on < self._context.open_on
         means_id = get_means_account_id(self._unit, entry.other_means, may_add=entry.is_in_voucher_column)
         return RecordPayment(
-            party_id=payer_id,
-            operation=_build_operation_key(account.year, entry),
+            party_id=resolve_ref(claim.member.ref, self._new_ids),
+            operation=_build_operation_key(entry, has_gift=bool(gift)),
             paid_on=max(paid_on, self._context.open_on),
             deposit_from=entry.planned_on if entry.is_held else None,
-            amount=amount,
+            amount=amount + gift,
             method=PaymentMethod.VOUCHER if means_id else entry.method,
             account_id=means_id,
             cheque_number=entry.cheque_number,
@@ -133,7 +156,8 @@ class ListedPaymentWriter:
             reference=entry.reference,
             note=_("From the list “{file}”", file=self._file_name),
             allocation=allocation,
-            keep_credit=True,
+            keep_credit=not gift,
+            rest_category=CategoryKey.GIFTS if gift else None,
         )
 
 
@@ -151,7 +175,8 @@ def _take_from_balances(
     return allocation
 
 
-def _build_operation_key(year: int, entry: ParsedDuesEntry) -> str:
+def _build_operation_key(entry: ParsedDuesEntry, *, has_gift: bool) -> str:
     """Build the unique key that marks a payment as imported for a season, and says whether the list dated it."""
     suffix = DATED_OPERATION_SUFFIX if entry.paid_on else ""
-    return f"{LIST_OPERATION_PREFIX}{year}:{uuid4().hex}{suffix}"
+    mark = GIFT_OPERATION_MARK if has_gift else ""
+    return f"{LIST_OPERATION_PREFIX}{entry.year}:{uuid4().hex}{mark}{suffix}"

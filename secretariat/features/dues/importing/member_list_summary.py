@@ -25,9 +25,27 @@ def summarize_payments(
     context: ListImportContext, findings: ListFindings, columns: frozenset[int]
 ) -> ListedPaymentsSummary:
     """Sum up the new payments, for the user to confirm; ``columns`` are those that describe payments."""
-    if not findings.new_payments:
+    claims = [claim for claim, _amount in (*findings.new_payments, *findings.gifts)]
+    if not claims:
         return ListedPaymentsSummary(columns=columns)
 
+    question = _("This list gives gifts. Record them?")
+    detail = ""
+    if findings.new_payments:
+        question, detail = _describe_payments(context, findings, columns)
+    return ListedPaymentsSummary(
+        count=len({build_payment_key(claim) for claim in claims}),
+        question=question,
+        detail=detail,
+        has_undated=any(claim.entry.received_on is None for claim in claims),
+        ended_seasons=tuple(context.years[year].label for year in list_undated_past_years(context, findings)),
+        columns=columns,
+        has_old_cheques=_has_old_cheques(context, claims),
+    )
+
+
+def _describe_payments(context: ListImportContext, findings: ListFindings, columns: frozenset[int]) -> tuple[str, str]:
+    """Return the question whether to record the new payments of dues, and the sentence that details it."""
     claims = [claim for claim, _amount in findings.new_payments]
     years = sorted({claim.entry.year for claim in claims})
     labels = format_list([context.years[year].label for year in years])
@@ -43,15 +61,7 @@ def summarize_payments(
     if not any(claim.entry.amount is None and _is_estimated(context, claim) for claim in claims):
         total = format_money(sum((amount for _claim, amount in findings.new_payments), ZERO), context.currency)
         detail = _("Total of {amount} for {years}, from {columns}.", amount=total, years=labels, columns=titles)
-    return ListedPaymentsSummary(
-        count=len({build_payment_key(claim) for claim in claims}),
-        question=question,
-        detail=detail,
-        has_undated=any(claim.entry.received_on is None for claim in claims),
-        ended_seasons=tuple(context.years[year].label for year in list_undated_past_years(context, findings)),
-        columns=columns,
-        has_old_cheques=_has_old_cheques(context, claims),
-    )
+    return question, detail
 
 
 def _has_old_cheques(context: ListImportContext, claims: Collection[ListedClaim]) -> bool:
@@ -67,8 +77,9 @@ def list_undated_past_years(context: ListImportContext, findings: ListFindings) 
     """Return the starting years of the ended seasons for which payments without a date are to be recorded."""
     if not context.source.records_payments:
         return []
-    years = {claim.entry.year for claim, _amount in findings.new_payments if claim.entry.received_on is None}
-    return sorted(year for year in years if context.years[year].ends_on < context.today)
+    claims = (claim for claim, _amount in (*findings.new_payments, *findings.gifts))
+    years = {claim.entry.year for claim in claims if claim.entry.received_on is None}
+    return sorted(year for year in years & context.years.keys() if context.years[year].ends_on < context.today)
 
 
 def _is_estimated(context: ListImportContext, claim: ListedClaim) -> bool:

@@ -9,7 +9,7 @@ from secretariat.core.text_normalization import name_key, normalize
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 
-_DATE_TOLERANCE = timedelta(days=14)  # a payment may be typed under the day of its deposit, or of its statement
+DATE_TOLERANCE = timedelta(days=14)  # a payment may be typed under the day of its deposit, or of its statement
 
 
 class RecordedPayment(NamedTuple):
@@ -23,6 +23,14 @@ class RecordedPayment(NamedTuple):
     payer: str
     reference: str
     deposit_from: date | None
+
+
+class RecordedGift(NamedTuple):
+    """A gift in the book. ``listed_year`` is the starting year of the season whose list brought it, if any."""
+
+    amount: Decimal
+    paid_on: date
+    listed_year: int | None
 
 
 def compute_new_amounts(
@@ -70,7 +78,7 @@ def is_other_transaction(entry: ParsedDuesEntry, payment: RecordedPayment) -> bo
 def _may_be_dated(payment: RecordedPayment, day: date) -> bool:
     """Return whether a list may show a payment under a day. A held cheque goes to the bank any time after its date."""
     is_released = payment.deposit_from is not None and day >= payment.deposit_from
-    return is_released or abs(day - payment.paid_on) <= _DATE_TOLERANCE
+    return is_released or abs(day - payment.paid_on) <= DATE_TOLERANCE
 
 
 def is_identified(entry: ParsedDuesEntry) -> bool:

@@ -47,6 +47,8 @@ _ORGANISATION_ROLES = (
     ColumnRole.DISCOUNT,
     ColumnRole.DEDUCTION,
     ColumnRole.SUBTOTAL,
+    ColumnRole.GIFT,
+    ColumnRole.INCLUDED_GIFT,
     ColumnRole.PAID_MARK,
     *DETAIL_ROLES,
     ColumnRole.PAYER,

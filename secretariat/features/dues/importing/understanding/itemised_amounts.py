@@ -71,6 +71,40 @@ class ItemisedAmounts:
 
         self._has_only_balance = all(map(self._is_voucher, self.find(ColumnRole.PAYMENT, *PART_PAYMENT_ROLES)))
         self._debt_sign = self._find_debt_sign([row.cells for row in source.table.rows])
+        self.total_includes_gifts = self._proves_gifts_in_total([row.cells for row in source.table.rows])
+
+    def _proves_gifts_in_total(self, lines: Sequence[Sequence[str]]) -> bool:
+        """Return whether the included gifts are part of the amounts due, and not only of those paid."""
+        if not (self.find(ColumnRole.INCLUDED_GIFT) and self.find(ColumnRole.AMOUNT_DUE)):
+            return False
+        if not self.find(ColumnRole.PAYMENT, *PART_PAYMENT_ROLES):
+            return True
+
+        for cells in lines:
+            if gift := self.read_gifts(cells, ColumnRole.INCLUDED_GIFT):
+                priced = self.deduct(cells, self.add_prices(cells, ZERO, {})) + gift
+                if self._sum(cells, ColumnRole.AMOUNT_DUE) in (priced, self._sum_paid(cells)):
+                    return True
+        return False
+
+    def _sum_paid(self, cells: Sequence[str]) -> Decimal:
+        return self._sum(cells, ColumnRole.PAYMENT) or self._sum(cells, *PART_PAYMENT_ROLES) or ZERO
+
+    def read_gifts(self, cells: Sequence[str], role: ColumnRole) -> Decimal:
+        """Return the sum of a line's gifts of one role; zero if it has none."""
+        return max(self._sum(cells, role) or ZERO, ZERO)
+
+    def _read_gifts_in_total(self, cells: Sequence[str]) -> Decimal:
+        return self.read_gifts(cells, ColumnRole.INCLUDED_GIFT) if self.total_includes_gifts else ZERO
+
+    def counts_gift_as_paid(self, cells: Sequence[str]) -> bool:
+        """Return whether the amounts of a line's payments hold its included gift. « Oui » beside a price does not."""
+        return self.total_includes_gifts or bool(self._sum_paid(cells))
+
+    def describe_lone_gift(self, cells: Sequence[str]) -> ParsedDuesEntry:
+        """Return the payment of a gift that came without dues, with the date and the means of its line."""
+        entry = ParsedDuesEntry(columns=(), year=self._year, is_paid=True, amount=ZERO)
+        return self._add_details(entry, cells, self._details)
 
     def _find_debt_sign(self, lines: Sequence[Sequence[str]]) -> int:
         """Return -1 if the list writes debts as negative balances, else 1."""
@@ -152,7 +186,8 @@ class ItemisedAmounts:
         total = self._sum(cells, ColumnRole.AMOUNT_DUE)
         if total is None:
             return None
-        return max(total + abs(self._sum(cells, ColumnRole.DEDUCTED_PAYMENT) or ZERO), ZERO)
+        deducted = abs(self._sum(cells, ColumnRole.DEDUCTED_PAYMENT) or ZERO)
+        return max(total + deducted - self._read_gifts_in_total(cells), ZERO)
 
     def has_prices(self, cells: Sequence[str]) -> bool:
         """Return whether a line gives a price, or something to take off the usual one."""
@@ -253,7 +288,7 @@ class ItemisedAmounts:
         if not ticks or due is None:
             return ticks[:1]
 
-        rest = due - (balance or ZERO) - _sum_entries(entries)
+        rest = due + self._read_gifts_in_total(cells) - (balance or ZERO) - _sum_entries(entries)
         if rest <= 0:
             return []
 
