@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
+from itertools import groupby
 from typing import NamedTuple, TypeVar
 
 from secretariat.core.progress import Progress
@@ -12,6 +13,7 @@ from secretariat.pdf.accessibility_tags import PARAGRAPH
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, BlockSlice, paginate
 from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
+from secretariat.pdf.colours import LINE_CONTRAST, darken
 from secretariat.pdf.document_series import build_series_pdfs, write_series
 from secretariat.pdf.letter_block_builders import (
     build_coupon_block,
@@ -77,12 +79,23 @@ def build_letter_pdfs(
     title: str,
 ) -> list[bytes]:
     """Return each recipient's letter as a separate PDF, to attach to an e-mail or to archive."""
-    return build_series_pdfs(readers, partial(_make_letter_writer, head, letter_of), title=title, author=head.name)
+    make_writer = partial(_make_letter_writer, head, lambda letter: letter)
+    # The files of a series all hold its pictures, so each letterhead has a series of its own.
+    return [
+        file
+        for _letterhead, letters in groupby(map(letter_of, readers), key=lambda letter: letter.letterhead)
+        for file in build_series_pdfs(letters, make_writer, title=title, author=head.name)
+    ]
 
 
 def _make_letter_writer(head: Letterhead, letter_of: Callable[[T], Letter], pdf: PdfWriter) -> Callable[[T], int]:
-    pages = LetterPageWriter(pdf, head)
-    return lambda reader: pages.write(letter_of(reader))
+    get_page_writer = cache(partial(LetterPageWriter, pdf))
+
+    def write(reader: T) -> int:
+        letter = letter_of(reader)
+        return get_page_writer(letter.letterhead or head).write(letter)
+
+    return write
 
 
 class _LetterLayout(NamedTuple):
@@ -164,7 +177,7 @@ class LetterPageWriter:
 
     def _build_blocks(self, letter: Letter) -> list[_CachedBlock]:
         """Return the blocks of the title, the body, the signatures and the reply coupons."""
-        accent = self._head.accent
+        accent = darken(self._head.accent, LINE_CONTRAST)
         body = [part for part in letter.parts if not isinstance(part, ReplyCoupon)]
         blocks = [self._get_cached_block(build_title_block, letter.subject, letter.subtitle)]
         for rank, part in enumerate(body):

@@ -10,6 +10,7 @@ from secretariat.core.structs import Struct
 from secretariat.pdf.accessibility_tags import CHAPTER, PARAGRAPH, PART
 from secretariat.pdf.block_layout import Block, Strip, gap, paginate, paragraph, sum_strip_heights
 from secretariat.pdf.canvas import PdfCanvas, SharedDrawing, to_link_url
+from secretariat.pdf.colours import ICON_CONTRAST, darken
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.icons import draw_door_icon, draw_pen_icon, draw_video_icon
 from secretariat.pdf.letterhead import Letterhead, draw_running_head
@@ -309,7 +310,7 @@ class ParticipationPages:
         spacing = self._spacing
         baseline = spacing.cards + spacing.name
         canvas.draw_rect(left, spacing.cards, self._card_width, self._card_height, radius=2.0, stroke=BORDER)
-        _SYMBOLS[option.mode](canvas, left + 4.4, baseline - 4.0, self._head.accent)
+        _SYMBOLS[option.mode](canvas, left + 4.4, baseline - 4.0, darken(self._head.accent, ICON_CONTRAST))
 
         title = fit_line(option.title, Face.BOLD, (11.0, 10.0, 9.0), self._card_width - 15)
         canvas.tag(PART)

@@ -38,8 +38,11 @@ from secretariat.core.rich_text import (
     join_run_texts,
     parse_markdown,
 )
+from secretariat.pdf.colours import TEXT_CONTRAST, choose_fill_colours, darken
+from secretariat.pdf.image_reduction import LOGO_LIMITS, SIGNATURE_LIMITS, reduce_stored_image
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.logo import MAX_LOGO_ASPECT_RATIO, build_logo_initials
+from secretariat.pdf.logo_colours import is_pale_logo
 from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN, MAX_PICTURE_HEIGHT
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.styles import (
@@ -51,7 +54,6 @@ from secretariat.pdf.styles import (
     PAGE_WIDTH,
     PANEL,
     TEXT_WIDTH,
-    WHITE,
 )
 
 _FONT = "Arial"  # the closest to the PDFs' Inter among the fonts that every computer has
@@ -189,7 +191,8 @@ class DocxLayout:
             _add_text(names, person.name, is_bold=True)
             if person.image:
                 alternative = _("Signature of {name}", name=person.name or person.role)
-                _add_picture(cell.add_paragraph(), person.image, 40.0, 16.0, alternative)
+                signature = reduce_stored_image(person.image, SIGNATURE_LIMITS)
+                _add_picture(cell.add_paragraph(), signature, 40.0, 16.0, alternative)
             else:
                 names.paragraph_format.space_after = Mm(20)
 
@@ -421,8 +424,8 @@ def _set_spacer(paragraph: Paragraph, height: float) -> Paragraph:
     return paragraph
 
 
-def _add_rule(paragraph: Paragraph, side: str) -> None:
-    border = f'<w:{side} w:val="single" w:sz="4" w:space="5" w:color="{HAIRLINE[1:]}"/>'
+def _add_rule(paragraph: Paragraph, side: str, colour: str = HAIRLINE, *, weight: float = 0.5) -> None:
+    border = f'<w:{side} w:val="single" w:sz="{weight * 8:.0f}" w:space="5" w:color="{colour[1:]}"/>'
     paragraph._p.get_or_add_pPr().append(_parse(f"<w:pBdr>{border}</w:pBdr>"))
 
 
@@ -434,12 +437,16 @@ def _add_letterhead(header: _Header, head: Letterhead) -> None:
     paragraph = emblem.paragraphs[0]
     if head.logo:
         alternative = _("Logo of {name}", name=head.name)
-        width = _add_picture(paragraph, head.logo, _EMBLEM_SIDE * MAX_LOGO_ASPECT_RATIO, _EMBLEM_SIDE, alternative)
+        logo = reduce_stored_image(head.logo, LOGO_LIMITS)
+        width = _add_picture(paragraph, logo, _EMBLEM_SIDE * MAX_LOGO_ASPECT_RATIO, _EMBLEM_SIDE, alternative)
+        if is_pale_logo(head.logo):
+            _shade(emblem, darken(head.accent, TEXT_CONTRAST))
     else:
-        _shade(emblem, head.accent)
+        fill, ink = choose_fill_colours(head.accent)
+        _shade(emblem, fill)
         paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
         paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Mm(1.8)
-        _add_text(paragraph, build_logo_initials(head.name), is_bold=True, size=14.0, colour=WHITE)
+        _add_text(paragraph, build_logo_initials(head.name), is_bold=True, size=14.0, colour=ink)
     _set_widths(table, (width, TEXT_WIDTH - width))
 
     name = names.paragraphs[0]
@@ -452,7 +459,13 @@ def _add_letterhead(header: _Header, head: Letterhead) -> None:
         _add_text(name, "\t" + _("Demonstration").upper(), is_bold=True, size=8.5)
     _add_text(details, join_details(head.tagline, *head.address_lines[:2]))
 
-    table._tbl.addnext(_set_spacer(header.paragraphs[0], 12.0)._p)  # a header must end with a paragraph
+    spacer = header.paragraphs[0]  # a header must end with a paragraph
+    if head.rule_colour:
+        _add_rule(spacer, "bottom", head.rule_colour, weight=1.5)
+        _set_spacer(spacer, 1.0).paragraph_format.space_after = Mm(9.0)
+    else:
+        _set_spacer(spacer, 12.0)
+    table._tbl.addnext(spacer._p)
 
 
 def _fill_footer(footer: _Footer, head: Letterhead, mark: str) -> None:

@@ -1,4 +1,4 @@
-"""Re-encode user-supplied logos, signatures and photos in the sandbox, so that only trusted bytes are decoded later."""
+"""Re-encode user-supplied pictures in the sandbox, so that only trusted bytes are decoded later."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _PORTRAIT_CENTRE = (0.5, 0.3)  # a face is usually above the middle
 
 
 @contextmanager
-def _open_picture(content: bytes, draft_side: int = 0) -> Iterator[Picture]:
+def open_picture(content: bytes, draft_side: int = 0) -> Iterator[Picture]:
     """Open a PNG or JPEG, a JPEG at reduced size if ``draft_side`` is given. Raises ``UserError`` if too large."""
     from PIL import Image
 
@@ -46,15 +46,15 @@ def redraw_image_in_sandbox(content: bytes) -> Iterator[bytes]:
     """Decode a PNG or JPEG fully and yield it re-encoded by Pillow. Runs in the sandbox, called by name."""
     from PIL import ImageOps
 
-    with _open_picture(content) as picture:
+    with open_picture(content) as picture:
         picture.load()
         kind = picture.format
         buffer = io.BytesIO()
-        _reduce_depth(ImageOps.exif_transpose(picture)).save(buffer, kind, quality=95)
+        reduce_depth(ImageOps.exif_transpose(picture)).save(buffer, kind, quality=95)
     yield buffer.getvalue()
 
 
-def _reduce_depth(picture: Picture) -> Picture:
+def reduce_depth(picture: Picture) -> Picture:
     """Scale 16-bit greys down to 8 bits. Pillow's own conversions clip them, which gives a white picture."""
     if not picture.mode.startswith("I"):
         return picture
@@ -79,8 +79,8 @@ def reduce_photo_in_sandbox(content: bytes, *, is_portrait: bool = False) -> Ite
     """Yield a photo scaled down and laid on white. Runs in the sandbox, called by name."""
     from PIL import Image, ImageOps
 
-    with _open_picture(content, _PHOTO_SIDE) as picture:
-        upright = _reduce_depth(ImageOps.exif_transpose(picture)).convert("RGBA")
+    with open_picture(content, _PHOTO_SIDE) as picture:
+        upright = reduce_depth(ImageOps.exif_transpose(picture)).convert("RGBA")
 
     upright.thumbnail((_PHOTO_SIDE, _PHOTO_SIDE))
     if is_portrait:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from secretariat.core.structs import Struct
+from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.qr import SepaTransfer
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
@@ -88,6 +89,7 @@ class Letter(Struct, frozen=True, kw_only=True):
 
     ``parts`` run from the salutation to the closing. ``subject`` is the e-mail subject and the printed title.
     ``reference_lines`` and ``address_lines`` are only printed; ``sender_lines`` end an e-mail.
+    ``letterhead`` gives an e-mail its colour, and replaces on paper the letterhead of the series.
     """
 
     subject: str
@@ -98,6 +100,7 @@ class Letter(Struct, frozen=True, kw_only=True):
     address_lines: tuple[str, ...] = ()
     reference_lines: tuple[str, ...] = ()
     sender_lines: tuple[str, ...] = ()
+    letterhead: Letterhead | None = None
 
     def split_coupons(self) -> tuple[list[LetterPart], list[ReplyCoupon]]:
         """Return (body parts, reply coupons), which go above and below the signatures."""

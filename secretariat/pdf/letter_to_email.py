@@ -11,6 +11,7 @@ from urllib.parse import quote
 
 from secretariat.core.i18n import _, document_language, get_language
 from secretariat.pdf.canvas import to_link_url
+from secretariat.pdf.colours import LINE_CONTRAST, darken
 from secretariat.pdf.letter_content import (
     Letter,
     LetterLink,
@@ -154,12 +155,13 @@ def _strip_bold(text: str) -> str:
 def render_letter_html(letter: Letter) -> str:
     """Render a letter as e-mail HTML: simple tables, inline styles, and colours safe for dark themes."""
     above, coupons = letter.split_coupons()
-    body = [_render_html_part(part) for part in above]
+    accent = darken(letter.letterhead.accent if letter.letterhead else ACCENT, LINE_CONTRAST)
+    body = [_render_html_part(part, accent) for part in above]
     body += [
         _render_paragraph("<br>".join(filter(None, (f"<b>{escape(signatory.name)}</b>", escape(signatory.role)))))
         for signatory in letter.signatories
     ]
-    body += [_render_html_part(part) for part in coupons]
+    body += [_render_html_part(part, accent) for part in coupons]
     if letter.sender_lines:
         body.append(
             f'<p style="{_PARAGRAPH_STYLE};font-size:13px">'
@@ -168,16 +170,16 @@ def render_letter_html(letter: Letter) -> str:
     return _PAGE.format(language=get_language(), title=escape(letter.subject), body="\n".join(body))
 
 
-def _render_html_part(part: LetterPart) -> str:
+def _render_html_part(part: LetterPart, accent: str) -> str:
     if isinstance(part, LetterParagraphs):
         lines = "\n".join(_render_paragraph(_render_html_text(text)) for text in part.paragraphs)
-        return _render_panel(lines) if part.is_boxed else lines
+        return _render_panel(lines, accent) if part.is_boxed else lines
     if isinstance(part, LetterList):
         return _render_html_points(part)
     if isinstance(part, LetterTable):
         return _render_html_table(part)
     if isinstance(part, PaymentInstructions):
-        return _render_html_payment(part)
+        return _render_html_payment(part, accent)
     if isinstance(part, LetterLink):
         address = escape(to_link_url(part.address) or part.address)
         return _render_paragraph(f'{escape(part.label)}<br>\n<a href="{address}">{escape(part.address)}</a>')
@@ -197,10 +199,10 @@ def _render_html_table(part: LetterTable) -> str:
     return heading + _render_table(rows)
 
 
-def _render_html_payment(part: PaymentInstructions) -> str:
+def _render_html_payment(part: PaymentInstructions, accent: str) -> str:
     rows = [_render_row((label, value), (), "td") for label, value in part.lines]
-    link = _render_html_part(part.link) if part.link else ""
-    return _render_panel(f"{link}{_render_heading(part.title)}\n{_render_table(rows)}")
+    link = _render_html_part(part.link, accent) if part.link else ""
+    return _render_panel(f"{link}{_render_heading(part.title)}\n{_render_table(rows)}", accent)
 
 
 def _render_html_coupon(part: ReplyCoupon) -> str:
@@ -241,9 +243,9 @@ def _render_heading(title: str) -> str:
     return _render_paragraph(f"<b>{escape(title)}</b>")
 
 
-def _render_panel(content: str) -> str:
+def _render_panel(content: str, accent: str) -> str:
     """Wrap content in a panel with a bar on the left, as in the printed letter."""
-    cell = f'<td style="border-left:4px solid {ACCENT};padding:4px 0 0 12px">'
+    cell = f'<td style="border-left:4px solid {accent};padding:4px 0 0 12px">'
     return _render_table([f"<tr>{cell}\n{content}\n</td></tr>"])
 
 

@@ -8,6 +8,7 @@ from secretariat.core.i18n import _
 from secretariat.core.structs import Struct
 from secretariat.pdf.accessibility_tags import PARAGRAPH
 from secretariat.pdf.canvas import FOOTER_ARTIFACT, HEADER_ARTIFACT, PdfCanvas
+from secretariat.pdf.colours import LINE_CONTRAST, darken
 from secretariat.pdf.fonts import Face, measure_ascent, measure_descent, measure_text
 from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
 from secretariat.pdf.styles import (
@@ -38,7 +39,8 @@ class Letterhead(Struct, frozen=True, kw_only=True):
     """Hold the association's details as printed on its documents.
 
     ``address_lines`` go under the name; up to two ``footer_lines`` (legal form, RNA, SIRET; address) go in each footer.
-    ``logo`` is a PNG or JPEG; without one the initials are drawn.
+    ``logo`` is a PNG or JPEG; without one the initials are drawn. ``accent`` is the association's colour, which
+    may be pale: ``pdf.colours`` adapts it to each use.
     """
 
     name: str
@@ -48,6 +50,11 @@ class Letterhead(Struct, frozen=True, kw_only=True):
     logo: bytes | None = None
     accent: str = ACCENT
     is_demonstration: bool = False
+
+    @property
+    def rule_colour(self) -> str:
+        """Return the colour of the rule under the header; empty, for no rule, until the association has a colour."""
+        return "" if self.accent == ACCENT else darken(self.accent, LINE_CONTRAST)
 
 
 def draw_letterhead(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead) -> float:
@@ -71,10 +78,18 @@ def draw_letterhead(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead) -> floa
     if head.is_demonstration:
         draw_demonstration_tag(canvas, x=RIGHT, y=15.6, size=8.5, align="right")
 
+    draw_head_rule(canvas, head, 30.4)
+
     baseline = 36.0
     for text in head.address_lines:
         baseline = _draw_sender_lines(canvas, text, baseline)
     return max(58.0, baseline + 4.4)
+
+
+def draw_head_rule(canvas: PdfCanvas, head: Letterhead, y: float) -> None:
+    """Underline the header of a first page in the association's own colour, if it has one."""
+    if head.rule_colour:
+        canvas.draw_rule(MARGIN, y, canvas.width - MARGIN, y, stroke=head.rule_colour, weight=1.4)
 
 
 def draw_reference_lines(canvas: PdfCanvas, lines: Sequence[str], baseline: float) -> None:

@@ -7,7 +7,10 @@ import re
 from secretariat.core.i18n import _
 from secretariat.pdf.accessibility_tags import PARAGRAPH
 from secretariat.pdf.canvas import ARTIFACT, PdfCanvas
+from secretariat.pdf.colours import TEXT_CONTRAST, choose_fill_colours, darken
 from secretariat.pdf.fonts import Face, measure_text
+from secretariat.pdf.image_reduction import LOGO_LIMITS, reduce_stored_image
+from secretariat.pdf.logo_colours import is_pale_logo
 from secretariat.pdf.styles import INK, MM, WHITE
 from secretariat.pdf.writer import PdfWriter
 
@@ -15,6 +18,7 @@ _STOP_WORDS = frozenset(
     ("a", "à", "au", "aux", "d", "de", "des", "du", "en", "et", "l", "la", "le", "les", "pour", "and", "of", "the")
 )
 MAX_LOGO_ASPECT_RATIO = 2.5
+_PLATE_PADDING = 0.1  # as a share of the height
 _CAPITAL_HEIGHT = 0.727  # in Inter, as a share of the font size
 
 
@@ -26,18 +30,40 @@ def build_logo_initials(name: str) -> str:
 
 
 def draw_emblem(
-    pdf: PdfWriter, canvas: PdfCanvas, *, name: str, logo: bytes | None, accent: str, x: float, y: float, side: float
+    pdf: PdfWriter,
+    canvas: PdfCanvas,
+    *,
+    name: str,
+    logo: bytes | None,
+    accent: str,
+    x: float,
+    y: float,
+    side: float,
+    is_on_accent: bool = False,
 ) -> float:
-    """Draw the logo (``side`` mm high), or the initials in a square, and return the width used in mm."""
-    if logo:
-        picture, wide_px, high_px = pdf.add_image(logo)
-        ratio = wide_px / high_px
-        wide = side * min(ratio, MAX_LOGO_ASPECT_RATIO)
-        high = wide / ratio
-        canvas.draw_image(picture, x, y + (side - high) / 2, wide, high, alternative=_("Logo of {name}", name=name))
-        return max(wide, 0.1)
+    """Draw the logo (``side`` mm high), or the initials in a square, and return the width used in mm.
 
-    canvas.draw_rect(x, y, side, side, radius=side * 0.22, fill=accent)
+    A logo that might not show on its background, which is white paper unless ``is_on_accent``, is laid on a plate.
+    """
+    dark_accent = darken(accent, TEXT_CONTRAST)
+    if logo:
+        picture, wide_px, high_px = pdf.add_image(reduce_stored_image(logo, LOGO_LIMITS))
+        plate = WHITE if is_on_accent else ""
+        if is_pale_logo(logo):
+            plate = dark_accent
+
+        padding = side * _PLATE_PADDING if plate else 0.0
+        ratio = wide_px / high_px
+        wide = min((side - 2 * padding) * ratio, side * MAX_LOGO_ASPECT_RATIO - 2 * padding)
+        high = wide / ratio
+        if plate:
+            canvas.draw_rect(x, y, wide + 2 * padding, side, radius=1.5 * padding, fill=plate)
+        alternative = _("Logo of {name}", name=name)
+        canvas.draw_image(picture, x + padding, y + (side - high) / 2, wide, high, alternative=alternative)
+        return max(wide + 2 * padding, 0.1)
+
+    fill, ink = (WHITE, dark_accent) if is_on_accent else choose_fill_colours(accent)
+    canvas.draw_rect(x, y, side, side, radius=side * 0.22, fill=fill)
     letters = build_logo_initials(name)
     size = side * MM * (0.46 if len(letters) > 1 else 0.58)
 
@@ -49,7 +75,7 @@ def draw_emblem(
             letters,
             face=Face.BOLD,
             size=size,
-            fill=WHITE,
+            fill=ink,
             align="center",
         )
     return side

@@ -11,7 +11,7 @@ from secretariat.pdf.accessibility_tags import PARAGRAPH, TITLE
 from secretariat.pdf.block_layout import Block, BlockSlice, Strip, gap, paginate, paragraph
 from secretariat.pdf.canvas import ARTIFACT, PdfCanvas
 from secretariat.pdf.fonts import Face
-from secretariat.pdf.letterhead import Letterhead, draw_footer, draw_running_head
+from secretariat.pdf.letterhead import Letterhead, draw_footer, draw_head_rule, draw_running_head
 from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
 from secretariat.pdf.styles import FOOTER_HEIGHT, MARGIN
 from secretariat.pdf.text_wrapping import fit_line, fit_lines
@@ -99,3 +99,4 @@ def _draw_head(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead) -> None:
         canvas.draw_spans(left, 22.8, fitted.lines[0], size=fitted.size, scale=fitted.scale)
     if head.is_demonstration:
         draw_demonstration_tag(canvas, x=right, y=13.6, size=8.5, align="right")
+    draw_head_rule(canvas, head, 27.0)

@@ -9,6 +9,7 @@ from secretariat.core.structs import Struct
 from secretariat.pdf.accessibility_tags import PARAGRAPH
 from secretariat.pdf.block_layout import PlacedPicture, PlacedText, Strip, gap
 from secretariat.pdf.fonts import Face
+from secretariat.pdf.image_reduction import SIGNATURE_LIMITS, reduce_stored_image
 from secretariat.pdf.letterhead import ADDRESS_WIDTH, ADDRESS_X
 from secretariat.pdf.styles import MARGIN, TEXT_WIDTH
 from secretariat.pdf.text_wrapping import break_lines
@@ -71,7 +72,7 @@ def _lay_out_signatory(
     pictures = []
     height = signing_height
     if person.image:
-        name, wide_px, high_px = pdf.add_image(person.image)
+        name, wide_px, high_px = pdf.add_image(reduce_stored_image(person.image, SIGNATURE_LIMITS))
         height = min(_PICTURE_HEIGHT, _PICTURE_WIDTH * high_px / wide_px)
         alt_text = _("Signature of {name}", name=person.name or person.role)
         pictures.append(PlacedPicture(name, x, baseline - 2.5, height * wide_px / high_px, height, alt_text))

@@ -16,6 +16,7 @@ TEXT_WIDTH = RIGHT - MARGIN
 
 # All text is pure black: a monochrome laser prints any other colour as dots.
 INK = "#000000"
+# The colour of an association that has none of its own. Papers use ``Letterhead.accent``, adapted by ``pdf.colours``.
 ACCENT = "#2746A6"
 PANEL = "#F3F1EC"
 BORDER = "#85827B"

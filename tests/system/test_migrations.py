@@ -126,6 +126,7 @@ FROZEN = {
     "0104_dues_letter_sentences.py": "8e4a6d2e09414595",
     "0105_payment_sharing.py": "18db5db4c5330e8f",
     "0106_order_lists.py": "4b1147773f4307de",
+    "0107_classes.py": "804caa5216ffdb3c",
 }
 
 

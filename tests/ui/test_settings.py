@@ -34,6 +34,7 @@ from secretariat.shell.ui.settings.undo_history import HistorySection
 from secretariat.shell.ui.settings.workstation import WorkstationSection
 from secretariat.shell.ui.welcome_page import WelcomePage
 from secretariat.ui.kit.settings_card import RecordEditCard
+from tests.helpers.pdf.logos import draw_noise
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.screens_steps import walk
 from tests.helpers.ui.windows import settle, until
@@ -279,6 +280,25 @@ def test_category_card_shows_the_former_name_when_it_is_kept(demo_window: MainWi
     assert section.categories.cards[0].form.values()["name"] == card.record.name
 
 
+def test_a_logo_above_two_megabytes_is_accepted_and_a_click_chooses_the_colour(
+    demo_window: MainWindow, settings: SettingsDialog, home: Path
+) -> None:
+    draw_noise("RGB", (1000, 800)).save(home / "logo.png")
+    assert (home / "logo.png").stat().st_size > 2_000_000
+    demo_window.context.ask_open = lambda *_given: home / "logo.png"
+    association = demo_window.context.opened.association
+
+    section: SignaturesSection = _open_section(settings, demo_window, "signatories")
+    section.logo.choose_button.click()
+    settle(demo_window)
+    assert association.logo() is not None
+
+    swatch = section.colour.usual_swatches[-1]
+    swatch.click()
+    settle(demo_window)
+    assert (association.detail().colour, swatch.isChecked()) == (swatch.colour, True)
+
+
 def test_small_logo_is_saved_with_a_warning(demo_window: MainWindow, settings: SettingsDialog, home: Path) -> None:
     image = QImage(40, 20, QImage.Format.Format_RGB32)
     image.fill(QColor("white"))
@@ -476,7 +496,8 @@ def test_truncated_logo_is_refused_and_the_complete_one_is_saved(
 
     section.logo.chosen.emit(content)
     settle(demo_window)
-    assert QImage.fromData(demo_window.context.app.association.logo() or b"") == image
+    stored = QImage.fromData(demo_window.context.app.association.logo() or b"")
+    assert stored == image.scaled(stored.size())
     assert not section.small_logo_warning.isVisibleTo(section)
 
 

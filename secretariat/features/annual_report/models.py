@@ -11,10 +11,11 @@ from secretariat.db.model_base import Record
 from secretariat.db.personal_data import PersonalDataSpec, ownerless_tables
 from secretariat.features.annual_report import FEATURE
 from secretariat.features.annual_report.rules import ReportCard
+from secretariat.features.association.models import LookColumns
 from secretariat.hookspecs.people import PERSONAL_DATA
 
 
-class ReportVersion(Record):
+class ReportVersion(LookColumns, Record):
     """Store a version of a year's report; it has no figures or dates until it is frozen.
 
     ``meeting_id`` is the assembly that it was attached to or approved by, which may have been deleted since.

@@ -27,7 +27,7 @@ from secretariat.features.annual_report.queries.report_periods import (
 )
 from secretariat.features.annual_report.rules import ReportCard
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_year_starting_in
+from secretariat.features.association.queries import load_association, load_year_starting_in
 
 
 class ReportFrozenError(UserError):
@@ -155,6 +155,7 @@ def freeze(unit: WriteUnit, version: ReportVersion, compared_year: int | None = 
         records[chapter.key].frozen_listing = chapter.listing
 
     version.frozen_at = unit.now
+    version.copy_look(load_association(unit.session))
     version.compared_year = report.compared_year
     version.first_on, version.last_on = report.span
     unit.session.flush()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime
 from io import BytesIO
 from typing import TYPE_CHECKING
@@ -17,6 +18,7 @@ from secretariat.features.annual_report.queries.report_assemblies import find_re
 from secretariat.features.annual_report.rows import AnnualReport, ReportChapterRow
 from secretariat.features.annual_report.text import format_report_file_name
 from secretariat.features.association import queries as association_queries
+from secretariat.features.association.look import load_kept_letterhead
 from secretariat.features.meetings.models.meetings import Meeting, MeetingDocument
 from secretariat.features.meetings.rules.states import DocumentState
 
@@ -36,7 +38,12 @@ def build_printed_report(session: Session, now: datetime, report: AnnualReport) 
 
     detail = association_queries.load_association_detail(session)
     logo = association_queries.load_logo(session)
-    return build_report_document(for_document(report), load_report_chapters(session, now, report), detail, logo)
+    document = build_report_document(for_document(report), load_report_chapters(session, now, report), detail, logo)
+
+    version = report_versions.find_report_version(session, report)
+    if version is None or version.frozen_at is None:
+        return document
+    return replace(document, letterhead=load_kept_letterhead(session, version.look))
 
 
 def store_meeting_report(unit: WriteUnit, meeting: Meeting, report: AnnualReport) -> None:

@@ -124,4 +124,10 @@ MENU_ENTRIES.add(
 @PALETTE_COMMANDS.implement(FEATURE, order=95)
 def _list_palette_commands() -> list[PaletteCommand]:
     keywords = N_("signatory picture letterhead")
-    return [PaletteCommand(title=N_("Logo and signatures"), keywords=keywords, icon="sign", route=SignatoriesRoute())]
+    colour_keywords = N_("colours look cards badges letters reports")
+    return [
+        PaletteCommand(title=N_("Logo and signatures"), keywords=keywords, icon="sign", route=SignatoriesRoute()),
+        PaletteCommand(
+            title=N_("Colour of the association"), keywords=colour_keywords, icon="sign", route=SignatoriesRoute()
+        ),
+    ]

@@ -35,7 +35,7 @@ def build_letterhead(detail: AssociationDetail, logo: bytes | None) -> Letterhea
         address_lines=tuple(line for line in lines if line),
         footer_lines=(join_details(*legal_details), join_details(*contact_details)),
         logo=logo,
-        defaulted=("accent",),
+        accent=detail.colour,
     )
 
 

@@ -3,7 +3,7 @@
 from datetime import date
 from typing import Any
 
-from sqlalchemy import String, Text, UniqueConstraint, false
+from sqlalchemy import String, Text, UniqueConstraint, false, true
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -19,12 +19,29 @@ from secretariat.db.personal_data import (
     pseudonym_column,
 )
 from secretariat.features.association import FEATURE
+from secretariat.features.association.rows import CardDesign, PaperLook
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Territory
 from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.pdf.styles import ACCENT
 
 
-class Association(Record):
+class LookColumns:
+    """The colour and the logo of papers. An issued paper copies the association's, and is printed again with them."""
+
+    colour: Mapped[str] = mapped_column(default=ACCENT, server_default=ACCENT)
+    logo_digest: Mapped[str | None] = mapped_column(default=None)
+
+    @property
+    def look(self) -> PaperLook:
+        return PaperLook(colour=self.colour, logo_digest=self.logo_digest)
+
+    def copy_look(self, source: "LookColumns") -> None:
+        self.colour = source.colour
+        self.logo_digest = source.logo_digest
+
+
+class Association(LookColumns, Record):
     """Store the single association of a file (id 1)."""
 
     __tablename__ = "association"
@@ -44,7 +61,8 @@ class Association(Record):
     email: Mapped[str] = mapped_column(default="")
     phone: Mapped[str] = mapped_column(default="")
     website: Mapped[str] = mapped_column(default="")
-    logo_digest: Mapped[str | None] = mapped_column(default=None)
+    # Until the user chooses a colour, it follows the logo.
+    is_colour_chosen: Mapped[bool] = mapped_column(default=False, server_default=false())
     territory: Mapped[Territory] = mapped_column(EnumType(Territory), default=Territory.METROPOLE)
     currency: Mapped[str] = mapped_column(default="EUR")
     time_zone: Mapped[str] = mapped_column(default="Europe/Paris")
@@ -73,6 +91,13 @@ class Association(Record):
     card_key: Mapped[str] = mapped_column(default="")
     # The keys of the member fields that are printed on membership cards.
     card_fields: Mapped[list[str]] = mapped_column(Json, default=list, server_default="[]")
+    card_design: Mapped[CardDesign] = mapped_column(
+        EnumType(CardDesign), default=CardDesign.PLAIN, server_default="plain"
+    )
+    card_picture_digest: Mapped[str | None] = mapped_column(default=None)
+    card_line: Mapped[str] = mapped_column(default="", server_default="")
+    card_back_text: Mapped[str] = mapped_column(Text, default="", server_default="")
+    card_has_code: Mapped[bool] = mapped_column(default=True, server_default=true())
     departements: Mapped[list[str]] = mapped_column(Json, default=list)
     is_demonstration: Mapped[bool] = mapped_column(default=False)
     window_side: Mapped[str] = mapped_column(default="right")

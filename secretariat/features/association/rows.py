@@ -13,6 +13,7 @@ from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.structs import Struct
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Territory
 from secretariat.features.association.rules.financial_years import FinancialYears
+from secretariat.pdf.styles import ACCENT
 
 
 class AssociationDetail(Struct, frozen=True, kw_only=True):
@@ -57,6 +58,7 @@ class AssociationDetail(Struct, frozen=True, kw_only=True):
     reminder_every_days: int
     reminder_count: int
     financial_year_starts: tuple[str, ...] = ()
+    colour: str = ACCENT
 
     @property
     def financial_years(self) -> FinancialYears:
@@ -70,6 +72,29 @@ class AssociationDetail(Struct, frozen=True, kw_only=True):
     def has_address(self) -> bool:
         """Return whether the postal address is complete enough to print on a document."""
         return bool(self.city and (self.street or self.locality))
+
+
+class PaperLook(Struct, frozen=True, kw_only=True):
+    """The colour and the logo with which a paper was issued."""
+
+    colour: str
+    logo_digest: str | None
+
+
+class LogoAndColour(Struct, frozen=True, kw_only=True):
+    """The association's logo and colour, with the colours that the logo proposes."""
+
+    logo: bytes | None
+    colour: str
+    logo_colours: tuple[str, ...]
+
+
+class CardDesign(TextChoices):
+    """The designs of membership cards."""
+
+    PLAIN = "plain", N_("Classic")
+    BAND = "band", N_("Band of colour")
+    PICTURE = "picture", N_("Your picture")
 
 
 class SigningOffice(TextChoices):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import secrets
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
@@ -38,6 +39,7 @@ from secretariat.features.association.hookspecs import (
     SIGNER_QUESTION,
     STATUTE_CHANGES,
 )
+from secretariat.features.association.look import load_logo_and_colour
 from secretariat.features.association.models import (
     Association,
     CustomisedTemplate,
@@ -49,7 +51,9 @@ from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.association.save_statute_rules import save_statute_rules
 from secretariat.features.association.sender_completion import save_sender_details
 from secretariat.features.association.signers import USUAL_SIGNERS, load_signers
-from secretariat.pdf.image_sanitizing import clean_picture
+from secretariat.pdf.image_reduction import LOGO_LIMITS, ImageLimits, reduce_image
+from secretariat.pdf.logo_colours import list_logo_colours
+from secretariat.pdf.styles import ACCENT
 
 if TYPE_CHECKING:
     from secretariat.pdf.letterhead import Letterhead
@@ -77,6 +81,7 @@ class AssociationService(BaseService):
     detail = query_method(queries.load_association_detail)
     financial_years = query_method(queries.load_financial_years)
     logo = query_method(queries.load_logo)
+    logo_and_colour = query_method(load_logo_and_colour)
     statutes = query_method(queries.load_statutes_on)
     statute_rows = query_method(queries.load_statute_rows)
     template = query_method(template_queries.load_template_body)
@@ -115,9 +120,16 @@ class AssociationService(BaseService):
                 enabled_features=_list_initial_features(command.member_kind),
                 defaulted=(
                     "logo_digest",
+                    "colour",
+                    "is_colour_chosen",
                     "financial_year_starts",
                     "signing_offices",
                     "card_fields",
+                    "card_design",
+                    "card_picture_digest",
+                    "card_line",
+                    "card_back_text",
+                    "card_has_code",
                     "window_side",
                     "reminder_after_days",
                     "reminder_every_days",
@@ -214,12 +226,29 @@ class AssociationService(BaseService):
         return name_signer(unit, command, command.on or self._today(unit))
 
     def set_logo(self, image: bytes | None) -> None:
-        """Store the logo image, or remove it if ``image`` is None. Raises ``InvalidImageError``."""
+        """Store the logo image, or remove it if ``image`` is None. Raises ``InvalidImageError``.
+
+        Unless the user has chosen a colour, papers take the main colour of the logo.
+        """
         message = N_("Logo removed") if image is None else N_("Logo changed")
-        attachment = build_image_attachment("logo", image)
+        attachment = build_image_attachment("logo", image, LOGO_LIMITS)
+        logo_colours = () if attachment is None else list_logo_colours(attachment["content"])
         with self._store.write(message) as unit:
             row = queries.load_association(unit.session)
             row.logo_digest = None if attachment is None else store_attachment(unit.session, **attachment)
+            if not row.is_colour_chosen:
+                row.colour = logo_colours[0] if logo_colours else ACCENT
+                if logo_colours:
+                    unit.notices.append(_("Your cards and letters take the colour of the logo."))
+
+    def set_colour(self, colour: str) -> None:
+        """Choose the colour of cards, badges, letters and reports. Raises ``UserError`` unless it is ``#RRGGBB``."""
+        if not re.fullmatch("#[0-9A-Fa-f]{6}", colour):
+            raise UserError(N_("“{text}” is not a colour. Type it like #7B1E3A."), text=colour)
+        with self._store.write(N_("Colour changed")) as unit:
+            row = queries.load_association(unit.session)
+            row.colour = colour.upper()
+            row.is_colour_chosen = True
 
     def period(self, on: date | None = None) -> MembershipPeriod:
         """Return the association's membership year that contains a date (default: today)."""
@@ -311,17 +340,17 @@ def _may_change_season(unit: WriteUnit, association: Association, command: Updat
     return all(check(unit, kind, month) for check in SEASON_CHANGE_CHECKS.all())
 
 
-def build_image_attachment(name: str, content: bytes | None) -> dict[str, Any] | None:
-    """Sanitise an image and return its content, file name and media type; None without content.
+def build_image_attachment(name: str, content: bytes | None, limits: ImageLimits) -> dict[str, Any] | None:
+    """Sanitise and reduce an image, and return its content, file name and media type; None without content.
 
     Raises ``InvalidImageError`` if it cannot be read.
     """
     if content is None:
         return None
     try:
-        content = clean_picture(content)
+        content = reduce_image(content, limits)
     except WorkerDiedError:
-        raise InvalidImageError(N_("The logo or the signature cannot be read. Choose a PNG or JPEG picture.")) from None
+        raise InvalidImageError(N_("This picture cannot be read. Choose a PNG or JPEG picture.")) from None
 
     if content.startswith(b"\x89PNG"):
         return {"content": content, "file_name": f"{name}.png", "media_type": "image/png"}

@@ -70,6 +70,7 @@ from secretariat.features.committees.rules import (
 from secretariat.features.committees.signer_naming import get_or_add_signature
 from secretariat.features.committees.succession import settle_succession
 from secretariat.features.members.models import Party
+from secretariat.pdf.image_reduction import SIGNATURE_LIMITS
 
 
 class CommitteeInUseError(UserError):
@@ -244,7 +245,7 @@ class CommitteesService(BaseService):
 
     def set_signature(self, person_id: int, image: bytes | None) -> None:
         """Store a person's signature image, or remove it if ``image`` is None. Raises ``InvalidImageError``."""
-        attachment = build_image_attachment("signature", image)
+        attachment = build_image_attachment("signature", image, SIGNATURE_LIMITS)
         with self._store.write(N_("Signature changed")) as unit:
             former = get_or_add_signature(unit, person_id)
             signature = Signature(**Signature.column_values(former))

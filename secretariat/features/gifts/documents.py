@@ -11,6 +11,7 @@ from secretariat.core.i18n import _, document_language, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money, format_short_date
 from secretariat.core.money import EUR
 from secretariat.core.tones import OptionalTone
+from secretariat.features.association.rows import PaperLook
 from secretariat.features.dues.text.payment_phrases import format_means
 from secretariat.features.gifts.rows import TaxReceiptRow
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -18,6 +19,7 @@ from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.merge_fields import format_place_and_date
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, PaymentInstructions
+from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
 _MAX_LISTED_DATES = 4
@@ -31,6 +33,7 @@ class TaxReceiptLetters(LetterCorrespondence):
 
     receipts: Mapping[int, TaxReceiptRow]
     issued_signatories: Mapping[int, tuple[DocumentSignatory, ...]]  # by receipt id
+    letterheads: Mapping[PaperLook, Letterhead]
 
     def is_member(self, addressee: Addressee) -> bool:
         return False
@@ -67,6 +70,7 @@ class TaxReceiptLetters(LetterCorrespondence):
             parts=parts if by_email else (*parts, *_build_mentions(receipt)),
             place_and_date=format_place_and_date(issuer.city, receipt.issued_on),
             reference_lines=(),
+            letterhead=self.letterheads[receipt.look],
             signatories=() if receipt.cancelled_on else self.issued_signatories[receipt.id],
         )
 

@@ -14,6 +14,7 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.queries import (
+    load_association,
     load_association_detail,
     load_today,
 )
@@ -86,24 +87,24 @@ def add_tax_receipt(unit: WriteUnit, issuer: ReceiptIssuer, donor: DonorDetails,
     today = load_today(unit)
     party_id = gifts[0].party_id
     series = f"RF-{today.year}"
-    receipt = unit.add(
-        TaxReceipt(
-            name=collapse_spaces(donor.name),
-            is_company=donor.is_company,
-            legal_form=collapse_spaces(donor.legal_form),
-            siren=collapse_spaces(donor.siren),
-            street=collapse_spaces(donor.street),
-            postcode=collapse_spaces(donor.postcode),
-            city=collapse_spaces(donor.city),
-            country=collapse_spaces(donor.country),
-            email=collapse_spaces(donor.email),
-            number=format_serial_number(series, unit.take_number(series)),
-            issued_on=today,
-            amount=sum((gift.amount for gift in gifts), ZERO),
-            party_id=party_id,
-            issuer=asdict(issuer),
-        )
+    receipt = TaxReceipt(
+        name=collapse_spaces(donor.name),
+        is_company=donor.is_company,
+        legal_form=collapse_spaces(donor.legal_form),
+        siren=collapse_spaces(donor.siren),
+        street=collapse_spaces(donor.street),
+        postcode=collapse_spaces(donor.postcode),
+        city=collapse_spaces(donor.city),
+        country=collapse_spaces(donor.country),
+        email=collapse_spaces(donor.email),
+        number=format_serial_number(series, unit.take_number(series)),
+        issued_on=today,
+        amount=sum((gift.amount for gift in gifts), ZERO),
+        party_id=party_id,
+        issuer=asdict(issuer),
     )
+    receipt.copy_look(load_association(unit.session))
+    unit.add(receipt)
 
     for gift in gifts:
         unit.add(

@@ -18,6 +18,7 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.features.association.models import LookColumns
 from secretariat.features.gifts import FEATURE
 from secretariat.features.gifts.rules import BeneficiaryQuality
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -41,7 +42,7 @@ class TaxEntitlement(Record):
     declared_until: Mapped[date | None] = mapped_column(default=None)
 
 
-class TaxReceipt(Record):
+class TaxReceipt(LookColumns, Record):
     """Store a tax receipt as it was issued; it is never changed or deleted, only cancelled.
 
     ``issuer`` holds the fields of ``ReceiptIssuer``, with those of each ``ReceiptSignatory``.

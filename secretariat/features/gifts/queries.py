@@ -169,6 +169,7 @@ def load_receipt_rows(
             party_id=receipt.party_id,
             donor=copy_fields(DonorDetails, receipt, defaulted=("is_minor",)),
             issuer=_parse_issuer(receipt.issuer),
+            look=receipt.look,
             gifts=tuple(lines[receipt.id]),
             cancelled_on=receipt.cancelled_on,
             cancel_reason=receipt.cancel_reason,

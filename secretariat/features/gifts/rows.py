@@ -9,7 +9,7 @@ from typing import NamedTuple
 from secretariat.core.countries import format_country_name
 from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import name_key
-from secretariat.features.association.rows import SignerRow
+from secretariat.features.association.rows import PaperLook, SignerRow
 from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.association.signers import USUAL_SIGNERS
 from secretariat.features.gifts.rules import BeneficiaryQuality, ReceiptNeed
@@ -166,6 +166,7 @@ class TaxReceiptRow(Struct, frozen=True, kw_only=True):
     party_id: int | None
     donor: DonorDetails
     issuer: ReceiptIssuer
+    look: PaperLook
     gifts: tuple[Gift, ...]
     cancelled_on: date | None
     cancel_reason: str

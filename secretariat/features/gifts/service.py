@@ -15,6 +15,7 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.postal_addresses import PostalAddress, format_address_lines
 from secretariat.core.progress import Progress
 from secretariat.features.association.base_service import query_method
+from secretariat.features.association.look import load_kept_letterhead
 from secretariat.features.association.queries import (
     load_association,
     load_currency,
@@ -207,6 +208,7 @@ class GiftsService(LetterServiceBase):
                 detail_title=_("Amount"),
                 receipts=receipts,
                 issued_signatories=signatories,
+                letterheads={look: load_kept_letterhead(unit.session, look) for look in {row.look for row in rows}},
                 addressees=tuple(map(to_addressee, people)),
             )
 

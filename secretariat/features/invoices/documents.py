@@ -10,6 +10,7 @@ from typing import Any
 
 from secretariat.core.i18n import N_, _, document_language, pgettext
 from secretariat.core.locale_formatting import format_date, format_money
+from secretariat.features.association.rows import PaperLook
 from secretariat.features.dues.documents.letter_blocks import build_payment_instructions
 from secretariat.features.dues.text.letter_template_types import PAYMENT_INSTRUCTIONS
 from secretariat.features.invoices.rows import InvoicedDebt
@@ -20,6 +21,7 @@ from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.template_types import Placeholder
 from secretariat.formats.facturx_xml_writer import FacturXInvoice, FacturXParty, build_facturx_xml
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, LetterTable, PaymentInstructions
+from secretariat.pdf.letterhead import Letterhead
 
 CREDIT_NOTES_KEY = "credit_notes"
 
@@ -35,6 +37,7 @@ class InvoiceLetters(LetterCorrespondence):
 
     invoices: Mapping[int, InvoiceRow]
     debts: Mapping[int, InvoicedDebt]
+    letterheads: Mapping[PaperLook, Letterhead]
     credit_notes: Mapping[int, Sequence[InvoiceLetters]] = field(default_factory=dict)
 
     def is_member(self, addressee: Addressee) -> bool:
@@ -70,7 +73,7 @@ class InvoiceLetters(LetterCorrespondence):
 
     @document_language()
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
-        """Build the invoice letter, dated as issued and sent to the current address.
+        """Build the invoice letter, with its date and look as issued, and sent to the current address.
 
         The parties and amounts are appended if the template omits them.
         """
@@ -87,6 +90,7 @@ class InvoiceLetters(LetterCorrespondence):
             letter,
             parts=(*parts, *(part for part in required_parts if part not in parts)),
             place_and_date=_("{city}, {date}", city=city, date=format_date(invoice.issued_on)),
+            letterhead=self.letterheads[invoice.look],
         )
 
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:

@@ -11,6 +11,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import (
+    load_association,
     load_today,
 )
 from secretariat.features.association.rows import AssociationDetail
@@ -128,19 +129,19 @@ def issue_invoice(
     if order_reference is None:
         order_reference = find_order_reference(debts, earlier)
 
-    invoice = unit.add(
-        Invoice(
-            number=take_invoice_number(unit, "FAC", today),
-            party_id=party.id,
-            issued_on=today,
-            due_on=max(due_dates),
-            taxation=command.taxation,
-            net=sum(nets, ZERO),
-            tax=debt.amount - sum(nets),
-            order_reference=order_reference,
-            particulars=particulars,
-        )
+    invoice = Invoice(
+        number=take_invoice_number(unit, "FAC", today),
+        party_id=party.id,
+        issued_on=today,
+        due_on=max(due_dates),
+        taxation=command.taxation,
+        net=sum(nets, ZERO),
+        tax=debt.amount - sum(nets),
+        order_reference=order_reference,
+        particulars=particulars,
     )
+    invoice.copy_look(load_association(unit.session))
+    unit.add(invoice)
 
     # A due is one item whatever its lines, whereas each place or sale has one line.
     item_nets = [invoice.net] if due else nets

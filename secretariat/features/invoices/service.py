@@ -16,6 +16,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
+from secretariat.features.association.look import load_kept_letterhead
 from secretariat.features.association.queries import (
     load_association_detail,
     load_currency,
@@ -232,6 +233,7 @@ class InvoicesService(LetterServiceBase):
                 about_id=campaign_id,
                 detail_title=_("Total"),
                 invoices=by_party,
+                letterheads={look: load_kept_letterhead(session, look) for look in {row.look for row in rows}},
                 debts={party_id: debts[row.id] for party_id, row in by_party.items()},
                 addressees=tuple(map(to_addressee, people)),
             )

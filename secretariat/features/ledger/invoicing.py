@@ -16,7 +16,7 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import RowChange
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import add_switch_hint, load_currency, load_today
+from secretariat.features.association.queries import add_switch_hint, load_association, load_currency, load_today
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
@@ -139,6 +139,7 @@ def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, *, is_conf
         reason=reason,
         particulars=invoice.particulars,
     )
+    note.copy_look(load_association(unit.session))
     unit.add(note)
 
     items = select(InvoiceItem).filter_by(invoice_id=invoice.id).order_by(InvoiceItem.id)

@@ -22,6 +22,7 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.features.association.models import LookColumns
 from secretariat.features.ledger import FEATURE
 from secretariat.features.ledger.rules.first_chart import FIRST_ACCOUNTS, FIRST_CATEGORIES
 from secretariat.features.ledger.rules.invoice_tax import Taxation
@@ -220,7 +221,7 @@ class ReceivableAdjustment(Record):
         return self.kind is AdjustmentKind.SETTLED and self.payment_id is not None
 
 
-class Invoice(Record):
+class Invoice(LookColumns, Record):
     """Store an invoice, or a credit note that cancels one; never changed or deleted.
 
     ``particulars`` is a snapshot of the names, addresses, numbers and lines at the date of issue.

@@ -169,6 +169,7 @@ class LetterCorrespondence(Correspondence):
             address_lines=() if addressee.is_in_bcc else addressee.address_lines or (addressee.name,),
             reference_lines=self._build_reference_lines(addressee, number),
             sender_lines=(stationery.association.name, *self.head.address_lines),
+            letterhead=self.head,
         )
 
     def _build_reference_lines(self, addressee: Addressee, member_number: str) -> tuple[str, ...]:

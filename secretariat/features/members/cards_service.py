@@ -30,7 +30,7 @@ from secretariat.features.members.rules.members import get_category_title
 def build_card_issuer(draft: CardsDraft) -> CardIssuer:
     """Build the association details printed on membership cards."""
     association = draft.association
-    return copy_fields(CardIssuer, association, logo=draft.logo, defaulted=("accent",))
+    return copy_fields(CardIssuer, association, logo=draft.logo, accent=association.colour)
 
 
 @document_language()

@@ -234,6 +234,7 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
             city=_HALL_CITY,
         )
     )
+    app.association.set_colour("#2E7D32")
 
     season = app.association.period()
     club = _ClubBuilder(app, random, app.today, season, app.association.period(season.starts_on - timedelta(days=1)))

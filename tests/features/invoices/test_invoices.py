@@ -55,6 +55,7 @@ from tests.helpers.club import create_club
 from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.families import add_person
 from tests.helpers.mail_server import USER
+from tests.helpers.pdf.logos import BURGUNDY, GREEN, draw_logo, list_printed_colours
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.accounting_sample import add_invoicing_details
@@ -416,6 +417,22 @@ def test_an_invoice_printed_months_later_reads_the_same(
 def print_invoice(app: Application, invoice_id: int, file: Path, *, is_updated: bool = False) -> str:
     app.service(InvoicesService).write_invoice(invoice_id, file, Progress(), is_updated=is_updated)
     return flat(extract_pdf_text(file.read_bytes()))
+
+
+def test_invoices_sent_together_each_keep_the_look_of_their_issue(app: Application, members: dict[str, int]) -> None:
+    invoice_ids = []
+    for party_id, colour in zip(members.values(), (BURGUNDY, GREEN), strict=False):
+        app.association.set_logo(draw_logo(colour))
+        invoice_ids += issue(app, party_id)
+    app.association.set_logo(None)
+
+    letters = app.service(InvoicesService).prepare_invoices(invoice_ids)
+    letters.prerender_attachments(letters.addressees, {letters.letter_key})
+    colours = {}
+    for reader in letters.addressees:
+        (file,) = letters.build_enclosures(reader, {letters.letter_key})
+        colours[reader.party_id] = list_printed_colours(file.content) & {BURGUNDY, GREEN}
+    assert colours == dict(zip(members.values(), ({BURGUNDY}, {GREEN}), strict=False))
 
 
 def test_an_invoice_is_printed_again_as_it_was_issued_or_on_demand_with_its_payments(

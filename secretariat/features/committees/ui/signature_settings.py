@@ -1,8 +1,9 @@
-"""Edit the logo, who usually signs, and the signature image of each person."""
+"""Edit the logo, the colour, who usually signs, and the signature image of each person."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -12,10 +13,12 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
-from secretariat.features.association.rows import SignerQuestion, SignerRow, SigningOffice
+from secretariat.features.association.rows import LogoAndColour, SignerQuestion, SignerRow, SigningOffice
 from secretariat.features.association.signers import format_signers
+from secretariat.features.association.ui.shared.colour_field import ColourField
 from secretariat.features.association.ui.shared.image_field import ImageField
 from secretariat.features.association.ui.shared.signer_question import ask_signer
+from secretariat.pdf.image_reduction import SIGNATURE_LIMITS, reduce_stored_image
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
@@ -26,11 +29,11 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 
-_MIN_LOGO_PIXELS = 600
+_MIN_LOGO_PIXELS = 150  # 300 dpi at the top of a letter
 
 
 class SignaturesSection(SettingsSection):
-    """Edit the logo and the signatures. Each change can be undone."""
+    """Edit the logo, the colour and the signatures. Each change can be undone."""
 
     permission = Permission.COMMON
 
@@ -41,11 +44,16 @@ class SignaturesSection(SettingsSection):
         self.logo = ImageField(context, _("Logo"), QSize(220, 110))
         self.logo.chosen.connect(lambda image: self.run_change(lambda app: app.association.set_logo(image)))
         self.logo.refused.connect(lambda text: self.show_error(UserError(text)))
-        self.body.add(SectionTitle(_("Logo"), role="sub"), self.logo)
+        self.colour = ColourField()
+        self.colour.chosen.connect(lambda colour: self.run_change(lambda app: app.association.set_colour(colour)))
         self.small_logo_warning = label("", "small", tone="warn", wrap=True)
         self.body.add(
-            label(_("A PNG or JPEG image of at least {count} pixels.", count=_MIN_LOGO_PIXELS), "small"),
+            SectionTitle(_("Logo"), role="sub"),
+            self.logo,
             self.small_logo_warning,
+            8,
+            label(_("Colour of cards, badges, letters and reports"), "sub"),
+            self.colour,
         )
 
         self.office_boxes = {office: QCheckBox(_(office.label)) for office in SigningOffice}
@@ -63,13 +71,19 @@ class SignaturesSection(SettingsSection):
         self.body.add(8, row(label(_("Signatories"), "sub"), None, self.add_button), self.signers, None)
 
     def load(self) -> None:
-        def read(app: Application) -> tuple[bytes | None, Sequence[str], Sequence[SignerRow]]:
-            return app.association.logo(), app.association.signing_offices(), app.association.signers()
+        def read(app: Application) -> tuple[LogoAndColour, Sequence[str], Sequence[SignerRow]]:
+            signers = [
+                replace(signer, signature=signer.signature and reduce_stored_image(signer.signature, SIGNATURE_LIMITS))
+                for signer in app.association.signers()
+            ]
+            return app.association.logo_and_colour(), app.association.signing_offices(), signers
 
         self.run_query(read, self._show)
 
-    def _show(self, result: tuple[bytes | None, Sequence[str], Sequence[SignerRow]]) -> None:
-        logo, offices, signers = result
+    def _show(self, result: tuple[LogoAndColour, Sequence[str], Sequence[SignerRow]]) -> None:
+        look, offices, signers = result
+        logo = look.logo
+        self.colour.show_colours(look.colour, look.logo_colours)
         self.logo.show_image(logo)
         size = self.logo.preview.image_size()
         self.small_logo_warning.setVisible(logo is not None and max(size.width(), size.height()) < _MIN_LOGO_PIXELS)

@@ -19,11 +19,12 @@ from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.pdf.accessibility_tags import PARAGRAPH, picture_mark
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.canvas import PdfCanvas
+from secretariat.pdf.colours import choose_fill_colours
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet
 from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
 from secretariat.pdf.qr import QUIET_MODULES, qr_code
-from secretariat.pdf.styles import INK, PAGE_HEIGHT, PANEL, WHITE
+from secretariat.pdf.styles import INK, PAGE_HEIGHT, PANEL
 from secretariat.pdf.text_wrapping import fit_line, fit_lines
 from secretariat.pdf.writer import PdfWriter, create_pdf
 
@@ -74,7 +75,7 @@ def build_badges(
     ]
     blank_badges = [Badge()] * blank
     return EventBadges(
-        issuer=copy_fields(CardIssuer, association, logo=logo, defaulted=("accent",)),
+        issuer=copy_fields(CardIssuer, association, logo=logo, accent=association.colour),
         title=detail.row.title,
         day=format_date(detail.row.starts_on),
         badges=(*named_badges, *blank_badges),
@@ -204,14 +205,11 @@ class _BadgePainter:
 
     def _draw_role_band(self, canvas: PdfCanvas, badge: Badge, left: float, bottom: float, width: float) -> None:
         height = 5.5 * self._scale
-        fill = self._accent if badge.is_member else PANEL
+        fill, ink = choose_fill_colours(self._accent) if badge.is_member else (PANEL, INK)
         canvas.draw_rect(left, bottom - height, width, height, radius=1.2, fill=fill)
 
         baseline = bottom - height * 0.32
-        colour = WHITE if badge.is_member else INK
-        _draw_fitted_line(
-            canvas, left + 2.0, baseline, badge.role, Face.SEMIBOLD, 8.0 * self._scale, width - 4.0, colour
-        )
+        _draw_fitted_line(canvas, left + 2.0, baseline, badge.role, Face.SEMIBOLD, 8.0 * self._scale, width - 4.0, ink)
 
 
 def _draw_fitted_line(

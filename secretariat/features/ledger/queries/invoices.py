@@ -123,6 +123,7 @@ def load_invoice_rows(
             cancels=cancels or "",
             cancelled_issue_on=cancelled_issue_on,
             cancelled_by=cancelled_by or "",
+            look=invoice.look,
             traders=tuple(invoice.particulars.get("traders", ())),
             received=_parse_received(invoice.particulars.get("received")),
             held=Decimal(invoice.particulars.get("held", 0)),

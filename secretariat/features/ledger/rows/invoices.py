@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
+from secretariat.features.association.rows import PaperLook
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 
 
@@ -32,6 +33,7 @@ class InvoiceRow:
     cancels: str
     cancelled_issue_on: date | None  # issue date of the invoice that this credit note cancels
     cancelled_by: str
+    look: PaperLook
     traders: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)  # seller and buyer, where VAT is charged
     received: tuple[Decimal, date | None] | None = None  # (paid at issue, last payment date); None after an erasure
     held: Decimal = Decimal(0)  # what cheques kept for later covered at issue

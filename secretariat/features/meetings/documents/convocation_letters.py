@@ -145,7 +145,9 @@ class ConvocationLetters(Correspondence):
         if meeting.video_link:
             others.insert(0, LetterLink(label=_("Join the meeting by video"), address=meeting.video_link))
         sender_lines = (shared.letterhead.name, *shared.letterhead.address_lines)
-        return replace(letter, subject=subject, parts=(opening, *others), sender_lines=sender_lines)
+        return replace(
+            letter, subject=subject, parts=(opening, *others), sender_lines=sender_lines, letterhead=shared.letterhead
+        )
 
     @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:

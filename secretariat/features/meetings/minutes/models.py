@@ -29,6 +29,8 @@ class SignedDocument(Record):
     previous: Mapped[str] = mapped_column(default="")
     fingerprint: Mapped[str]
     pdf_digest: Mapped[str]
+    # For Word copies and extracts. The fingerprint does not cover it; the colour is in the content.
+    logo_digest: Mapped[str | None] = mapped_column(default=None)
     upgrade_fault: Mapped[UpgradeFault | None] = mapped_column(EnumType(UpgradeFault), default=None)
 
 

@@ -11,6 +11,7 @@ from typing import Any
 from secretariat.core.i18n import _, document_language
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_association
 from secretariat.features.meetings.minutes.book_rows import format_version_line
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
 from secretariat.features.meetings.minutes.models import Seal, SignedDocument
@@ -118,6 +119,7 @@ def _archive_document(
             previous=previous,
             fingerprint=fingerprint,
             pdf_digest=digest,
+            logo_digest=load_association(session).logo_digest,
         )
     )
 

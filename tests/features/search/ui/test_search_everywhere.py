@@ -699,3 +699,7 @@ def test_a_screen_reader_is_told_the_result_count_the_selection_and_the_lack_of_
 
     ask(demo_window, "zzzzqq")
     qtbot.waitUntil(lambda: palette.message.text() in announcements[-1])
+
+
+def test_searching_for_colour_offers_its_setting(demo_window: MainWindow) -> None:
+    assert "Couleur de l’association" in titles(ask(demo_window, "couleur"), SearchGroup.ACTIONS)

@@ -6,15 +6,13 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QPainter, QPaintEvent, QPixmap
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import _
-from secretariat.core.lock_preserving_file_reads import read_user_file
+from secretariat.db.attachments import read_attachment_file
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.basic_controls import button, column, row
-
-MAX_IMAGE_BYTES = 2_000_000
 
 
 class ImageField(QWidget):
@@ -49,16 +47,9 @@ class ImageField(QWidget):
             return
 
         try:
-            content = read_user_file(file, MAX_IMAGE_BYTES)
-        except UserError as error:
+            content = read_attachment_file(file)
+        except (UserError, InfrastructureError) as error:
             self.refused.emit(str(error))
-            return
-        except OSError:
-            self.refused.emit(_("“{name}” cannot be read. Check its rights or choose another one.", name=file.name))
-            return
-
-        if len(content) > MAX_IMAGE_BYTES:
-            self.refused.emit(_("This image is larger than 2 MB: reduce it or choose another one."))
             return
         self.chosen.emit(content)
 

@@ -8,9 +8,10 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.features.association.queries import load_logo
+from secretariat.db.attachments import load_attachment_content
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
-from secretariat.features.meetings.minutes.queries.last_version import find_last_content
+from secretariat.features.meetings.minutes.models import SignedDocument
+from secretariat.features.meetings.minutes.queries.last_version import find_last_content, find_last_document
 from secretariat.features.meetings.minutes.queries.page import load_draft_page, load_quotable_page
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.rules.states import MinutesState
@@ -40,7 +41,10 @@ def load_quoted_text(session: Session, meeting: Meeting, today: date) -> Quotabl
         raise MinutesNotQuotableError(
             N_("Minutes finished with a version older than 1.2.0 have no extract or Word copy. Use their PDF.")
         )
-    return QuotableMinutes.from_json(content.printed, load_logo(session))
+
+    document = find_last_document(session, meeting.id)
+    digest = document.logo_digest if isinstance(document, SignedDocument) else None
+    return QuotableMinutes.from_json(content.printed, load_attachment_content(session, digest) if digest else None)
 
 
 def load_draft_text(session: Session, meeting: Meeting, today: date) -> QuotableMinutes:
