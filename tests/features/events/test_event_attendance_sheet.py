@@ -54,8 +54,8 @@ def test_the_sheet_shows_who_arrived_and_the_price_of_each_participant(app: Appl
 
     sheet = load_attendance(app, event_id)
     assert sorted((row.name, row.detail.replace("\u00a0", " "), bool(row.note)) for row in sheet.rows) == [
-        ("Jean-Paul d'Arc", "15,00 €", True),
-        ("Zoé Aubert", "15,00 €", False),
+        ("Jean-Paul d'Arc", "15,00 € à payer", True),
+        ("Zoé Aubert", "15,00 € à payer", False),
     ]
     _registered, (_label, present_count) = sheet.totals
     assert present_count == "1"

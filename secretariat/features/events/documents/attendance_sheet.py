@@ -9,7 +9,6 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import (
     format_long_date,
     format_money,
-    format_phone,
     format_short_day_month,
     format_time,
     format_time_range,
@@ -17,7 +16,7 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.events.documents.event_phrases import format_event_venue
+from secretariat.features.events.documents.event_phrases import format_event_venue, format_place_payment
 from secretariat.features.events.rows.events import EventDetail, EventRow, RegistrationRow, last_name_sort_key
 from secretariat.features.events.rules.events import OCCUPYING_STATES
 from secretariat.features.events.rules.half_days import HalfDayHours, count_event_days
@@ -48,8 +47,6 @@ def build_event_attendance_sheet(
         days = f"{days} – {format_long_date(event.ends_on)}"
     venue = format_event_venue(detail)
 
-    # A club takes this sheet on its outings. One that is signed by half-day goes to a funder.
-    shows_contacts = not association.member_kind.has_organisations and not half_days
     people = sorted((row for row in detail.registrations if row.state in OCCUPYING_STATES), key=last_name_sort_key)
     if members and not people:
         headcount = (_("Members"), str(len(members)))
@@ -57,7 +54,7 @@ def build_event_attendance_sheet(
     else:
         headcount = (pgettext("events", "Registered"), str(len(people)))
         rows = [
-            _build_row(number, person, detail.currency, shows_arrival=not signing, shows_contact=shows_contacts)
+            _build_row(number, person, detail.currency, shows_arrival=not signing, is_for_funder=bool(half_days))
             for number, person in enumerate(people, start=1)
         ]
 
@@ -83,14 +80,12 @@ def build_event_attendance_sheet(
 
 
 def _build_row(
-    number: int, row: RegistrationRow, currency: str, *, shows_arrival: bool, shows_contact: bool
+    number: int, row: RegistrationRow, currency: str, *, shows_arrival: bool, is_for_funder: bool
 ) -> AttendanceSheetRow:
-    """Build a participant's line with the price, and on request the arrival time and how she is reached."""
+    """Build a participant's line with what she has to pay, or its price for a funder. It has no contact details."""
     arrival = format_time(row.arrived_at.time()) if row.arrived_at is not None and shows_arrival else ""
     price = format_money(row.price, currency) if row.price else ""
-    detail = join_details(row.organisation_name, price)
-    if shows_contact:
-        detail = join_details(detail, format_phone(row.phone) if row.phone else "", row.family_email)
+    detail = join_details(row.organisation_name, price if is_for_funder else format_place_payment(row, currency))
     return AttendanceSheetRow(number=str(number), name=row.name, detail=detail, note=arrival)
 
 

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import (
     format_long_date,
     format_money,
     format_time,
 )
-from secretariat.features.events.rows.events import EventDetail, EventRow
+from secretariat.features.events.rows.events import EventDetail, EventRow, RegistrationRow
 
 
 def format_event_dates(event: EventRow) -> str:
@@ -58,3 +58,10 @@ def format_event_prices(detail: EventDetail) -> str:
         for ticket_type in detail.prices.ticket_types
     ]
     return ", ".join(prices)
+
+
+def format_place_payment(row: RegistrationRow, currency: str) -> str:
+    """Say « payé » or « 18,00 € à payer » of a place; nothing if it is free. A held cheque counts as paid."""
+    if row.uncovered > 0:
+        return _("{amount} to pay", amount=format_money(row.uncovered, currency))
+    return pgettext("place", "paid") if row.paid or row.held else ""

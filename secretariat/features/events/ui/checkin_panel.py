@@ -135,12 +135,18 @@ class EventCheckInPanel(QWidget):
         build_columns = build_wide_participant_columns if self._is_wide else build_participant_columns
         columns = list(build_columns(self._is_over, self._format_second_line))
         if self._takes_payments:
-            columns.insert(-1, build_payment_column(self.participant_actions.record_payment))
+            columns.insert(-1, build_payment_column(self._settle))
 
         self.model.sort_by(None)
         self.model.set_columns(columns)
         self.people.column_layout.set_columns(self.model.columns)
         self.people.restore_columns()
+
+    def _settle(self, registration: RegistrationRow) -> None:
+        if registration.uncovered > 0:
+            self.participant_actions.record_payment(registration)
+        elif self._detail is not None:
+            self.participant_actions.refund(self._detail, registration)
 
     def set_detail(self, detail: EventDetail) -> None:
         """Show an event's participants; the last result stays visible if the event is the same."""
@@ -150,7 +156,7 @@ class EventCheckInPanel(QWidget):
             self.field.clear()
             self.result.hide()
 
-        has_prices = any(registration.price for registration in detail.registrations)
+        has_prices = any(registration.price or registration.left for registration in detail.registrations)
         takes_payments = has_prices and self._context.can_write(Permission.MONEY)
         if takes_payments != self._takes_payments:
             self._takes_payments = takes_payments

@@ -36,6 +36,7 @@ from secretariat.features.events.ui.participant_actions import (
     ParticipantMenuEntry,
     add_menu_entries,
 )
+from secretariat.features.events.ui.participant_lists import build_caterer_list, build_organiser_list
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.features.events.ui.shared.hookspecs import EventOrganiser
 from secretariat.ui.actions import act
@@ -114,10 +115,13 @@ class EventActions(QObject):
         event = detail.row
         if event.state is EventState.CANCELLED:
             return
+        print_list = self.participant_actions.print_list
+        if event.counts.taken:
+            yield _("List for the organiser…"), "printer", partial(print_list, build_organiser_list, detail)
         if event.kind is not EventKind.REHEARSAL and event.mode is not EventMode.REMOTE:
             yield _("Badges…"), "card", lambda: open_badges(self._page, self._context, detail)
             if event.counts.taken:
-                yield _("List for the caterer…"), "printer", partial(self.participant_actions.print_for_caterer, detail)
+                yield _("List for the caterer…"), "printer", partial(print_list, build_caterer_list, detail)
         if event.kind not in CLUB_KINDS and (event.group is EventGroup.TRAINING or event.starts_on != event.ends_on):
             yield _("Half-days and attendance…"), "grid", lambda: open_half_days(self._page, detail)
 

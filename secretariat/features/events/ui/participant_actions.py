@@ -17,13 +17,14 @@ from secretariat.features.dues.routes import SendReceivableReceiptsRoute, SendRe
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
 from secretariat.features.events.rules.events import EventState
 from secretariat.features.events.ui.change_date_form import open_change_date_form
-from secretariat.features.events.ui.participant_lists import build_caterer_list, build_participant_list
+from secretariat.features.events.ui.participant_lists import build_participant_list
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute, NewTransactionRoute, TransactionsRoute
 from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.icons import icon
+from secretariat.ui.list_export import ExportableList, export_list_to_file, preview_list_print
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs, with_permission
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -241,13 +242,9 @@ class ParticipantActions(QObject):
             self.open_import(detail, chosen)
 
     def _export(self, detail: EventDetail) -> None:
-        from secretariat.ui.list_export import export_list_to_file
-
         people = build_participant_list(detail, has_organisations=self._context.member_kind.has_organisations)
         export_list_to_file(self._context, self._owner, people)
 
-    def print_for_caterer(self, detail: EventDetail) -> None:
-        """Open the print preview of the caterer's list."""
-        from secretariat.ui.list_export import preview_list_print
-
-        preview_list_print(self._context, self._owner, build_caterer_list(detail))
+    def print_list(self, build_list: Callable[[EventDetail], ExportableList], detail: EventDetail) -> None:
+        """Open the print preview of a list of the participants."""
+        preview_list_print(self._context, self._owner, build_list(detail))

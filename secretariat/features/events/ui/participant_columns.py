@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import NamedTuple
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.tones import ForegroundColour
 from secretariat.features.events.rows.events import RegistrationRow, last_name_sort_key
@@ -107,18 +107,24 @@ def build_wide_participant_columns(
     )
 
 
-def build_payment_column(pay: Callable[[RegistrationRow], object]) -> TableColumn:
-    """Build the column that shows « A payé » on the rows with something left to pay."""
+def build_payment_column(settle: Callable[[RegistrationRow], object]) -> TableColumn:
+    """Build the column whose button reads « A payé » for a debt, and « Rembourser » for an overpayment."""
     return TableColumn(
         key="payment",
         title=lambda: "",
-        text=lambda row: _("Has paid") if row.uncovered > 0 else "",
+        text=_format_payment_button,
         kind="button",
-        on_click=pay,
-        width=84,
-        min_width=84,
+        on_click=settle,
+        width=104,
+        min_width=104,
         is_sortable=False,
     )
+
+
+def _format_payment_button(row: RegistrationRow) -> str:
+    if row.uncovered < 0:
+        return pgettext("verb", "Refund")
+    return _("Has paid") if row.uncovered else ""
 
 
 def _format_tooltip(row: RegistrationRow, second_line: str) -> str:

@@ -5,8 +5,9 @@ from __future__ import annotations
 from functools import partial
 
 from secretariat.core.i18n import _, document_language, ngettext, pgettext
-from secretariat.core.locale_formatting import join_details
-from secretariat.features.events.rows.events import EventDetail, RegistrationRow
+from secretariat.core.locale_formatting import format_phone, join_details
+from secretariat.features.events.documents.event_phrases import format_place_payment
+from secretariat.features.events.rows.events import EventDetail, RegistrationRow, last_name_sort_key
 from secretariat.features.events.rules.events import OCCUPYING_STATES, EventStatus
 from secretariat.features.events.rules.form_answers import (
     count_catering_requests,
@@ -66,6 +67,35 @@ def _format_channel(row: RegistrationRow) -> str:
 
 
 @document_language()
+def build_organiser_list(detail: EventDetail) -> ExportableList:
+    """Build the list that the organiser takes along: how each expected person is reached, and whether she has paid."""
+    coming = [row for row in detail.registrations if row.state in OCCUPYING_STATES]
+    columns = [
+        TableColumn(key="name", title=lambda: _("Name"), width=180),
+        TableColumn(key="phone", title=lambda: _("Phone"), text=_format_phone, width=120),
+        TableColumn(key="email", title=lambda: _("E-mail"), text=lambda row: row.contact_email, width=220),
+    ]
+    if any(row.price for row in coming):
+        format_payment = partial(format_place_payment, currency=detail.currency)
+        columns.append(TableColumn(key="payment", title=lambda: _("Payment"), text=format_payment, width=130))
+
+    return ExportableList(
+        title=_("For the organiser: {title}", title=detail.row.title),
+        notes=(_format_when(detail),),
+        columns=tuple(columns),
+        rows=sorted(coming, key=last_name_sort_key),
+    )
+
+
+def _format_phone(row: RegistrationRow) -> str:
+    return format_phone(row.phone) if row.phone else ""
+
+
+def _format_when(detail: EventDetail) -> str:
+    return join_details(event_text.format_long_schedule(detail.row.starts_at, detail.row.ends_at), detail.row.place)
+
+
+@document_language()
 def build_caterer_list(detail: EventDetail) -> ExportableList:
     """Build the caterer's list: head count, totals per request, and the people with requests.
 
@@ -77,7 +107,7 @@ def build_caterer_list(detail: EventDetail) -> ExportableList:
     count = ngettext("{count} person expected", "{count} people expected", len(coming))
     waiting = detail.row.counts.waiting
     waiting_text = ngettext("{count} on the waiting list", "{count} on the waiting list", waiting) if waiting else ""
-    when = join_details(event_text.format_long_schedule(detail.row.starts_at, detail.row.ends_at), detail.row.place)
+    when = _format_when(detail)
     notes = [event_text.format_question_with_answer((_("Event"), when)), join_details(count, waiting_text)]
     for question, answers in requests.items():
         totals = ", ".join(f"{answer} × {times}" for answer, times in answers)

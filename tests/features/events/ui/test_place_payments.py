@@ -1,23 +1,34 @@
 """Test how the money of an outing is entered from its panel: « A payé » for a place, « + Recette » for the rest."""
 
+from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from decimal import Decimal
 from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QLabel
 
 from secretariat import bootstrap
+from secretariat.core.progress import Progress
 from secretariat.core.routes import EventRoute
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import EventKind
 from secretariat.features.events.ui.detail_panel import EventPanel
+from secretariat.features.events.ui.participant_lists import build_organiser_list
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.shell.ui.main_window import MainWindow
 from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.list_export import write_list_pdf
 from secretariat.ui.widgets.table_view import RowTableView
 from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.ui.events_page import event
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
@@ -133,3 +144,54 @@ def test_an_events_income_does_not_give_its_event_to_the_next_transaction(
     event_id = from_accounts.form.read_entry().event_id
     user.press("Escape")
     assert event_id is None
+
+
+def pay_place(window: MainWindow, event_id: int, name: str) -> RegistrationRow:
+    app = window.context.opened
+    (row,) = (row for row in app.events.registrations(event_id) if row.name == name)
+    allocation = {row.receivable_id: row.left}
+    app.dues.record_payment(
+        RecordPayment(payer=name, amount=row.left, method=PaymentMethod.CASH, paid_on=app.today, allocation=allocation)
+    )
+    return row
+
+
+def test_the_sheet_to_sign_says_who_has_paid_and_only_the_organisers_list_has_telephones(
+    club_window: MainWindow, outing_id: int, tmp_path: Path
+) -> None:
+    app = club_window.context.opened
+    anne = add_person(app, "Anne Vidal", phone="06 12 34 56 78", email="anne@exemple.fr")
+    app.events.register(RegisterParticipant(event_id=outing_id, person_id=anne))
+    pay_place(club_window, outing_id, "Michel Boucher")
+
+    app.events.write_attendance_sheet(outing_id, tmp_path / "sheet.pdf")
+    sheet = collapse_spaces(extract_pdf_text((tmp_path / "sheet.pdf").read_bytes()))
+    assert "Michel Boucher Quai Libre · payé" in sheet
+    assert "Sandrine Roy Quai Libre · 12,00 € à payer" in sheet
+    assert "56 78" not in sheet
+    assert "anne@" not in sheet
+
+    table = build_organiser_list(app.events.detail(outing_id))
+    with ThreadPoolExecutor() as worker:  # the window's thread may run no SQL
+        worker.submit(write_list_pdf, app, tmp_path / "list.pdf", table, Progress()).result()
+    listed = collapse_spaces(extract_pdf_text((tmp_path / "list.pdf").read_bytes()))
+    assert "06 12 34 56 78 anne@exemple.fr" in listed
+    assert "Michel Boucher payé" in listed
+
+
+def test_a_paid_place_that_was_cancelled_shows_a_button_to_refund_it(
+    club_window: MainWindow, user: SimulatedUser, outing_id: int
+) -> None:
+    app = club_window.context.opened
+    for name in ("Michel Boucher", "Sandrine Roy"):
+        app.events.cancel_registration(pay_place(club_window, outing_id, name).id)
+
+    people = show_panel(club_window, outing_id).check_in.people
+    user.wait(200)
+    assert list_buttons(people) == ["Rembourser", "Rembourser"]
+
+    user.click(people.viewport(), locate_first_button(people))
+    user.wait(600)
+    (dialog,) = list_open_dialogs(club_window)
+    assert dialog.windowTitle() == "Remboursement à Quai Libre"
+    dialog.reject()
