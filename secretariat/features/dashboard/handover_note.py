@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import date
+from decimal import Decimal
 from io import BytesIO
 from typing import TYPE_CHECKING
 from urllib.parse import unquote, urlsplit
@@ -16,6 +17,7 @@ from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.queries.officers import load_officers
 from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction
 from secretariat.features.dashboard.todos import sort_todos
+from secretariat.features.dues.rows.season_list import SeasonList
 from secretariat.features.ledger.queries.allocations import load_held_amounts
 from secretariat.features.ledger.queries.receivables import load_unsettled_rows
 from secretariat.features.ledger.rules.kinds import ZERO, ReceivableKind
@@ -131,14 +133,14 @@ def _iter_left_behind(app: Application) -> Iterator[str]:
 def _iter_subjects(app: Application, today: date) -> Iterator[tuple[str, list[str]]]:
     """Yield the title and the lines of each row of the note's table."""
     with app.store.read() as unit:
-        member_count = count_active_members(unit.session, today)
         tasks = load_tasks(unit.session)
 
     period = app.association.period()
+    season = app.dues.season_list(period.year)
     season_title = _("Season {year}") if period.starts_on.month != 1 else _("Year {year}")
-    yield season_title.format(year=period.label), [ngettext("{count} member", "{count} members", member_count)]
+    yield season_title.format(year=period.label), list(_iter_member_counts(app, season))
     yield _("Officers"), list(_iter_officers(app, today))
-    yield _("Amounts owed"), list(_iter_amounts(app, today))
+    yield _("Amounts owed"), list(_iter_amounts(app, today, season.totals.credit))
     yield _("Next meetings"), list(_iter_meetings(app))
 
     minutes = list(iter_minutes_todos(app.meetings.meetings(), today))
@@ -148,6 +150,17 @@ def _iter_subjects(app: Application, today: date) -> Iterator[tuple[str, list[st
     todos = sort_todos(item for load in TODO_ITEMS.enabled(app.enabled_features) for item in load(app, now))
     yield _("To do"), [join_details(item.title, item.when) for item in todos if item not in minutes]
     yield _("Open tasks"), [_format_task(task) for task in tasks]
+
+
+def _iter_member_counts(app: Application, season: SeasonList) -> Iterator[str]:
+    if renewal_count := season.totals.expected.count:
+        yield ngettext("{count} member enrolled", "{count} members enrolled", season.counts.enrolled)
+        yield ngettext("{count} member to renew", "{count} members to renew", renewal_count)
+        return
+
+    with app.store.read() as unit:
+        member_count = count_active_members(unit.session, season.on)
+    yield ngettext("{count} member", "{count} members", member_count)
 
 
 def _format_task(task: TaskRow) -> str:
@@ -176,7 +189,7 @@ def _iter_officers(app: Application, today: date) -> Iterator[str]:
                 yield join_details(office.person, title, end)
 
 
-def _iter_amounts(app: Application, today: date) -> Iterator[str]:
+def _iter_amounts(app: Application, today: date, advances: Decimal) -> Iterator[str]:
     with app.store.read() as unit:
         rows = load_unsettled_rows(unit.session, today)
         currency = load_currency(unit.session)
@@ -188,6 +201,7 @@ def _iter_amounts(app: Application, today: date) -> Iterator[str]:
         (_("{amount} of dues to receive"), [amount for kind, amount in owed if kind is ReceivableKind.DUE]),
         (_("{amount} of other sums to receive"), [amount for kind, amount in owed if kind is not ReceivableKind.DUE]),
         (_("{amount} in cheques to deposit later"), list(held.values())),
+        (_("{amount} of members’ advances"), [advances] if advances else []),
         (_("{amount} that the association has to pay"), [-row.balance for row in rows if row.balance < 0]),
     ):
         if balances:

@@ -47,7 +47,7 @@ _RECENT_MINUTES_DAYS = 31
 _MAX_MINUTES_AGE = timedelta(days=365)
 _UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
 _DECLARATION_URGENT = timedelta(days=14)
-_MAX_OVERDUE = timedelta(days=92)  # after this, assume the change was declared outside the program
+_MAX_OVERDUE = timedelta(days=92)  # older statutes may have been entered for the record, without their meeting
 _ICON_AND_TITLE_BY_STEP = {
     PlanningStep.DOCUMENTS: ("file", lambda title: _("Complete the documents: {title}", title=title)),
     PlanningStep.CANDIDACIES: ("usercheck", lambda title: _("Close the candidacies: {title}", title=title)),
@@ -259,20 +259,19 @@ def find_pending_declaration(
 ) -> PendingDeclaration | None:
     """Return the oldest undeclared change of officers or statutes, or None.
 
-    A declaration also covers all earlier changes. Long overdue ones are ignored, until a recent change is to be
-    declared: its filing pack includes the earlier changes of officers, and takes their deadline.
+    A declaration also covers all earlier changes. A change of officers stays pending until it is marked as declared.
     """
     rows = tuple(declarations)
     amended = set(amended_on)
     declared_until = max((row.changed_on for row in rows if row.declared_on is not None), default=date.min)
     officer_change_dates = {row.changed_on for row in rows}
 
-    undeclared = {day for day in officer_change_dates | amended if declared_until < day <= today}
-    recent = {day for day in undeclared if today <= compute_declaration_deadline(day, territory).rolled + _MAX_OVERDUE}
-    if not recent:
+    recent = {day for day in amended if today <= compute_declaration_deadline(day, territory).rolled + _MAX_OVERDUE}
+    undeclared = {day for day in officer_change_dates | recent if declared_until < day <= today}
+    if not undeclared:
         return None
 
-    changed_on = min(recent | (undeclared & officer_change_dates))
+    changed_on = min(undeclared)
     deadline = compute_declaration_deadline(changed_on, territory)
     return PendingDeclaration(
         changed_on=changed_on,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from contextlib import closing
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
 
@@ -27,6 +27,7 @@ from tests.helpers.club import create_club
 from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import texts
+from tests.helpers.renewing_club import RenewingClub
 
 
 @pytest.fixture
@@ -150,3 +151,17 @@ def test_handover_gives_held_cheques_apart_from_what_is_owed(app: Application, u
 
     assert "25,00 € de cotisations" in text
     assert "15,00 € de chèques" in text
+
+
+def test_note_in_september_counts_the_enrolled_apart_and_gives_the_advances(app: Application, usb_drive: Path) -> None:
+    club = RenewingClub(app)
+    club.go_to(date(2027, 9, 11))
+    app.dues.enrol([club.anne], 2027)
+    amount = app.dues.season_list().totals.owed + 270
+    app.dues.record_payment(
+        RecordPayment(party_id=club.anne, amount=amount, method=PaymentMethod.CASH, paid_on=app.today, keep_credit=True)
+    )
+
+    text = read_note(prepare_handover(app, usb_drive, ""))
+    assert "Saison 2027-2028 1 inscrit 4 adhérents à renouveler" in text
+    assert "270,00 € d’avances" in text

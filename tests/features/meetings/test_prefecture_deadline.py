@@ -45,6 +45,8 @@ def test_a_recent_change_of_officers_takes_the_deadline_of_an_old_undeclared_one
     assert (due.changed_on, due.due_on, due.is_late) == (date(2027, 6, 1), date(2027, 9, 1), True)
 
 
-def test_an_old_change_of_officers_alone_is_assumed_to_be_declared() -> None:
+def test_a_change_of_officers_stays_pending_until_it_is_marked_as_declared() -> None:
     today = date(2028, 4, 5)
-    assert find_pending_declaration([build_undeclared_change(date(2027, 6, 1), today)], (), TERRITORY, today) is None
+    due = find_pending_declaration([build_undeclared_change(date(2027, 6, 1), today)], (), TERRITORY, today)
+    assert due is not None
+    assert (due.changed_on, due.is_late) == (date(2027, 6, 1), True)
