@@ -64,6 +64,9 @@ class ReportCard(TextChoices):
     FUNDERS = "funders", N_("Grants received by funder")
 
 
+DUE_LINE_PREFIX = "due:line-"
+"""Start of the key of the dues collected for one activity, or with 0 for the rate, in a club that has one rate."""
+
 CARDS_WITH_SENTENCE = frozenset(ReportCard) - {ReportCard.HEAD}
 FACT_CARDS = frozenset(
     {ReportCard.MEMBERS, ReportCard.AUDIENCE, ReportCard.NETWORK, ReportCard.BODIES, ReportCard.MONEY}

@@ -16,6 +16,7 @@ from secretariat.features.annual_report.indicators import ENROLMENT_DEFINITIONS,
 from secretariat.features.annual_report.rows import AnnualReport, IndicatorFigure
 from secretariat.features.annual_report.rules import (
     ATTENDANCE_BRACKETS,
+    DUE_LINE_PREFIX,
     FULL_TIME_HOURS,
     HEADCOUNT_BRACKETS,
     SHARE_CARDS,
@@ -126,6 +127,8 @@ def format_card_title(report: AnnualReport, card: ReportCard) -> str:
         return _("The finances")
     if card is ReportCard.MONEY and report.get("subsidies") is None:
         return _("Dues")
+    if card is ReportCard.DUES and any(row.key.startswith(DUE_LINE_PREFIX) for row in report.get_card_figures(card)):
+        return _("Dues collected by activity")
     return translate_for_report(report, card.label)
 
 

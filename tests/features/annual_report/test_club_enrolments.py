@@ -2,6 +2,7 @@
 
 import io
 from datetime import date
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -14,11 +15,15 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.annual_report.indicators import get_indicator_key
 from secretariat.features.annual_report.models import ReportFigure
 from secretariat.features.annual_report.rules import ENROLMENT_INDICATORS, ReportCard
-from secretariat.features.annual_report.text import format_figure_definition, format_figure_value
+from secretariat.features.annual_report.text import format_card_title, format_figure_definition, format_figure_value
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.rules.repetition import Frequency
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import ChangeState, EditMember
 from secretariat.features.members.rules.members import State
+from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.renewing_club import RenewingClub
@@ -157,3 +162,20 @@ def test_a_typed_attendance_is_not_repeated_on_the_later_dates(app: Application,
 
     report = app.annual_report.report(2027)
     assert (report.value("events"), report.value("participations")) == (3, 40)
+
+
+def test_the_dues_of_a_club_with_one_rate_are_given_by_activity(app: Application) -> None:
+    create_club(app, (Rate(name="Adhésion", amount=Decimal(20)),))
+    app.dues.save_activities([PricedActivity(name="Judo", amount=Decimal(180))], app.today.year - 1)
+    judo = (app.dues.activities()[0].activity_id,)
+    lou = add_person(app, "Lou Marin", activity_ids=judo)
+    tom = add_person(app, "Tom Noel")
+    app.dues.mark_paid([tom], PaymentMethod.CASH, app.today)
+    app.dues.record_payment(
+        RecordPayment(party_id=lou, amount=Decimal(100), method=PaymentMethod.CASH, paid_on=app.today)
+    )
+
+    report = app.annual_report.report(2026)
+    figures = {figure.name: figure.value for figure in report.get_card_figures(ReportCard.DUES)}
+    assert figures == {"Judo": 90_00, "Adhésion": 30_00}
+    assert format_card_title(report, ReportCard.DUES) == "Cotisations par activité"

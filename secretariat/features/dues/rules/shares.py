@@ -71,6 +71,17 @@ def build_shares(holder_id: int, amounts: Iterable[tuple[ShareKey, Decimal]], to
     return tuple(shares)
 
 
+def spread_over_lines(
+    amount: Decimal, holder_id: int, shares: Iterable[DueShare], currency: Currency
+) -> dict[ShareKey, Decimal]:
+    """Spread a sum over a due's rate and activities, in proportion. The rate takes it all if they cost nothing."""
+    priced = {key: price for key, price in list_priced_amounts(shares) if price > 0}
+    total = sum(priced.values(), ZERO)
+    if not total:
+        return {ShareKey(holder_id): amount}
+    return round_to_total({key: amount * price / total for key, price in priced.items()}, amount, currency)
+
+
 def round_to_total(exact: Mapping[ShareKey, Decimal], total: Decimal, currency: Currency) -> dict[ShareKey, Decimal]:
     """Round amounts so that they add up to their rounded total. Odd cents go to those that rounding moved most."""
     rounded = {key: round_half_up(amount, currency) for key, amount in exact.items()}
