@@ -52,8 +52,8 @@ def save_person_lines(
 
     Raises ``OperationCancelledError`` if the user cancels.
     """
-    for name, kind in lines.new_fields.items():
-        declare_custom_fields(unit, [name], kind)
+    for field in lines.new_fields:
+        declare_custom_fields(unit, [field.name], field.kind, field.validity)
 
     drafts = list(lines.new_members.values())
     values = [*(draft.values for draft in drafts), *(update.values for update in lines.updates)]

@@ -50,6 +50,7 @@ from secretariat.features.member_import.understanding.line_matching import Match
 from secretariat.features.member_import.understanding.line_reports import ImportLineReporter
 from secretariat.features.member_import.understanding.list_parsing import ParsedMemberList
 from secretariat.features.member_import.understanding.member_changes import ListSeason, MemberChanges
+from secretariat.features.member_import.understanding.new_custom_fields import format_new_field
 from secretariat.features.member_import.wrong_file_detection import build_no_name_error, format_side_list_warning
 from secretariat.features.members.fields.existing_member_values import load_existing_members
 from secretariat.features.members.queries.imported_hashes import load_imported_hashes
@@ -286,7 +287,7 @@ class MemberImporter:
             season=self._summarize_season(),
             value_questions=(*self.parsed.deciding.list_unknown_values(), *payment_questions),
             proposals=tuple(sorted(proposals, key=lambda proposal: proposal.line)),
-            new_fields=tuple(self._changes.new_fields),
+            new_fields=tuple(map(format_new_field, self._changes.new_fields)),
             undecided_count=len(self.matched.list_undecided_lines()),
             was_imported=self._source.was_imported,
             is_written=is_written,

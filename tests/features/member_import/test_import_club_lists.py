@@ -18,7 +18,7 @@ from secretariat.features.member_import.rows import ImportAnswers, ImportReport,
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
 from secretariat.features.members.rows import MemberDetail
-from secretariat.features.members.rules.extra_fields import ExtraKind
+from secretariat.features.members.rules.extra_fields import ExtraKind, PaperValidity
 from tests.helpers.club import create_club
 from tests.helpers.club_lists import CHOIR, JUDO, JUDO_RATES, WALKING, WALKING_RATES, write_workbook
 from tests.helpers.services.import_files import names
@@ -333,3 +333,30 @@ def test_importing_the_programs_own_export_creates_no_family_field(app: Applicat
     app.overview.export_members(tmp_path / "export.xlsx")
     assert not app.imports.import_file(tmp_path / "export.xlsx").new_fields
     assert (load_households(app), load_guardians(app)) == before
+
+
+def test_a_guardians_name_is_cut_where_her_childs_family_name_begins(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    text = "Nom|Prénom|Responsable légal\nNGUYEN|Léo|Thi Lan Nguyen\nLE GALL|Zoé|Le Gall Anne Gaëlle"
+    import_workbook(app, tmp_path, text, ACCEPT_ALL)
+
+    with app.store.read() as unit:
+        guardians = [unit.get(Party, id_) for id_ in load_guardian_ids(unit.session).values()]
+        assert {(party.first_name, party.last_name) for party in guardians} == {
+            ("Thi Lan", "Nguyen"),
+            ("Anne Gaëlle", "Le Gall"),
+        }
+
+
+def test_a_column_of_certificates_becomes_a_paper_for_that_season(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    text = "Nom|Prénom|Certif\nROUX|Léo|ok\nPETIT|Zoé|manque\nFAURE|Noé|OK"
+    report = import_workbook(app, tmp_path, text, ACCEPT_ALL)
+
+    assert report.new_fields == ("Certif (à fournir chaque saison)",)
+    (field,) = app.members.custom_fields()
+    assert (field.kind, field.validity) == (ExtraKind.YES_NO, PaperValidity.SEASON)
+    with app.store.read() as unit:
+        answers = {party.first_name: party.extra["Certif"] for party in unit.session.scalars(select(Party))}
+    assert answers == {"Léo": "Oui (2026-2027)", "Zoé": False, "Noé": "Oui (2026-2027)"}
+    assert not import_workbook(app, tmp_path, text).to_change

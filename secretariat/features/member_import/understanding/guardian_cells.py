@@ -11,14 +11,14 @@ from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.name_comparison import is_named_in
 from secretariat.core.phone_validation import check_phone
-from secretariat.core.text_normalization import name_key, normalize, split_words
+from secretariat.core.text_normalization import name_key, normalize
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.understanding.couples import split_couple_line
 from secretariat.features.member_import.understanding.known_records import KnownPerson
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.rules.families import Resident
-from secretariat.features.members.rules.name_parsing import UNKNOWN_ORDER, NameOrder, split_full_name
+from secretariat.features.members.rules.name_parsing import split_relative_name
 
 _EMAIL = re.compile(r"[^\s(),;]+@[^\s(),;]+")
 
@@ -43,7 +43,7 @@ def parse_guardian(
         return None, False
 
     couple = split_couple_line(("full_name",), (name,), {})
-    parts = couple.names[0] if couple else split_full_name(name, _detect_relative_order(name, child))
+    parts = couple.names[0] if couple else split_relative_name(name, child.last_name)
     if first_name := cells.get(ColumnRole.GUARDIAN_FIRST_NAME):
         parts = parts._replace(first_name=first_name, last_name=name)
 
@@ -90,14 +90,3 @@ def is_surely_guardian(stored: KnownPerson, listed: NewContact) -> bool:
 def _find_first(pattern: re.Pattern[str], text: str) -> str:
     match = pattern.search(text)
     return match.group() if match else ""
-
-
-def _detect_relative_order(name: str, child: Resident) -> NameOrder:
-    """Return the order of a parent's name, from the place of the child's family name in it."""
-    words = split_words(name)
-    family = split_words(child.last_name)
-    if words[-len(family) :] == family:
-        return NameOrder(family_first=False)
-    if words[: len(family)] == family:
-        return NameOrder(family_first=True)
-    return UNKNOWN_ORDER

@@ -10,6 +10,8 @@ from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.structs import Struct
+from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.association.rules.statutory_dates import compute_membership_period
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.member_import.understanding.column_summary import has_contact_detail_columns
 from secretariat.features.member_import.understanding.family_links import FamilyLinks, drop_relative_details
@@ -29,7 +31,7 @@ from secretariat.features.member_import.understanding.repeated_lines import merg
 from secretariat.features.members.commands import NewConsent
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.rows import ExistingMember
-from secretariat.features.members.rules.extra_fields import ExtraKind
+from secretariat.features.members.rules.extra_fields import ExtraField
 from secretariat.features.members.rules.members import ENDED, State
 
 
@@ -78,7 +80,7 @@ class MemberChanges:
         self.changed_values: dict[int, dict[str, Any]] = {}
         self.former_ids: set[int] = set()
         self.earlier_joining: Mapping[int, date] = {}
-        self.new_fields: dict[str, ExtraKind] = {}
+        self.new_fields: tuple[ExtraField, ...] = ()
         self._links: FamilyLinks | None = None
         self._outdated_guardian_ids: set[int] = set()
 
@@ -136,21 +138,23 @@ class MemberChanges:
         if KEPT_AS_EXTRA in self._lines.mapping.keys:
             self.new_fields = self._plan_custom_fields()
 
-    def _plan_custom_fields(self) -> dict[str, ExtraKind]:
-        """Return the type of each custom field to create, by name, and convert the imported values to it."""
+    def _plan_custom_fields(self) -> tuple[ExtraField, ...]:
+        """Return the custom fields to create, and convert the imported values to their types."""
         extras = [self._drafts[index].values.get(KEPT_AS_EXTRA, {}) for index in sorted(self._lines.refs)]
         names = dict.fromkeys(name for extra in extras for name in extra)
         typed = []
         if self._command.source.member_kind is MemberKind.PERSONS:
-            typed = guess_custom_fields(extras, self._known.custom_fields, self._today)
+            starts_on = self._season.starts_on
+            season = compute_membership_period(MembershipYearKind.FIXED, starts_on.month, starts_on)
+            typed = guess_custom_fields(extras, self._known.custom_fields, season, self._today)
         for extra in extras if typed else ():
             extra |= {field.name: field.parse(extra[field.name], self._today) for field in typed if field.name in extra}
 
         mapping = self._lines.mapping
         titles = (mapping.get_extra_field_name(self._lines.table, position) for position in range(len(mapping.keys)))
         existing = {field.name for field in self._known.custom_fields}
-        kinds = {name: ExtraKind.TEXT for name in (*titles, *names) if name in names and name not in existing}
-        return kinds | {field.name: field.kind for field in typed}
+        fields = {name: ExtraField(name=name) for name in (*titles, *names) if name in names and name not in existing}
+        return tuple((fields | {field.name: field for field in typed}).values())
 
     def plan_update(self, index: int, other_differences: Iterable[Difference], money_warnings: Iterable[str]) -> None:
         """Plan the changes to a known member, once the drafts are complete, and show them with those to her dues."""

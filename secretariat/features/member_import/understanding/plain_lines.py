@@ -8,7 +8,7 @@ from secretariat.core.structs import Struct
 from secretariat.features.member_import.understanding.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.understanding.member_update import MemberImportUpdate
 from secretariat.features.members.commands import NewConsent, NewContact
-from secretariat.features.members.rules.extra_fields import ExtraKind
+from secretariat.features.members.rules.extra_fields import ExtraField
 
 
 class GuardianLine(Struct, frozen=True, kw_only=True):
@@ -42,7 +42,7 @@ class FamilyLines(Struct, frozen=True, kw_only=True):
 class PersonLines(Struct, frozen=True, kw_only=True):
     """The changes to members. A refusal is one of the ``consents`` that has a date of withdrawal."""
 
-    new_fields: Mapping[str, ExtraKind]
+    new_fields: Sequence[ExtraField]
     new_members: Mapping[int, MemberImportDraft]
     updates: Sequence[MemberImportUpdate]
     consents: Sequence[tuple[int, NewConsent]]

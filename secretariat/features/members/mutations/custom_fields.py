@@ -8,10 +8,12 @@ from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import CustomField
-from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraKind
+from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraKind, PaperValidity
 
 
-def declare_custom_fields(unit: WriteUnit, names: Iterable[str], kind: ExtraKind = ExtraKind.TEXT) -> None:
+def declare_custom_fields(
+    unit: WriteUnit, names: Iterable[str], kind: ExtraKind = ExtraKind.TEXT, validity: PaperValidity | None = None
+) -> None:
     """Create a custom field, after the existing ones, for each key of ``Party.extra`` in ``names`` that has none."""
     built_in = {field.name for field in PROGRAM_FIELDS}
     wanted = [name for name in dict.fromkeys(names) if name not in built_in]
@@ -21,4 +23,4 @@ def declare_custom_fields(unit: WriteUnit, names: Iterable[str], kind: ExtraKind
     positions = dict(unit.session.execute(select(CustomField.name, CustomField.position)).all())
     missing = [name for name in wanted if name not in positions]
     for position, name in enumerate(missing, start=max(positions.values(), default=0) + 1):
-        unit.add(CustomField(name=name, kind=kind, position=position))
+        unit.add(CustomField(name=name, kind=kind, validity=validity, position=position))

@@ -23,6 +23,8 @@ from secretariat.features.association.rules import MembershipPeriod
 _ISO_DATE = re.compile(r"\d{4}-\d\d-\d\d")
 _SEASON_ANSWER = re.compile(r"(?:(?:oui|yes) )?\(?(?P<year>20\d\d)(?: ?[-/] ?20\d\d)?\)?", re.IGNORECASE)
 _NUMBER = re.compile(r"[+-]?\d{1,15}(\.\d{1,6})?")
+# What lists of papers say instead of yes and no.
+_PAPER_ANSWERS = {"ok": "oui", "recu": "oui", "fourni": "oui", "manque": "non", "manquant": "non", "a fournir": "non"}
 # The titles of the built-in fields.
 _TITLES = {"sponsor": N_("Sponsor"), "second_email": N_("Second e-mail")}
 
@@ -127,7 +129,7 @@ class ExtraField(Struct, frozen=True, kw_only=True):
         raise InvalidExtraValueError(N_("Choose one of {choices}."), choices=format_list(self.choices))
 
     def _parse_answer(self, text: str) -> bool | str:
-        answer = normalize(text)
+        answer = _PAPER_ANSWERS.get(normalize(text), normalize(text))
         if answer in NO_WORDS:
             return False
 

@@ -13,7 +13,7 @@ from secretariat.core.name_recognition import (
     is_particle,
     is_sure_first_name,
 )
-from secretariat.core.text_normalization import normalize, split_words
+from secretariat.core.text_normalization import name_key, normalize, split_words
 
 _INITIALS = re.compile(r"(?:\w{1,2}\.-?)+")
 _JOINED_PARTICLE = re.compile(r"^(?:[dl]['’]|Ma?c)")
@@ -72,6 +72,27 @@ def split_full_name(text: str, order: NameOrder | None = None, *, organisation: 
 
     index = _find_family_name_start(parts)
     return FullName(civility, " ".join(parts[:index]), " ".join(parts[index:]), suffix)
+
+
+def split_relative_name(text: str, family_name: str) -> FullName:
+    """Split the name of a relative of somebody called ``family_name``, at that name if it begins or ends with it."""
+    civility, parts, suffix = _split_civility(text)
+    count = len(family_name.split())
+    if not 0 < count < len(parts) or _split_by_capitals(parts):
+        return split_full_name(text, UNKNOWN_ORDER)
+
+    key = name_key(family_name)
+    is_one_person = not any(map(_ends_name, parts))
+    if name_key(" ".join(parts[-count:])) == key:
+        if is_one_person and not is_particle(parts[-count - 1]):
+            return FullName(civility, " ".join(parts[:-count]), " ".join(parts[-count:]), suffix)
+        return split_full_name(text, NameOrder(family_first=False))
+
+    if name_key(" ".join(parts[:count])) == key:
+        if is_one_person:
+            return FullName(civility, " ".join(parts[count:]), " ".join(parts[:count]), suffix)
+        return split_full_name(text, NameOrder(family_first=True))
+    return split_full_name(text, UNKNOWN_ORDER)
 
 
 def is_split_doubtful(text: str, name: FullName) -> bool:

@@ -29,7 +29,7 @@ from secretariat.features.members.rules.members import (
     PartyKind,
     Purpose,
 )
-from secretariat.features.members.rules.name_parsing import split_full_name
+from secretariat.features.members.rules.name_parsing import split_relative_name
 from secretariat.features.members.season_rows import SeasonChoice
 from secretariat.features.members_tab.ui.editor_data import MemberEditorData
 
@@ -262,7 +262,7 @@ def _build_guardian(data: MemberEditorData, values: Mapping[str, Any]) -> int | 
     guardian: int | str | None = values.get("guardian")
     if not isinstance(guardian, str):
         return guardian
-    civility, first_name, last_name, _function = split_full_name(guardian)
+    civility, first_name, last_name, _function = split_relative_name(guardian, values.get("last_name", ""))
     return NewGuardian(
         civility=civility,
         first_name=first_name,

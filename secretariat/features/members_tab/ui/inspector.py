@@ -329,13 +329,14 @@ class MemberInspector(Inspector):
         self.contact_details.set_large(is_large)
 
     def set_record(self, record: FullMemberRecord, setting: MemberPageSettings) -> None:
-        """Show a member, keeping the scroll position."""
+        """Show a member, from the top unless she is the one who was shown."""
         member = record.overview
         detail = record.overview.detail
         today = setting.today
         if self.record is None or self.record.overview.detail.id != detail.id:
             self.tasks.reset()
             self.pinned_box.tasks.reset()
+            self.panel.scroller.verticalScrollBar().setValue(0)
         self.record = record
         self.setting = setting
         self._contacts = tuple(contact for contact in detail.contacts if contact.is_present(today))

@@ -45,6 +45,7 @@ class MemberPageSettings(Struct, frozen=True, kw_only=True):
     domains: tuple[DomainRow, ...] = ()
     activities: Mapping[int, str] = msgspec.field(default_factory=dict)  # names by id, without those that have ended
     has_discounts: bool = False
+    has_one_rate: bool = False  # among the listed members
     extra_fields: tuple[ExtraField, ...] = PROGRAM_FIELDS
     lists: tuple[SavedListRow, ...] = ()
     date_fields: tuple[MemberDateField, ...] = ()  # loaded for the list only
@@ -96,6 +97,7 @@ def load_members_page(app: Application, *, archived: bool = False, year: int | N
         load_member_page_settings(app, association, year),
         date_fields=load_date_fields(app),
         has_discounts=any(row.discount for row in rows),
+        has_one_rate=len({row.category for row in rows if row.category}) == 1,
     )
     labels = app.overview.season_labels(setting.today) | {setting.season.year: setting.season.label}
     return MembersPageData(rows=rows, setting=setting, survivors=app.members.survivors(), season_labels=labels)

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.features.members_tab.ui.editor_controller import MemberEditorController
 from secretariat.features.members_tab.ui.inspector import WIDE_WIDTH, WIDTH
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
-from secretariat.features.members_tab.ui.table_columns import WIDE_COLUMNS, build_member_columns
+from secretariat.features.members_tab.ui.table_columns import RATE_COLUMNS, WIDE_COLUMNS, build_member_columns
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import column
 from secretariat.ui.widgets.table_column import TICK_COLUMN_KEY
@@ -81,6 +81,9 @@ class MembersPageLayout(QObject):
         page.model.set_columns(columns)
         page.view.column_layout.set_columns(columns)
         page.view.restore_columns_state(saved_columns or state)
+        for spec in columns:
+            if spec.key in RATE_COLUMNS and not self._has_custom_columns:
+                page.view.column_layout.set_shown(spec.key, not spec.is_hidden)
         self._is_arranging = False
         self._set_compact(was_compact)
 

@@ -33,6 +33,9 @@ from secretariat.ui.widgets.table_column import TICK_COLUMN_KEY, TableColumn, ch
 # Shown on a wide window unless the user chose otherwise.
 WIDE_COLUMNS = ("email", "college")
 
+# A club sees one of these, depending on its rates, unless the user chose otherwise.
+RATE_COLUMNS = ("category", "activities")
+
 
 # « Ville (dépt) » is two columns in a file, so that it can be read back.
 _CITY_EXPORT_COLUMNS = (
@@ -97,8 +100,13 @@ def _format_phone(number: str) -> str:
 def _adapt_columns_to_persons(
     columns: Sequence[TableColumn], setting: Callable[[], MemberPageSettings]
 ) -> tuple[TableColumn, ...]:
-    """Show names, phone, e-mail, rate, dues and the first custom field. Hide the rest, and drop company fields."""
+    """Show names, phone, e-mail, rate or classes, dues and the first custom field. Drop company fields."""
     general = {column.key: column for column in columns if column.key not in (*OrganisationField, "called")}
+
+    rate = replace(general["category"], title=lambda: get_category_title(setting().member_kind))
+    general["category"] = rate
+    # A rate that everybody has tells nothing, so the classes take its place.
+    choice = general["activities"] if setting().has_one_rate and "activities" in general else rate
 
     shown = (
         general[TICK_COLUMN_KEY],
@@ -123,8 +131,7 @@ def _adapt_columns_to_persons(
         replace(general["phone"], text=lambda row: _format_phone(row.phone_or_mobile)),
         replace(general["email"], width=260, min_width=140, max_width=320, stretch=3),
         replace(
-            general["category"],
-            title=lambda: get_category_title(setting().member_kind),
+            choice,
             width=140,
             min_width=132,  # rates often differ only by their last word
             max_width=240,

@@ -2,16 +2,21 @@
 
 from collections.abc import Iterator
 from datetime import UTC, datetime
+from decimal import Decimal
 
 import pytest
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
+from sqlalchemy import update
 
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import ActionQuestion
+from secretariat.features.dues.models import Enrolment
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import AddMember, ChangeState
+from secretariat.features.members.models import Membership
 from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.features.members_tab.member_filter_fields import NOT_RENEWED
 from secretariat.features.members_tab.ui.page import MembersPage
@@ -224,3 +229,33 @@ def test_an_older_due_clicked_on_a_record_is_the_only_one_ticked(club: Club) -> 
     ticked = list_ticked_debts(dialog.form)
     assert (dialog.form.paid_on.value(), ticked) == (club.app.today, ["Cotisation 2026-2027"])
     dialog.reject()
+
+
+def test_the_list_shows_the_classes_instead_of_a_rate_that_everybody_has(club: Club) -> None:
+    def list_shown_keys() -> set[str]:
+        club.open_in_september(2026)
+        return {column.key for column in club.page.view.shown_columns()} & {"category", "activities"}
+
+    club.page.page_layout.close_panel()
+    club.app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(0))])
+    assert list_shown_keys() == {"category"}
+
+    with club.app.store.write("Same rate") as unit:
+        unit.session.execute(update(Membership).values(category_id=club.rates["Normal"]))
+        unit.session.execute(update(Enrolment).values(category_id=club.rates["Normal"]))
+    assert list_shown_keys() == {"activities"}
+
+
+def test_the_side_panel_returns_to_the_top_for_another_member(club: Club) -> None:
+    club.page.resize(1300, 420)
+    club.page.view.selectRow(0)
+    club.page.page_layout.open_panel()
+    club.wait()
+    bar = club.page.inspector.panel.scroller.verticalScrollBar()
+    bar.setValue(20)
+    assert bar.value() == 20
+
+    club.page.view.select_id(club.ids["Zoé"])
+    club.page.load_current_record()
+    club.wait()
+    assert bar.value() == 0
