@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QPoint
-from PySide6.QtWidgets import QLabel
 
 from secretariat import bootstrap
 from secretariat.core.progress import Progress
