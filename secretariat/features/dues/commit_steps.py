@@ -12,7 +12,16 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues import FEATURE
-from secretariat.features.dues.models import ActivityPrice, Due, Enrolment, Scale, ScaleLine, ScaleReduction
+from secretariat.features.dues.models import (
+    ActivityPrice,
+    Due,
+    Enrolment,
+    EnrolmentActivity,
+    Scale,
+    ScaleLine,
+    ScaleReduction,
+    WaitingPupil,
+)
 from secretariat.features.ledger.models import Invoice, Payment, ReceivableAdjustment, Split, Transaction
 from secretariat.features.ledger.rules.kinds import TransactionKind
 from secretariat.features.members.models import (
@@ -38,6 +47,7 @@ _ADVANCE_COLUMNS = frozenset(
         Payment.reserved_year,
     )
 )
+_WAIT_ENDING_MODELS = (Enrolment, EnrolmentActivity, WaitingPupil)
 _RANKING_COLUMNS = {
     Enrolment.__tablename__: Enrolment.enrolled_on.key,
     Due.__tablename__: Due.cancelled_on.key,
@@ -125,6 +135,14 @@ def record_rises(unit: WriteUnit) -> None:
         rises.record_rises(unit)
 
 
+@effect(FEATURE, follows=_WAIT_ENDING_MODELS, after=("dues.record_rises",))
+def end_waits(unit: WriteUnit) -> None:
+    if {change.table for change in unit.row_changes} & {model.__tablename__ for model in _WAIT_ENDING_MODELS}:
+        from secretariat.features.dues.service.waiting_pupils import end_served_waits
+
+        end_served_waits(unit)
+
+
 @check(FEATURE, follows=(Due,))
 def keep_one_due_a_season(unit: WriteUnit) -> None:
     from secretariat.features.dues.undo_checks import check_no_duplicate_due
@@ -144,6 +162,13 @@ def report_dues(unit: WriteUnit) -> Iterable[str]:
     from secretariat.features.dues.action_notices import build_dues_notices
 
     return build_dues_notices(unit)
+
+
+@notice(FEATURE, follows=(EnrolmentActivity,), after=("dues.report_dues",))
+def report_overfull_classes(unit: WriteUnit) -> Iterable[str]:
+    from secretariat.features.dues.service.waiting_pupils import iter_overfull_notices
+
+    return iter_overfull_notices(unit)
 
 
 def _redo_allocations(unit: WriteUnit) -> None:

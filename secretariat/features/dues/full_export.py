@@ -7,7 +7,7 @@ from secretariat.db.personal_data import Attribute
 from secretariat.features.association.export_archive import FULL_EXPORT, ExportArchive
 from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.dues import FEATURE
-from secretariat.features.dues.models import ActivityPrice, Enrolment, Scale, ScaleLine
+from secretariat.features.dues.models import ActivityPrice, Enrolment, Scale, ScaleLine, WaitingPupil
 from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.season_list import load_season_list
 from secretariat.features.dues.rows.dues import format_due_status
@@ -82,6 +82,19 @@ def _export_prices(archive: ExportArchive) -> None:
             N_("Supplement"): Activity.is_supplement,
         },
         Activity.id == ActivityPrice.activity_id,
+    )
+
+
+@FULL_EXPORT.implement(FEATURE)
+def _export_waiting_lists(archive: ExportArchive) -> None:
+    archive.add_records(
+        (_("Dues"), _("Waiting lists")),
+        {
+            N_("Year"): WaitingPupil.year,
+            N_("Activity"): WaitingPupil.activity_id,
+            N_("Name"): WaitingPupil.party_id,
+            N_("Waiting since"): WaitingPupil.since,
+        },
     )
 
 

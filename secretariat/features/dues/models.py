@@ -8,6 +8,7 @@ from sqlalchemy import BigInteger, ForeignKey, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
+from secretariat.core.roles import Permission
 from secretariat.db.column_types import Cents, EnumType, Json
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
@@ -154,6 +155,7 @@ class WaitingPupil(Record):
     """Somebody who waits for a place in a class, in the season that starts in ``year``."""
 
     __tablename__ = "waiting_pupil"
+    __permission__ = Permission.COMMON
     __extra__ = (UniqueConstraint("party_id", "activity_id", "year"),)
 
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=DELETE_WITH_PARTY)

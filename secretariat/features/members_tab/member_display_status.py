@@ -28,6 +28,7 @@ class MemberStatus(enum.StrEnum):
     EXEMPT = "exempt"
     PROSPECT = "prospect"
     CANDIDATE = "candidate"
+    WAITING = "waiting"
     SUSPENDED = "suspended"
     RESIGNED = "resigned"
     STRUCK_OFF = "struck_off"

@@ -20,7 +20,7 @@ from secretariat.db.partial_revert import (
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.committees.models import Signature
-from secretariat.features.dues.models import Due
+from secretariat.features.dues.models import Due, WaitingPupil
 from secretariat.features.dues.service.enrolment_merging import merge_enrolments
 from secretariat.features.ledger.models import Receivable, Transaction
 from secretariat.features.ledger.mutations import reassign_to_party
@@ -79,6 +79,7 @@ def apply_merge(unit: WriteUnit, merge: PartyMerge, taken_keys: Collection[str])
     merge_roll_lines(unit, kept, absorbed.id, membership, on)
     merge_family_links(unit, kept.id, absorbed.id)
     _keep_one_signature(unit, kept.id, absorbed.id)
+    _keep_earliest_waits(unit, kept.id, absorbed.id)
     moved = _move_rows(unit, absorbed.id, kept.id)
     deduplicate_moved_rows(unit, kept.id, moved, on)
     _break_parent_cycle(unit, kept)
@@ -143,6 +144,17 @@ def _keep_one_signature(unit: WriteUnit, kept_id: int, absorbed_id: int) -> None
     winner.title = winner.title or loser.title
     winner.is_usual = winner.is_usual or loser.is_usual
     unit.delete(loser)
+    unit.session.flush()
+
+
+def _keep_earliest_waits(unit: WriteUnit, kept_id: int, absorbed_id: int) -> None:
+    """Keep the better turn of somebody who is twice on one waiting list."""
+    query = select(WaitingPupil).where(WaitingPupil.party_id.in_((kept_id, absorbed_id)))
+    lists = set()
+    for wait in unit.session.scalars(query.order_by(WaitingPupil.since, WaitingPupil.id)).all():
+        if (wait.activity_id, wait.year) in lists:
+            unit.delete(wait)
+        lists.add((wait.activity_id, wait.year))
     unit.session.flush()
 
 

@@ -23,7 +23,7 @@ from secretariat.features.members.queries.member_detail import load_member_detai
 from secretariat.features.members.queries.member_numbers import find_party_by_number
 from secretariat.features.members.queries.merges import resolve_merged_party_id
 from secretariat.features.members.rows import ContactRow, MemberDetail, MembershipRow
-from secretariat.features.members.rules.members import ENDED, State, was_member_before
+from secretariat.features.members.rules.members import AWAITING_ADMISSION, ENDED, was_member_before
 from secretariat.features.merge.enrolment_queries import compute_added_amount
 from secretariat.features.merge.policies import find_meeting_in_progress, get_merge_policies
 from secretariat.features.merge.rows import DuplicateDueOption, DuplicateDues, MergeRow, RecordCard
@@ -84,7 +84,7 @@ def build_record_card(detail: MemberDetail) -> RecordCard:
         return copy_fields(RecordCard, detail, number="", detail=_("Contact"))
 
     since = _find_first_joining_date(detail)
-    if since is None or membership.state in (*ENDED, State.PROSPECT, State.CANDIDATE):
+    if since is None or membership.state in (*ENDED, *AWAITING_ADMISSION):
         status_text = _(membership.state.label).lower()
     else:
         status_text = _("member since {year}", year=since.year)

@@ -59,7 +59,7 @@ class RowAnonymizer:
         member_ids = {
             row["party_id"]
             for row in self.scan.rows[Membership.__tablename__].values()
-            if row["state"] is not State.PROSPECT
+            if row["state"] not in (State.PROSPECT, State.WAITING)
         }
 
         for spec in PERSONAL_DATA_SPECS:

@@ -25,6 +25,7 @@ _PERFORMERS = {
     "committees/service:set_usual_signer": BOTH,
     "dues/": TREASURER,
     "dues/service/enrolments:save_enrolment": BOTH,
+    "dues/service/waiting_lists:": BOTH,
     "events/": SECRETARY,
     "events/service/tickets:delete_payment": TREASURER,
     "events/service/tickets:keep_overpaid": TREASURER,

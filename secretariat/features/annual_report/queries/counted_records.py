@@ -28,9 +28,8 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.queries.merges import select_absorbed_ids
 from secretariat.features.members.queries.season_members import load_membership_check
-from secretariat.features.members.rules.members import ENDED, State
+from secretariat.features.members.rules.members import AWAITING_ADMISSION, ENDED, State
 
-_APPLYING = (State.PROSPECT, State.CANDIDATE)
 _NOT_EXPECTED = (RegistrationState.CANCELLED, RegistrationState.WAITING)
 
 
@@ -168,7 +167,7 @@ def load_membership_dates(session: Session) -> dict[int, MembershipDates]:
     was_admitted = or_(
         Membership.state.not_in(ENDED),
         Membership.id.in_(states.where(MembershipState.state == State.ACTIVE)),
-        Membership.id.not_in(states.where(MembershipState.state.in_(_APPLYING))),
+        Membership.id.not_in(states.where(MembershipState.state.in_(AWAITING_ADMISSION))),
     )
     left_on = case((Membership.state.in_(ENDED), func.coalesce(Membership.left_on, Membership.state_since)))
     entered_on = select(func.min(MembershipState.since)).where(MembershipState.membership_id == Membership.id)
@@ -176,7 +175,7 @@ def load_membership_dates(session: Session) -> dict[int, MembershipDates]:
     query = (
         select(Membership.id, Membership.party_id, Membership.joined_on, left_on, entered_on.scalar_subquery())
         .join(Party, Party.id == Membership.party_id)
-        .where(Membership.state.not_in(_APPLYING), was_admitted, Party.id.not_in(select_absorbed_ids()))
+        .where(Membership.state.not_in(AWAITING_ADMISSION), was_admitted, Party.id.not_in(select_absorbed_ids()))
         .order_by(Party.sort_key, Membership.id)
     )
     return {

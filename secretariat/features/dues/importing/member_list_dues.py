@@ -27,7 +27,7 @@ from secretariat.features.member_import.hookspecs import ListedMember, NewPrices
 from secretariat.features.member_import.import_groups import build_category_finder
 from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.rows import RateAnswer
-from secretariat.features.members.queries.dues_options import load_activity_names
+from secretariat.features.members.queries.dues_options import load_activity_names, load_member_activity_ids
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 from secretariat.features.members.rules.members import State
 
@@ -130,7 +130,7 @@ class ListedSeason:
         self._new_household_ids = {
             ref: _build_provisional_id(line.position) for line in lines.values() for ref in line.new_household
         }
-        self._group(members | self._build_joiners(members))
+        self._group(members | self._build_joiners(members, load_member_activity_ids(session)))
         if self.prices.family_discount is not None:
             self._plan_family_reductions()
 
@@ -174,8 +174,10 @@ class ListedSeason:
         category_id, _name = self._find_category(name)
         return category_id or self._assume_rate(RateAnswer(name=name))
 
-    def _build_joiners(self, members: Mapping[int, Enrollee]) -> dict[int, Enrollee]:
-        """Build by reference the members whom the list adds or makes active."""
+    def _build_joiners(
+        self, members: Mapping[int, Enrollee], activity_ids: Mapping[int, set[int]]
+    ) -> dict[int, Enrollee]:
+        """Build by reference the members whom the list adds or makes active, with their records' ``activity_ids``."""
         joiners = {}
         last_id = max((member.membership_id for member in members.values()), default=0)
         for ref, line in self.lines.items():
@@ -189,6 +191,7 @@ class ListedSeason:
                     # Rank her after the stored members and in the list's order, for the choice of a due's holder.
                     membership_id=last_id + 1 + line.position,
                     category_id=self._find_or_assume_rate_id(line.former_rate),
+                    activities=self.prices.price_activities(activity_ids.get(ref, ())),
                     name=line.name,
                     is_minor=is_younger_than(AGE_OF_MAJORITY, line.values.get("born_on"), self.terms.today),
                     joined_on=joined_on,

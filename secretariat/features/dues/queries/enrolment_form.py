@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.queries import has_automatic_dues, has_rolling_seasons, load_currency
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.call_headcounts import load_call_headcounts
+from secretariat.features.dues.queries.class_places import load_waiting_newcomer_ids
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.household_dues import load_related_ids
@@ -123,6 +124,8 @@ def load_season_offer(session: Session, today: date, party_ids: Collection[int],
     if len(enrolled) < len(party_ids):
         plan = plan_enrolments(session, terms, party_ids, with_household=False, with_cancelled=True)
         enrollable_ids = plan.party_ids
+        if today <= terms.ends_on and not terms.is_closed:
+            enrollable_ids |= load_waiting_newcomer_ids(session, party_ids)
 
     headcount = None
     if len(choices) == 1 and prices.bracket_rate_ids:

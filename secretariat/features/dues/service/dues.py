@@ -10,6 +10,7 @@ from secretariat.features.dues.service.payments import PaymentActions
 from secretariat.features.dues.service.rates import RateActions
 from secretariat.features.dues.service.refunds import RefundActions
 from secretariat.features.dues.service.scales import ScaleActions
+from secretariat.features.dues.service.waiting_lists import WaitingListActions
 
 
 class DuesService(
@@ -23,5 +24,6 @@ class DuesService(
     RateActions,
     RefundActions,
     ScaleActions,
+    WaitingListActions,
 ):
     """Call dues, record payments and manage scales; each public method is one action or one query."""

@@ -1,9 +1,10 @@
 """Renew members, change one season's enrolment, and price activities."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import select
 
@@ -28,10 +29,12 @@ from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.credit_use import offer_credits_to_relatives
 from secretariat.features.dues.service.enrolment_saving import save_enrolment
 from secretariat.features.dues.service.freed_money_quotes import PaymentsSnapshot
+from secretariat.features.dues.service.full_classes import ask_wait_plan
 from secretariat.features.dues.service.new_member_enrolment import enrol_new_member
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rates import find_season_to_keep, load_season_to_price
 from secretariat.features.dues.service.renewals import renew_members
+from secretariat.features.dues.service.waiting_pupils import add_waits
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.bulk_insert import insert_members
@@ -119,12 +122,28 @@ class EnrolmentActions(BaseService):
     def save_enrolment(self, command: SaveEnrolment) -> EnrolmentQuote:
         """Enrol members, change their enrolments or save their choices, with any refund, and return the amounts.
 
-        Raises ``ValidationError``, or ``UserError`` if the season is closed or the rate has no price.
+        The user is asked about full classes. Raises ``ValidationError``, or ``UserError`` if the season is closed or
+        the rate has no price.
         """
-        refundable = {} if command.refund_method is None else self.quote_enrolment(command).freed.refundable
+        with self._store.read() as reading:
+            today = self._today(reading)
+            plan = ask_wait_plan(reading.session, today, command)
+
+        refundable: Mapping[int, Decimal] = {}
+        if plan.enrolment is not None and command.refund_method is not None:
+            refundable = self.quote_enrolment(plan.enrolment).freed.refundable
+
         with self._store.write() as unit:
-            quote = save_enrolment(unit, command, refundable)
-            _offer_credits(unit, command, quote)
+            quote = EnrolmentQuote()
+            if plan.choices is not None:
+                save_enrolment(unit, plan.choices, {})
+            if plan.enrolment is not None:
+                quote = save_enrolment(unit, plan.enrolment, refundable)
+                _offer_credits(unit, plan.enrolment, quote)
+            if plan.waits:
+                add_waits(unit, command.year, plan.waits, min(command.changed_on or today, today))
+                if quote.after == quote.before:
+                    unit.label(N_("Waiting list changed"))
             return quote
 
     def activities(self, year: int | None = None) -> tuple[PricedActivity, ...]:

@@ -10,11 +10,13 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
+from secretariat.features.dues.queries.class_places import load_waiting_rows
 from secretariat.features.dues.queries.enrolment_plan import load_renewals
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
+from secretariat.features.dues.service.waiting_pupils import admit_waiting_newcomers
 from secretariat.features.ledger.corrections import announce_correction_date
 
 
@@ -31,7 +33,7 @@ def renew_members(
     with_household: bool,
     edits: Mapping[int, EnrolmentEdit] | None = None,
 ) -> EnrolmentPlan:
-    """Enrol members, by default all who are to renew; label the action and return what was done.
+    """Enrol members, by default all who are to renew and do not wait; label the action and return what was done.
 
     ``year`` is the season's starting year, by default the running one. They are enrolled on the date ``on``: by default
     today, or the first day of a season that is over. The cancelled due of a member who is named is asked again.
@@ -43,6 +45,7 @@ def renew_members(
         on = announce_correction_date(unit, on or terms.starts_on)
         terms = load_season_terms(unit.session, terms.today, year, on)
 
+    admit_waiting_newcomers(unit, party_ids or (), terms, on or terms.today)
     plans = [
         enrol(unit, season, ids, with_household=with_household, with_cancelled=party_ids is not None, edits=edits)
         for season, ids in _choose_members(unit.session, terms, party_ids)
@@ -75,7 +78,9 @@ def _choose_members(
 ) -> list[tuple[SeasonTerms, set[int]]]:
     """List whom to enrol on which terms. A member's own rolling year may have begun in the previous season."""
     renewals = load_renewals(session, terms, party_ids)
-    chosen_ids = set(renewals if party_ids is None else party_ids)
+    if party_ids is None:
+        party_ids = renewals.keys() - {row.party_id for row in load_waiting_rows(session, terms.year)}
+    chosen_ids = set(party_ids)
     earlier_ids = {party_id for party_id, due in renewals.items() if due.year < terms.year} & chosen_ids
     seasons = [(terms, chosen_ids - earlier_ids)]
     if earlier_ids:

@@ -12,6 +12,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.structs import Struct
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.association.rules.statutory_dates import compute_membership_period
+from secretariat.features.member_import.club_columns import DUE_ROLES, PAID_ROLES, ColumnRole
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.member_import.understanding.column_summary import has_contact_detail_columns
 from secretariat.features.member_import.understanding.family_links import FamilyLinks, drop_relative_details
@@ -89,6 +90,15 @@ class MemberChanges:
             values = self._drafts[index].values
             if party_id in outdated_ids and "headcount" in values:
                 values["headcount_on"] = values.get("headcount_on") or season.starts_on
+        self._admit_waiting_newcomers()
+
+    def _admit_waiting_newcomers(self) -> None:
+        """Make members of those who only waited for a place, if the list gives dues or classes and not their state."""
+        has_dues = not {ColumnRole.ACTIVITIES, *DUE_ROLES, *PAID_ROLES}.isdisjoint(self._lines.mapping.roles.values())
+        if has_dues or self.matched.parsed.orders.is_order_list:
+            for index, party_id in self._lines.party_ids.items():
+                if self.records[party_id].values["state"] is State.WAITING:
+                    self._drafts[index].values.setdefault("state", State.ACTIVE)
 
     def compare_fields(self, index: int) -> MemberImportUpdate:
         """Return the changes that a line makes to the fields and contacts of its known member."""

@@ -353,7 +353,10 @@ def _compare_state(change: MemberImportUpdate, values: dict[str, Any], today: da
 
     since = values.get("state_since") or values.get("left_on") or today
     latest = change.member.values.get("state_since")
-    change.set_value("state", before, after)
+    if before is State.WAITING and after is State.ACTIVE and not change.is_outdated:
+        change.force_value("state", before, after)  # to have waited is no correction that a list must respect
+    else:
+        change.set_value("state", before, after)
     change.values["state_since"] = max(since, latest) if latest else since
 
     if "state" in change.values and since != today:

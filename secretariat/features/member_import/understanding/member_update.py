@@ -75,7 +75,11 @@ class MemberImportUpdate(Struct):
             return
         if self.hold_for_newer_value(self.member.party_id, key, label, before, after):
             return
+        self.force_value(key, before, after, added=added)
 
+    def force_value(self, key: str, before: Any, after: Any, *, added: str = "") -> None:
+        """Record a field's new value as :meth:`set_value` does, whatever was edited by hand."""
+        label = BY_KEY[key].label
         self.values[key] = after
         self.replaces_contact_details |= bool(before) and key in (*CONTACT_FACTS, "street")
         if added:

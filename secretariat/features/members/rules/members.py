@@ -40,6 +40,7 @@ class State(TextChoices):
 
     PROSPECT = "prospect", N_("Prospect")
     CANDIDATE = "candidate", N_("Candidate")
+    WAITING = "waiting", N_("Waiting list")  # a newcomer whose classes are all full
     ACTIVE = "active", N_("Active")
     SUSPENDED = "suspended", N_("Suspended")
     RESIGNED = "resigned", N_("Resigned")
@@ -51,7 +52,7 @@ class State(TextChoices):
 
 ENDED = frozenset({State.RESIGNED, State.STRUCK_OFF, State.EXCLUDED, State.DISSOLVED, State.DECEASED})
 
-AWAITING_ADMISSION = frozenset({State.PROSPECT, State.CANDIDATE})
+AWAITING_ADMISSION = frozenset({State.PROSPECT, State.CANDIDATE, State.WAITING})
 
 # States that only an organ of the association can decide, with a reason (COT-9).
 DECIDED = frozenset({State.STRUCK_OFF, State.EXCLUDED})
@@ -62,6 +63,7 @@ _CEASED = (State.DISSOLVED, State.DECEASED)
 TRANSITIONS: Mapping[State, frozenset[State]] = {
     State.PROSPECT: frozenset({State.CANDIDATE, State.ACTIVE, State.RESIGNED, *_CEASED}),
     State.CANDIDATE: frozenset({State.PROSPECT, State.ACTIVE, State.RESIGNED, *_CEASED}),
+    State.WAITING: frozenset({State.ACTIVE, State.RESIGNED, *_CEASED}),
     State.ACTIVE: frozenset({State.SUSPENDED}) | ENDED,
     State.SUSPENDED: frozenset({State.ACTIVE}) | ENDED,
     **dict.fromkeys(ENDED, frozenset()),

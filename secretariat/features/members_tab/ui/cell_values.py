@@ -36,6 +36,7 @@ STATUS_STYLES: Mapping[MemberStatus, StatusStyle] = {
     MemberStatus.EXEMPT: StatusStyle("neutral", "none"),
     MemberStatus.PROSPECT: StatusStyle("plum", "wait"),
     MemberStatus.CANDIDATE: StatusStyle("plum", "wait"),
+    MemberStatus.WAITING: StatusStyle("plum", "wait"),
     MemberStatus.SUSPENDED: StatusStyle("warn", "act"),
     MemberStatus.RESIGNED: StatusStyle("neutral", "none"),
     MemberStatus.STRUCK_OFF: StatusStyle("neutral", "none"),
@@ -67,6 +68,7 @@ _DUES: Mapping[MemberStatus, DuesCellStyle] = {
     MemberStatus.EXEMPT: DuesCellStyle(N_("nothing to pay"), "checkcircle", "text2"),
     MemberStatus.PROSPECT: DuesCellStyle(N_("has not asked to join"), "minus", "text2"),
     MemberStatus.CANDIDATE: DuesCellStyle(N_("after the board’s decision"), "clock", "text2"),
+    MemberStatus.WAITING: DuesCellStyle(N_("nothing to pay"), "minus", "text2"),
 }
 # The column is titled with the running year, so these name their own year and give no amount.
 _COMING_DUES: Mapping[MemberStatus, DuesCellStyle] = {

@@ -37,7 +37,8 @@ def _format_member_counts(rows: Sequence[MemberRow]) -> str:
     """Count members, candidates and prospects separately, as in « 184 adhérents et 4 candidats »."""
     candidates = sum(1 for row in rows if get_member_group(row) == CANDIDATES)
     prospects = sum(1 for row in rows if row.state is State.PROSPECT)
-    members = len(rows) - candidates - prospects
+    waiting = sum(1 for row in rows if row.state is State.WAITING)
+    members = len(rows) - candidates - prospects - waiting
 
     parts = []
     if members or not rows:
@@ -46,6 +47,8 @@ def _format_member_counts(rows: Sequence[MemberRow]) -> str:
         parts.append(ngettext("{count} candidate", "{count} candidates", candidates))
     if prospects:
         parts.append(ngettext("{count} prospect", "{count} prospects", prospects))
+    if waiting:
+        parts.append(ngettext("{count} person waiting", "{count} people waiting", waiting))
 
     *first, last = parts
     return _("{members} and {candidates}", members=", ".join(first), candidates=last) if first else last

@@ -194,6 +194,8 @@ class _DataSubjectLoader:
                 person.add_past_role(RetentionCategory.MEMBER, membership.left_on or membership.state_since)
             elif membership.state is State.PROSPECT:
                 person.add_past_role(RetentionCategory.PROSPECT, membership.left_on or membership.state_since)
+            elif membership.state is State.WAITING:
+                person.add_past_role(RetentionCategory.OUTSIDER, membership.state_since)
             else:
                 message = N_("{name} is still a member or a candidate: record the departure first.")
                 person.add_active_role(N_("Member"), message)

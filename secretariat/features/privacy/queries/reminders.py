@@ -50,7 +50,9 @@ def _may_have_expired_people(session: Session, on: date) -> bool:
     deletion_cutoff = datetime.combine(cutoffs[RetentionCategory.DELETED], time.max, UTC)
 
     has_old_rows = or_(
-        exists().where(Membership.state.in_((*ENDED, State.PROSPECT)), Membership.state_since < departure_cutoff),
+        exists().where(
+            Membership.state.in_((*ENDED, State.PROSPECT, State.WAITING)), Membership.state_since < departure_cutoff
+        ),
         exists().where(Membership.left_on < departure_cutoff),
         exists().where(Contact.until < cutoffs[RetentionCategory.CONTACT]),
         exists().where(Event.ends_at < event_cutoff, Registration.event_id == Event.id),
