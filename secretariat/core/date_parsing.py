@@ -248,6 +248,11 @@ def _infer_year(digits: str | None, month: int, day: int, tense: DateTense, toda
     return year if digits is None else year - (year - int(digits)) % 100
 
 
+def find_weekday(name: str) -> int | None:
+    """Return the number of a weekday, 0 for Monday, from the start of its French or English name; None if unknown."""
+    return _find_name_index(normalize(name), _WEEKDAY_NAMES)
+
+
 def _find_name_index(name: str, all_names: Sequence[tuple[str, str]]) -> int | None:
     """Return the index of the month or weekday starting with ``name``; None if unknown or ambiguous."""
     indexes = [index for index, names in enumerate(all_names) if any(candidate.startswith(name) for candidate in names)]

@@ -79,6 +79,8 @@ class NewMemberRoute(MembersRoute, frozen=True):
     name: str = ""
     phone: str = ""
     is_prospect: bool = False
+    activity_id: int | None = None
+    year: int | None = None  # the starting year of her first season
 
 
 class SavedListRoute(MembersRoute, frozen=True):

@@ -52,6 +52,7 @@ class PageSpec(Struct, frozen=True, kw_only=True):
         load: Specs with the same function are sub-tabs of one page; see ``Page.show_subtab``.
         count: Reads the number shown after the label, in a worker thread. Zero is not shown.
         needs_organisations: Hides the sub-tab when all members are persons; its page still gets its routes.
+        has_content: Query that says whether the sub-tab is shown; without one, it always is.
     """
 
     key: str
@@ -61,6 +62,7 @@ class PageSpec(Struct, frozen=True, kw_only=True):
     load: Callable[[], Callable[[UiContext], Page]]
     count: Callable[[Application], int] | None = None
     needs_organisations: bool = False
+    has_content: Callable[[Application], bool] | None = None
 
 
 PAGES: Hook[PageSpec] = Hook()

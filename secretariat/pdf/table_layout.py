@@ -121,6 +121,19 @@ class PdfTableLayout:
             strips.append(self._build_strip(lines, start, end, rule=rule, marks=CELLS))
         return strips
 
+    def break_cell(self, index: int, heading: str, text: str) -> tuple[TextLine, ...]:
+        """Wrap for a column a heading in bold and a text under it, either of which may be empty."""
+        width = self._widths[index] - 2 * _PAD
+        heading_lines = break_lines(heading, self._size, width, Face.SEMIBOLD) if heading else ()
+        return (*heading_lines, *(break_lines(text, self._size, width) if text else ()))
+
+    def add_grid(self, strip: Strip) -> Strip:
+        """Return a copy of a row with a rule on each side of every cell, and one below."""
+        edges = (*self._lefts, self._left + self._wide - _RULE)
+        rules = [PlacedBox(left, 0.0, _RULE, strip.height, fill=BORDER) for left in edges]
+        rules.append(PlacedBox(self._left, strip.height - _RULE, self._wide, _RULE, fill=BORDER))
+        return strip._replace(boxes=(*strip.boxes, *rules))
+
     def _build_strip(
         self,
         lines: Sequence[tuple[TextLine, ...]],

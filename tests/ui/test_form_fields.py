@@ -141,7 +141,7 @@ def check_date_fields(form: FormWidget, form_source: FormBuilder, this_year: int
 
             edit.setText("15/01")
             year = this_year if tense.is_past else this_year + 1
-            assert edit.value() == date(year, 1, 15), f"{form_source} {key}"
+            assert edit.value() == date(edit.near.year if edit.near else year, 1, 15), f"{form_source} {key}"
 
             edit.setText("15/01/1926")
             may_be_old = tense in (DateTense.ORIGIN, DateTense.ENTRY)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import inspect
 from dataclasses import fields
+from decimal import Decimal
 from typing import Any
 
 import pytest
@@ -21,7 +22,11 @@ from secretariat.core.routes import (
     WindowRoute,
 )
 from secretariat.features.charters.service import ChartersService
+from secretariat.features.classes.commands import SaveSchedule
+from secretariat.features.classes.routes import PrintClassListsRoute, PrintTimetableRoute
+from secretariat.features.classes.service import ClassService
 from secretariat.features.dues.routes import MemberDuesRoute
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.gifts.routes import SendTaxReceiptsRoute
@@ -35,6 +40,7 @@ from secretariat.features.members.rules.members import Channel
 from secretariat.features.members_tab.routes import MessageListedMembersRoute
 from secretariat.hookspecs import window as hookspecs
 from secretariat.shell.ui.main_window import MainWindow
+from tests.helpers.classes import MONDAY
 from tests.helpers.services.gifts import confirm_entitlement, give, issue
 from tests.helpers.ui.mail_page import write_to
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -77,6 +83,10 @@ def _build_route(kind: type[Route], demo_window: MainWindow) -> Route:
     if kind is SendTaxReceiptsRoute:
         confirm_entitlement(app)
         ids["receipt_ids"] = (issue(app, give(app, "50")),)
+    if kind in (PrintClassListsRoute, PrintTimetableRoute):
+        app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+        (piano_id,) = app.members.class_names()
+        app.service(ClassService).save_schedule(SaveSchedule(activity_id=piano_id, year=ids["year"], slots=(MONDAY,)))
     if kind in (SendInvoicesRoute, InvoiceRoute):
         due = app.dues.campaign_detail().rows[0]
         ids["invoice_ids"] = app.service(InvoicesService).issue_invoices(

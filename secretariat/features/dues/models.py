@@ -129,6 +129,7 @@ class ClassSchedule(Record):
     """
 
     __tablename__ = "class_schedule"
+    __permission__ = Permission.COMMON
     __extra__ = (UniqueConstraint("activity_id", "year"),)
 
     activity_id: Mapped[int] = mapped_column(ForeignKey("activity.id"))
@@ -143,6 +144,7 @@ class ClassSlot(Record):
     """A weekly lesson of a class. ``weekday`` is 0 for Monday."""
 
     __tablename__ = "class_slot"
+    __permission__ = Permission.COMMON
 
     schedule_id: Mapped[int] = mapped_column(ForeignKey("class_schedule.id"), index=True)
     weekday: Mapped[int]

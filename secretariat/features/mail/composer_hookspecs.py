@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.registry import Hook
+from secretariat.core.structs import Struct
 from secretariat.features.mail.hookspecs import MailingKind
 
 if TYPE_CHECKING:
@@ -50,6 +51,16 @@ class LetterTemplate(MailingKind):
     def __post_init__(self) -> None:
         self.name = self.template.name
 
+
+class RecipientGroup(Struct, frozen=True, kw_only=True):
+    """Members whom the user can add to a letter at once, under a translated label."""
+
+    label: str
+    party_ids: tuple[int, ...]
+
+
+RECIPIENT_GROUPS: Hook[Callable[[Application], Iterable[RecipientGroup]]] = Hook()
+"""Load, in a worker, the classes that the composer offers as recipients."""
 
 COMPOSER_LETTERS: Hook[Callable[[Application, ComposerRoute, Mapping[int, str]], Correspondence | None]] = Hook()
 """Load, in a worker, the letters that a route opens in the composer; return None for another feature's route.

@@ -10,6 +10,7 @@ class CustomFieldsRoute(WindowRoute, frozen=True):
 
 
 class ActivityMembersRoute(MembersRoute, frozen=True):
-    """List the members who take an activity."""
+    """List the members who take an activity in the season that starts in ``year``, or in the running one."""
 
     activity_id: int = 0
+    year: int | None = None

@@ -9,6 +9,7 @@ FEATURE = Feature(
     package=__name__,
     depends_on=(
         "association",
+        "classes",
         "committees",
         "dues",
         "events",

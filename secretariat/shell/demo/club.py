@@ -29,10 +29,13 @@ from secretariat.features.annual_report.rules import PRESIDENT_CHAPTER
 from secretariat.features.association.commands import CreateAssociation, SetStatute
 from secretariat.features.association.rules import MeetingKind, MembershipPeriod, MembershipYearKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.classes.commands import SaveSchedule
+from secretariat.features.classes.service import ClassService
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.dues.commands import CallDues, RecordPayment, SaveEnrolment, SaveScale, StartSeason
 from secretariat.features.dues.demo import leave_to_renew
+from secretariat.features.dues.rules.classes import Slot
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
@@ -40,6 +43,7 @@ from secretariat.features.events.commands.events import BulkEvent, BulkRegistrat
 from secretariat.features.events.rules.events import EventKind, RegistrationState
 from secretariat.features.ledger.demo import clear_demo_transactions, create_demo_book
 from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.demo.held_meeting import HeldMeeting
 from secretariat.features.meetings.demo.statutes import iter_customary_statutes
@@ -91,6 +95,16 @@ class _Activity(NamedTuple):
     name: str
     price: int
     takers: slice  # of the list of members
+    slots: tuple[Slot, ...]
+    teacher: str
+    capacity: int
+
+
+class _Mailing(NamedTuple):
+    days_ago: int
+    subject: str
+    text: str
+    class_name: str = ""  # without one, it goes to all members
 
 
 class _BureauMeeting(NamedTuple):
@@ -106,8 +120,45 @@ _YOUTH = "Jeune"
 _FAMILY = "Famille"
 _PRICES_BY_RATE = {_ADULT: 35, _YOUTH: 15, _FAMILY: 60}
 _ACTIVITIES = (
-    _Activity("Marche nordique", price=20, takers=slice(0, None, 6)),
-    _Activity("Orientation", price=10, takers=slice(7, None, 9)),
+    _Activity(
+        "Marche nordique",
+        price=20,
+        takers=slice(0, None, 6),
+        slots=(
+            Slot(weekday=calendar.TUESDAY, starts=time(18), ends=time(19, 30), place="Chemin de halage"),
+            Slot(weekday=calendar.SATURDAY, starts=time(9, 30), ends=time(11), place="Place de l’Église"),
+        ),
+        teacher="Sylvie Renaud",
+        capacity=15,
+    ),
+    _Activity(
+        "Orientation",
+        price=10,
+        takers=slice(7, None, 9),
+        slots=(Slot(weekday=calendar.WEDNESDAY, starts=time(14), ends=time(16), place="Forêt de Chizé"),),
+        teacher="Yann Moreau",
+        capacity=12,
+    ),
+)
+_MAILINGS = (
+    _Mailing(
+        days_ago=34,
+        subject="Le programme des sorties",
+        text="Le programme des prochaines sorties est affiché à la salle des fêtes. Nous partons à 9 h de la place de "
+        "l’Église, un dimanche sur trois.",
+    ),
+    _Mailing(
+        days_ago=16,
+        subject="Marche nordique\u00a0: prêt de bâtons",
+        text="Le club a acheté six paires de bâtons. Demandez-les à Sylvie au début de la séance.",
+        class_name="Marche nordique",
+    ),
+    _Mailing(
+        days_ago=6,
+        subject="Orientation\u00a0: pensez à votre boussole",
+        text="Mercredi, nous partons en petits groupes. Apportez une boussole et de bonnes chaussures.",
+        class_name="Orientation",
+    ),
 )
 _DISCOUNT = Discount(percent=50, reason="Animation des sorties")
 _ORDER_HEADER = (
@@ -255,6 +306,7 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
         club.add_bureau_meetings,
         club.add_tasks,
         club.add_report,
+        club.add_mailings,
         # Everyday work comes last, because « Recent changes » shows the latest actions.
         club.register_for_next_outing,
         club.correct_address,
@@ -479,6 +531,14 @@ class _ClubBuilder:
         for activity in _ACTIVITIES:
             party_ids = tuple(self.members)[activity.takers]
             self.app.members.bulk_change(BulkChange(party_ids=party_ids, add_activity_ids=(ids[activity.name],)))
+            schedule = SaveSchedule(
+                activity_id=ids[activity.name],
+                year=self.season.year,
+                slots=activity.slots,
+                teacher=activity.teacher,
+                capacity=activity.capacity,
+            )
+            self.app.service(ClassService).save_schedule(schedule)
 
     def add_discounts(self) -> None:
         party_ids = tuple(self.walk_leader_ids)
@@ -664,6 +724,19 @@ class _ClubBuilder:
 
     def add_report(self) -> None:
         write_demo_report(self.app, self.app.annual_report.reporting_year(), _PRESIDENT_WORD, _REPORT_CHAPTERS)
+
+    def add_mailings(self) -> None:
+        """Record a few messages as sent in the last weeks, to everybody and to each class."""
+        app = self.app
+        pupil_ids = {row.name: tuple(row.pupils) for row in app.service(ClassService).classes().rows}
+        for mailing in _MAILINGS:
+            sent_at = datetime.combine(self.today - timedelta(days=mailing.days_ago), time(18, 12), app.zone)
+            with backdated(app.store, sent_at):
+                letters = app.member_letters.build_letters(pupil_ids.get(mailing.class_name, app.members.active_ids()))
+                letters = replace(letters, subject=mailing.subject).with_body(f"{{{{ greeting }}}}\n\n{mailing.text}")
+                readers = [reader for reader in letters.addressees if reader.exclusion_reason is None]
+                channels = {reader.party_id: (reader.channel,) for reader in readers}
+                app.outbox.mark_sent(queue_mailing(app, letters, channels, enclosures=(), held_s=0))
 
     def register_for_next_outing(self) -> None:
         coming = self.app.events.rows(self.today + timedelta(days=1), self.today + timedelta(weeks=52))

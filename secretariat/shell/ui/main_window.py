@@ -72,6 +72,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self._pages = {}
         self._outdated_pages = set()
         self._subtab_rows = {}
+        self._content_queries = []
+        self._empty_page_keys = set()
         self._last_page_keys = {}
 
         self._settings_dialog: SettingsDialog | None = None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from PySide6.QtCore import QTimer
@@ -21,6 +22,7 @@ if TYPE_CHECKING:  # routes and tabs are imported once the window is painted
     from secretariat.hookspecs.window import GlobalSearch, PageSpec, SearchHost
     from secretariat.shell.ui.window_header import WindowHeader
     from secretariat.ui.context import UiContext
+    from secretariat.ui.live_query import LiveQuery
     from secretariat.ui.notice_overlay import NoticeOverlay
     from secretariat.ui.widgets.subtabs import SubTabs
 
@@ -41,6 +43,8 @@ class WindowPagesMixin:
     _pages: dict[str, Page]  # a page with several sub-tabs appears under each of their keys
     _outdated_pages: set[Page]  # built before a feature was switched, and kept for their typed input
     _subtab_rows: dict[str, SubTabs]  # by tab
+    _content_queries: list[LiveQuery]  # one for each page whose sub-tab is shown only if it has content
+    _empty_page_keys: set[str]
     _last_page_keys: dict[str, str]  # by tab
     page_key = ""  # of the page shown; empty while no association is open
     subtabs: SubTabs | None = None  # the row shown
@@ -56,7 +60,35 @@ class WindowPagesMixin:
 
     def _list_subtabs(self, tab: str) -> list[PageSpec]:
         is_club = not self.context.member_kind.has_organisations
-        return [spec for spec in self._specs.values() if spec.tab == tab and not (is_club and spec.needs_organisations)]
+        specs = [spec for spec in self._specs.values() if spec.tab == tab and spec.key not in self._empty_page_keys]
+        return [spec for spec in specs if not (is_club and spec.needs_organisations)]
+
+    def _watch_page_contents(self) -> None:
+        """Hide the sub-tabs that need content, until their queries find some."""
+        from secretariat.ui.live_query import LiveQuery
+
+        for spec in self._specs.values():
+            if spec.has_content is not None:
+                self._empty_page_keys.add(spec.key)
+                query = LiveQuery(self.header, self.context, spec.has_content, partial(self._offer_subtab, spec))
+                query.set_low_priority()
+                query.refresh()
+                self._content_queries.append(query)
+
+    def _offer_subtab(self, spec: PageSpec, has_content: bool) -> None:
+        if has_content == (spec.key not in self._empty_page_keys):
+            return
+
+        self._empty_page_keys ^= {spec.key}
+        if spec.tab is not None and (former_row := self._subtab_rows.pop(spec.tab, None)) is not None:
+            former_row.hide()
+            former_row.deleteLater()
+
+        shown = self._specs.get(self.page_key)
+        if shown is spec and spec.tab is not None and not has_content:
+            self.show_tab(spec.tab)
+        elif shown is not None and shown.tab == spec.tab:
+            self._show_tabs_of(shown)
 
     def show_page(self, key: str) -> None:
         """Show the page with this key and focus it."""
@@ -169,6 +201,7 @@ class WindowPagesMixin:
         self._specs = {spec.key: spec for spec in PAGES.enabled(features)}
         self.header.set_tabs(list_tabs(features), self.context.member_kind)
         self._destroy_search_and_subtabs()
+        self._watch_page_contents()
         if shown is None:
             return
 
@@ -273,6 +306,12 @@ class WindowPagesMixin:
         self.search_palette = None
         self.subtabs = None
         self._subtab_rows.clear()
+
+        for query in self._content_queries:
+            query.clear()
+            query.deleteLater()
+        self._content_queries.clear()
+        self._empty_page_keys.clear()
 
     def _destroy_pages(self) -> None:
         self._destroy_search_and_subtabs()

@@ -56,6 +56,7 @@ class ListPage(Page, Generic[R]):
     empty_icon: ClassVar[str] = "list"
     empty_title: ClassVar[str] = N_("The list is empty")
     empty_hint: ClassVar[str] = ""
+    link_count: ClassVar[int] = 0  # actions that the inspector shows as links, after its two buttons
     has_ticks: ClassVar[bool] = False  # the table is then a ``CheckableTableView`` that calls ``is_ticked``
 
     loaded = Signal()
@@ -79,7 +80,7 @@ class ListPage(Page, Generic[R]):
         name_column = next((entry for entry in columns if entry.kind == "strong"), columns[0])
         self.list.get_name = name_column.text
 
-        self.inspector = RecordInspector()
+        self.inspector = RecordInspector(self.link_count)
         self.empty = EmptyState(self.empty_icon, _(self.empty_title), _(self.empty_hint), self.build_empty_actions())
         self.pane = ListPane(context, self.list, self.inspector, self.empty)
         self.header = PageHeader(_(self.title), export=self.export_rows)

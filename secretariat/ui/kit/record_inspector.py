@@ -42,20 +42,25 @@ class RecordSummary(Struct, frozen=True):
 
 
 class RecordInspector(Inspector):
-    """Show a summary. The first two actions are buttons; the others are in the « ⋯ » menu."""
+    """Show a summary. The first two actions are buttons, the next ``link_count`` links; the others are in « ⋯ »."""
 
-    def __init__(self) -> None:
+    def __init__(self, link_count: int = 0) -> None:
         super().__init__(SIDE_PANEL_WIDTH, can_enlarge=False)
         self._actions: Sequence[MenuItem] = ()
         self.title = label("", "title", wrap=True)
         self._subtitle = label("", "small", wrap=True)
         self.state = Pill()
-        self.buttons = (
+        self._main_buttons = (
             button("", "primary", on=lambda: self._run_action(0)),
             button("", on=lambda: self._run_action(1)),
         )
+        links = [
+            button("", "link", compact=True, on=lambda position=position: self._run_action(position))
+            for position in range(2, 2 + link_count)
+        ]
+        self.buttons = (*self._main_buttons, *links)
         self.more = icon_button("more", _("Other actions"), kind="secondary", on=self._show_other_actions)
-        self._button_layout = row(*self.buttons)
+        self._button_layout = row(*self._main_buttons)
 
         top = Panel("surface", margins=(_MARGIN, 2, _MARGIN, 12), spacing=10)
         top.add(
@@ -63,6 +68,8 @@ class RecordInspector(Inspector):
             row(self.state, None),
             row(self._button_layout, None, self.more),
         )
+        if links:
+            top.add(column(*(row(link, None) for link in links), spacing=0))
 
         self._sections = column(spacing=12)
         body = SidePanelSection()
@@ -108,7 +115,7 @@ class RecordInspector(Inspector):
 
     def _stack_wide_buttons(self) -> None:
         """Put the second button under the first if the panel cannot hold them side by side."""
-        widths = [shown.sizeHint().width() for shown in (*self.buttons, self.more)[: len(self._actions)]]
+        widths = [shown.sizeHint().width() for shown in (*self._main_buttons, self.more)[: len(self._actions)]]
         needed = sum(widths) + (len(widths) - 1) * self._button_layout.spacing() + 2 * _MARGIN
         directions = QBoxLayout.Direction
         self._button_layout.setDirection(

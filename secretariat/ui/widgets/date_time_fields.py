@@ -25,7 +25,8 @@ _TIME_STEP_MINUTES = 15
 class DateEdit(ValueEdit[date]):
     """Edit a date. ``tense`` decides whether a date typed without a year is past or future.
 
-    Set ``requires_year`` where the date may be more than a year old.
+    Set ``requires_year`` where the date may be more than a year old. Set ``near`` where its year follows another
+    day than today, such as the middle of a season.
     Ctrl+; enters today, ↑ and ↓ move by a day, and Alt+↓ opens the calendar.
     """
 
@@ -34,6 +35,7 @@ class DateEdit(ValueEdit[date]):
     ) -> None:
         super().__init__(parent)
         self.requires_year = False
+        self.near: date | None = None
         self._tense = tense
         self._today = today
         self.setPlaceholderText(_("dd/mm/yyyy"))
@@ -58,7 +60,7 @@ class DateEdit(ValueEdit[date]):
         return _("This date is more than 90 years ago. Check the year.")
 
     def _parse(self, text: str) -> date:
-        return parse_date(text, self._tense, self._today(), require_year=self.requires_year)
+        return parse_date(text, self._tense, self.near or self._today(), require_year=self.requires_year)
 
     def _format(self, value: date | str) -> str:
         # Imported text that is not a date is shown unchanged.

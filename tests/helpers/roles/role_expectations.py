@@ -35,6 +35,7 @@ _PERFORMERS = {
     "gifts/": TREASURER,
     "grants/": TREASURER,
     "invoices/": TREASURER,
+    "classes/": BOTH,
     "mail/": BOTH,
     "mail/service/recovery:": AUTOMATIC,
     "mail/service/send_attempts:": AUTOMATIC,

@@ -33,10 +33,13 @@ from secretariat.features.accounts_tab.ui.transfer_form import TransferForm
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.ui.shared.signer_question import ask_signer
 from secretariat.features.charters.ui.forms import SignatureForm, build_charter_form
+from secretariat.features.classes.routes import ClassesRoute
+from secretariat.features.classes.ui.schedule_dialog import open_schedule_dialog
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.committees.ui.committee_editor import CommitteeEditor
 from secretariat.features.committees.ui.mandate_editor import MandateEditor
 from secretariat.features.dues.routes import LateDuesRoute, NewCampaignRoute
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.request_dues_dialogs import RequestDuesDialog
@@ -113,6 +116,7 @@ from tests.helpers.ui import registration_forms
 from tests.helpers.ui.book_driver import open_refund_form, open_waiver_form
 from tests.helpers.ui.controls import (
     choose_duplicate,
+    choose_edit,
     choose_entry,
     choose_in_button_menu,
     choose_new,
@@ -123,6 +127,7 @@ from tests.helpers.ui.forms import (
     WindowAction,
     call_on_page,
     choose_for_voted_item,
+    find_open_form,
     get_meetings_page,
     get_members_page,
     open_charters_page,
@@ -188,6 +193,18 @@ def in_settings(section: str, button: str) -> WindowAction:
         add.click()
 
     return opener
+
+
+def a_class_schedule(window: MainWindow) -> None:
+    app = window.context.opened
+    if not app.dues.activities():
+        app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    window.go_to(ClassesRoute())
+    settle(window)
+    choose_edit(window)
+    teacher = find_open_form(window).get_control("teacher", QLineEdit)
+    if not teacher.text():
+        teacher.insert("Ana")  # an unchanged schedule is not saved
 
 
 def in_scales(window: MainWindow) -> None:
@@ -411,6 +428,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (AdmissionDialog, admission),
         (BulkEditDialog._build_form, of_many),
     ],
+    "members, classes": [(open_schedule_dialog, a_class_schedule)],
     "members, guardian and departure": [
         (open_guardian_dialog, edit_a_person_who_is_no_member),
         (open_state_change_dialog, open_a_departure),

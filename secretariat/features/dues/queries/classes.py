@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from datetime import date, time
+from datetime import date
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.date_arithmetic import add_months
 from secretariat.features.dues.models import ClassSchedule, ClassSlot
-from secretariat.features.dues.rules.classes import Schedule, Slot
+from secretariat.features.dues.rules.classes import Schedule, Slot, sort_slots
 
 
 def load_schedules(session: Session, year: int) -> dict[int, Schedule]:
@@ -34,7 +34,7 @@ def load_schedules(session: Session, year: int) -> dict[int, Schedule]:
 
     return {
         activity_id: Schedule(
-            slots=tuple(sorted(slots_by_schedule[record.id], key=lambda slot: (slot.weekday, slot.starts or time.min))),
+            slots=sort_slots(slots_by_schedule[record.id]),
             starts_on=_add_years(record.starts_on, year - record.year),
             ends_on=_add_years(record.ends_on, year - record.year),
             teacher=record.teacher,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date, time
 
 from secretariat.core.structs import Struct
@@ -14,6 +15,11 @@ class Slot(Struct, frozen=True, kw_only=True):
     starts: time | None = None
     ends: time | None = None
     place: str = ""
+
+
+def sort_slots(slots: Iterable[Slot]) -> tuple[Slot, ...]:
+    """Return lessons in the order of the week."""
+    return tuple(sorted(slots, key=lambda slot: (slot.weekday, slot.starts or time.min)))
 
 
 class Schedule(Struct, frozen=True, kw_only=True):

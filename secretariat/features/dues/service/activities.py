@@ -19,6 +19,7 @@ from secretariat.features.dues.models import ActivityPrice, Enrolment, Enrolment
 from secretariat.features.dues.queries.rates import load_activity_prices, load_never_reduced
 from secretariat.features.dues.rules.rate_validation import build_taken_activity_error, find_activity_errors
 from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.service.class_schedules import delete_schedules
 from secretariat.features.dues.service.renaming import resolve_activity_name
 from secretariat.features.members.models import Activity, MemberActivity
 from secretariat.features.members.queries.dues_options import load_activity_names
@@ -137,5 +138,6 @@ def _end_activity(unit: WriteUnit, activity: Activity, year: int) -> None:
 
     for link in load_records_by(session, MemberActivity.activity_id, activity.id):
         unit.delete(link)
+    delete_schedules(unit, activity.id)
     message = N_("Some events are meant for “{name}”. Choose another activity in these events first.")
     unit.delete(activity, while_used=UserError(message, name=activity.name))

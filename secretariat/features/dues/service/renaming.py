@@ -13,6 +13,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from secretariat.features.dues.service.class_schedules import copy_schedule
 from secretariat.features.dues.service.record_following import mark_followed
 from secretariat.features.members.models import Activity, Category, MemberActivity, Membership
 from secretariat.features.members.queries.dues_options import load_rate_names
@@ -44,6 +45,7 @@ def resolve_activity_name(unit: WriteUnit, typed: PricedActivity, year: int, *, 
         return replace(typed, name=former.name)
 
     activity = unit.add(Activity(name=typed.name, position=former.position))
+    copy_schedule(unit, former.id, activity.id, year)
     if not is_past:
         # Records keep the former activity too, since an enrolment only takes those that its season offers.
         for link in load_records_by(session, MemberActivity.activity_id, former.id):

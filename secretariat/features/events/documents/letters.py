@@ -14,7 +14,7 @@ from secretariat.features.events.documents.event_phrases import (
     format_event_schedule,
     format_event_venue,
 )
-from secretariat.features.events.letter_templates import LINK
+from secretariat.features.events.letter_templates import CHANGE, LINK
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
 from secretariat.features.events.rules.events import (
     CALLED_OFF_STATES,
@@ -54,7 +54,8 @@ class EventLetters(LetterCorrespondence):
         """Return whether the addressee has a place. An invited member, who has no registration, counts as confirmed."""
         person = self.people.get(addressee.party_id)
         if person is None:
-            return PlaceStanding.CONFIRMED
+            # A pupil is told of a change without having registered.
+            return PlaceStanding.NO_PLACE if self.kind == CHANGE.name else PlaceStanding.CONFIRMED
         return get_place_standing(person.state, is_over=self.event_detail.row.status is EventStatus.HELD)
 
     def is_member(self, addressee: Addressee) -> bool:

@@ -11,6 +11,8 @@ from sqlalchemy.orm import Session
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, Reason, _, document_language
 from secretariat.core.locale_formatting import format_money
+from secretariat.features.dues.queries.class_pupils import load_pupils_on
+from secretariat.features.dues.rules.classes import NO_PUPILS
 from secretariat.features.events.calendar_export import build_calendar_events
 from secretariat.features.events.documents.letters import CALENDAR, EventLetters
 from secretariat.features.events.hookspecs import COMMITTEE_READERS
@@ -126,12 +128,32 @@ def _load_audience(
         selected = [row for row in _list_concerned(detail, template) if row.id in only or not only]
         people = {readers[row.id].party_id: row for row in selected}
         recipients = {party_id: readers[row.id] for party_id, row in people.items()}
+        if template == CHANGE and detail.activity_id is not None and not only:
+            pupils, exclusions = _load_unregistered_pupils(session, detail, detail.activity_id, on)
+            recipients = pupils | recipients
 
     skips_already_notified = template == INVITATION or (template != CHANGE and not only)
     if skips_already_notified:
         previous = load_previous_messages(session, template.name, Event.__tablename__, event_id, on)
         exclusions = _load_already_notified(session, detail, previous, recipients, people) | exclusions
     return _Audience(recipients, people, exclusions)
+
+
+def _load_unregistered_pupils(
+    session: Session, detail: EventDetail, activity_id: int, on: date
+) -> tuple[dict[int, MemberAddressee], dict[int, Reason]]:
+    """Load by party id the pupils who would come to their class's event without registering, and why some are left out.
+
+    Those who have yet to renew are listed but left out, unless they were invited.
+    """
+    pupils = load_pupils_on(session, detail.row.starts_on).get(activity_id, NO_PUPILS)
+    registered_ids = {row.organisation_id or row.person_id for row in detail.registrations}
+    party_ids = [id_ for id_ in pupils.enrolled_ids | pupils.to_renew_ids if id_ not in registered_ids]
+    recipients = load_addressees(session, on, (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES), party_ids)
+
+    invited = load_previous_messages(session, INVITATION.name, Event.__tablename__, detail.row.id, on)
+    unrenewed_ids = [id_ for id_ in recipients if id_ in pupils.to_renew_ids and id_ not in invited]
+    return recipients, {party_id: (N_("has not renewed"), {}) for party_id in unrenewed_ids}
 
 
 def _list_concerned(detail: EventDetail, template: TemplateType) -> list[RegistrationRow]:

@@ -300,6 +300,24 @@ class FamilyDirectory:
                 contacts[party_id] = contact
         return contacts
 
+    def find_parent_to_call(self, party_id: int) -> tuple[str, str] | None:
+        """Return the name of a child's parent and the phone at which to try her, or None if no parent is known.
+
+        As in the list of members, that phone may be on the record of the child or of a sibling. It may be empty.
+        """
+        subject = self._living.get(party_id)
+        if subject is None or not self._is_child(subject):
+            return None
+        readers, address_owners = self._find_readers(subject)
+        if not readers:
+            return None
+
+        for owner in (*readers, *address_owners):
+            if phone := owner.party.mobile or owner.party.phone:
+                parent = readers[0] if self._is_child(owner) else owner
+                return parent.party.name, phone
+        return readers[0].party.name, ""
+
     def _list_family_ids(self, party_id: int) -> set[int]:
         """List a person and all who are linked to her by households and guardians, directly or not."""
         family_ids = {party_id}

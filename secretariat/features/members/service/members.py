@@ -101,6 +101,7 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
     colleges = query_method(load_colleges)
     outside_groups = query_method(load_outside_groups)
     domains = query_method(load_domains)
+    class_names = query_method(load_class_names)
     picker_rows = today_query_method(load_payer_rows)
     active_ids = today_query_method(load_active_reader_ids)
     survivors = query_method(load_merge_survivors)

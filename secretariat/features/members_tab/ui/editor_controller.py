@@ -74,9 +74,14 @@ class MemberEditorController(QObject):
 
     @needs(Permission.COMMON)
     def open_prefilled(self, route: NewMemberRoute) -> None:
-        """Open the editor for a new member, prefilled with the route's name, phone and prospect state."""
+        """Open the editor for a new member, prefilled with the route's values."""
         is_prospect = route.is_prospect and self.page.context.member_kind.has_organisations
-        initial_values = {"phone": route.phone, "state": State.PROSPECT if is_prospect else ""}
+        initial_values = {
+            "phone": route.phone,
+            "state": State.PROSPECT if is_prospect else "",
+            "season_year": route.year,
+            "activity_ids": [route.activity_id] if route.activity_id else [],
+        }
         self._initial_values = {key: value for key, value in initial_values.items() if value}
         self.open_new(name=route.name)
 

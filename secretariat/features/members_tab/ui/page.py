@@ -21,11 +21,12 @@ from secretariat.core.routes import (
     SavedListRoute,
 )
 from secretariat.db.change_feed import Changes
+from secretariat.features.classes.routes import PrintClassListsRoute
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.features.members.rules.members import State
-from secretariat.features.members_tab.member_filter_fields import ALL, CANDIDATES, FORMER
+from secretariat.features.members_tab.member_filter_fields import ACTIVITY, ALL, CANDIDATES, FORMER
 from secretariat.features.members_tab.routes import (
     ApplicantsRoute,
     DuplicatesRoute,
@@ -173,6 +174,7 @@ class MembersPage(BaseMembersPage):
         toolbar.archived_requested.connect(filtering.show_archived)
         toolbar.columns_requested.connect(view.show_columns_menu)
         toolbar.message_requested.connect(self._write_to_listed_members)
+        toolbar.class_list_requested.connect(self._print_class_list)
         toolbar.papers_requested.connect(lambda: actions.ask_for_papers(self._selected_or_visible_rows()))
         toolbar.reminders_requested.connect(self._remind_listed_members)
         toolbar.departure_requested.connect(
@@ -291,7 +293,9 @@ class MembersPage(BaseMembersPage):
                 self.note_actions.go_to(route)
             case NewMemberRoute():
                 self.editing.open_prefilled(route)
-            case ActivityMembersRoute(activity_id):
+            case ActivityMembersRoute(activity_id, year):
+                if year is not None:
+                    self.show_season(year)
                 self.live.call_when_loaded(lambda: self.filtering.show_activity(activity_id))
             case ApplicantsRoute():
                 self.live.call_when_loaded(lambda: self.toolbar.chips.choose(CANDIDATES))
@@ -314,6 +318,9 @@ class MembersPage(BaseMembersPage):
 
     def _write_to_listed_members(self) -> None:
         self.actions_.write_to(self._selected_or_visible_rows())
+
+    def _print_class_list(self) -> None:
+        self.context.go_to(PrintClassListsRoute(int(self.toolbar.values[ACTIVITY]), self.year))
 
     def _remind_listed_members(self) -> None:
         self.actions_.remind([row for row in self.model.matching_rows(ignoring="state") if row.is_unpaid])

@@ -60,6 +60,7 @@ class MemberFilterBar(QFrame):
     departure_requested = Signal()
     papers_requested = Signal()
     message_requested = Signal()
+    class_list_requested = Signal()
 
     def __init__(self, member_kind: MemberKind = MemberKind.BOTH, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -100,6 +101,7 @@ class MemberFilterBar(QFrame):
             on=self.message_requested.emit,
             needs=Permission.COMMON,
         )
+        self.print_class = button(_("Teacher’s list"), icon="printer", compact=True, on=self.class_list_requested.emit)
 
     def _build_chips(self) -> None:
         self.chips = ChipBar()
@@ -136,6 +138,7 @@ class MemberFilterBar(QFrame):
             *other_fields,
             self.ask_papers,
             self.write,
+            self.print_class,
             None,
             self.columns,
             margins=(16, 4, 16, 4),
@@ -212,6 +215,7 @@ class MemberFilterBar(QFrame):
         shows_papers = self.values.get(MISSING) == PAPERS
         self.ask_papers.setVisible(shows_papers)
         self.write.setVisible(ACTIVITY in self.values and not shows_papers)
+        self.print_class.setVisible(ACTIVITY in self.values and not shows_papers)
         can_remind = state == UNPAID or (UNPAID not in hidden and state != NOT_RENEWED)
         self.remind.setVisible(can_remind and not shows_papers)
 
@@ -254,9 +258,10 @@ class MemberFilterBar(QFrame):
         visible_chips += [chip for key, chip in self.fields.items() if key not in hidden]
         chips_width = sum(chip.sizeHint().width() + _SPACING for chip in visible_chips)
 
+        actions = (self.remind, self.departure, self.ask_papers, self.write, self.print_class)
         buttons_width = sum(
             widget.sizeHint().width() + _SPACING
-            for widget in (self.remind, self.departure, self.ask_papers, self.write, self.with_renewals, self.columns)
+            for widget in (*actions, self.with_renewals, self.columns)
             if widget.isVisibleTo(self)
         )
         return _FIXED_WIDTH + search_width + chips_width + buttons_width

@@ -1,6 +1,6 @@
 """Open the one form that enrols or renews members for a season, or changes their enrolment and its due."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from datetime import date
 from enum import IntEnum
@@ -50,10 +50,27 @@ def open_enrolment_dialog(
     then: Callable[[], object] | None = None,
     *,
     is_year_chosen: bool = False,
+    added_ids: Collection[int] = (),
 ) -> None:
-    """Open the form of some members on the season that starts in ``year``. ``then`` is called once it is saved."""
+    """Open the form of some members on the season that starts in ``year``. ``then`` is called once it is saved.
+
+    The activities ``added_ids`` are ticked at first.
+    """
     dues = page.context.opened.dues
-    _open(page, lambda: dues.enrolment_draft(party_ids, year, is_year_chosen=is_year_chosen), then)
+
+    def show(draft: EnrolmentDraft) -> None:
+        dialog = EnrolmentDialog(page, draft, then)
+        activities = dialog.members.rows[0].unfold().activities
+        activities.tick(added_ids)  # before the form begins, so that closing it leaves no draft
+        dialog.begin()
+        activities.tick(added_ids)  # an earlier draft may have unticked them
+
+    act(
+        page.context,
+        lambda _progress: dues.enrolment_draft(party_ids, year, is_year_chosen=is_year_chosen),
+        on_done=show,
+        owner=page,
+    )
 
 
 @needs(Permission.MONEY)
@@ -62,15 +79,9 @@ def open_renewal_dialog(
 ) -> None:
     """Open the form with a row for each member and relative to renew; the arguments are those of ``renewal_draft``."""
     dues = page.context.opened.dues
-    _open(page, lambda: dues.renewal_draft(party_ids, year), then, over)
-
-
-def _open(
-    page: Page, load: Callable[[], EnrolmentDraft], then: Callable[[], object] | None, over: ModalDialog | None = None
-) -> None:
     act(
         page.context,
-        lambda _progress: load(),
+        lambda _progress: dues.renewal_draft(party_ids, year),
         on_done=lambda draft: EnrolmentDialog(page, draft, then, over).begin(),
         owner=over or page,
     )

@@ -11,6 +11,7 @@ from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.common_message import exclude_unsubscribed
+from secretariat.features.mail.composer_hookspecs import RECIPIENT_GROUPS, RecipientGroup
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
 from secretariat.features.mail.templates import get_letter_template
@@ -40,19 +41,20 @@ def can_add_recipients(route: Route | None) -> bool:
 class ComposerData(Struct, frozen=True):
     """Hold all the data that the composer shows for a correspondence.
 
-    ``members`` are those who can be added; ``changed`` is the author and time of the template's last change.
+    ``members`` and ``groups`` can be added; ``changed`` is the author and time of the template's last change.
     """
 
     text: Correspondence
     readers: dict[int, ComposerRecipient]
     association: AssociationDetail
     members: tuple[PayerRow, ...]
+    groups: tuple[RecipientGroup, ...]
     accounts_without_password: tuple[MailAccount, ...]
     withdrawn_ids: frozenset[int]
     changed: tuple[str, datetime] | None
 
     @classmethod
-    def load(cls, app: Application, text: Correspondence) -> ComposerData:
+    def load(cls, app: Application, text: Correspondence, *, with_groups: bool = False) -> ComposerData:
         """Load the composer's data for a correspondence, rerouting bounced addresses."""
         text = text.without_bounced_addresses(app.outbox.bounced_addresses())
         text = exclude_unsubscribed(text, app.outbox.unsubscribed_ids())
@@ -64,6 +66,7 @@ class ComposerData(Struct, frozen=True):
             readers=readers,
             association=app.association.detail(),
             members=app.members.picker_rows(),
+            groups=tuple(group for load in RECIPIENT_GROUPS.all() if with_groups for group in load(app)),
             accounts_without_password=list_accounts_without_password(app),
             withdrawn_ids=withdrawn_ids,
             changed=changed,

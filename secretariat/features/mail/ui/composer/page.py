@@ -112,6 +112,7 @@ class MailComposerPage(BaseComposerPage):
         self.options.proof_requested.connect(self.sending.preview_proof)
 
         self.list.added.connect(self._add_recipient)
+        self.list.group_added.connect(self._add_group)
         self.list.member_picker.address_chosen.connect(self._add_address)
         self.header.add_recipient.clicked.connect(self._offer_more_recipients)
 
@@ -227,7 +228,9 @@ class MailComposerPage(BaseComposerPage):
         self.validation = None
         self.refresh_summary()
         self.query.set_query(
-            lambda app: ComposerData.load(app, loader(app, route, added).with_screen_labels()),
+            lambda app: ComposerData.load(
+                app, loader(app, route, added).with_screen_labels(), with_groups=can_add_recipients(route)
+            ),
             self._on_loaded,
             on_refused=self._on_load_failed,
         )
@@ -254,6 +257,7 @@ class MailComposerPage(BaseComposerPage):
         self._show_options(text, loaded, draft.get("ticks", {}) if is_first_load else None)
 
         self.list.member_picker.set_choices(map(describe_payer, loaded.members))
+        self.list.show_groups(loaded.groups)
         self.list.show_recipients(text.detail_title, text.unrenewed_ids)
         if is_first_load:  # do not keep the row selected for the previous correspondence
             self.list.table.selectRow(0)
@@ -561,6 +565,14 @@ class MailComposerPage(BaseComposerPage):
         else:
             self.list.include(existing)
 
+    def _add_group(self, party_ids: Sequence[int]) -> None:
+        """Add members to the recipients, and tick again those of them who are listed already."""
+        listed = [self.recipients.all[party_id] for party_id in party_ids if party_id in self.recipients.all]
+        self.recipients.set_selected(listed, True)
+        self.added = {**self.added, **{party_id: "" for party_id in party_ids if party_id not in self.recipients.all}}
+        self.list.show_all()
+        self.reload()
+
     def _add_address(self, address: str) -> None:
         """Add a typed e-mail address, unless a listed recipient already has it."""
         recipients = self.recipients.all.values()
@@ -607,6 +619,8 @@ class MailComposerPage(BaseComposerPage):
             buttons = [button(_("Add"), icon="plus", on=self.list.open_member_picker)]
             if can_add_recipients(self.route):
                 buttons.append(button(_("All active members"), icon="people", on=self.add_all_members))
+            if self.list.groups:
+                buttons.append(button(_("A class"), icon="people", on=lambda: self.list.offer_groups(buttons[-1])))
             message = _(
                 "Add a recipient by searching for their name. To write to a group, tick the people in the "
                 "“Members” tab, then click “Write”."

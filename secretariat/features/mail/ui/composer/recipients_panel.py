@@ -4,16 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
+from functools import partial
 
 from PySide6.QtCore import QModelIndex, QPoint, QTimer, Signal
 from PySide6.QtGui import QFontMetrics
-from PySide6.QtWidgets import QFrame
+from PySide6.QtWidgets import QFrame, QWidget
 
 from secretariat.core.email_validation import check_email
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.identifier_validation import InvalidIdentifierError
 from secretariat.core.locale_formatting import format_shortened_names, join_details
 from secretariat.core.name_matching import NameChoice, NameMatches
+from secretariat.features.mail.composer_hookspecs import RecipientGroup
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.ui.composer.excluded_recipients_panel import ExcludedRecipientsPanel
 from secretariat.features.mail.ui.composer.recipients import (
@@ -27,6 +29,7 @@ from secretariat.features.mail.ui.composer.recipients import (
 )
 from secretariat.features.mail.ui.shared.delivery_status_text import CHANNEL_ICONS
 from secretariat.features.members.rules.members import Channel
+from secretariat.ui.kit.menus import build_grouped_menu, popup_under_button
 from secretariat.ui.theme import with_tabular_figures
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
@@ -193,12 +196,13 @@ class RecipientsPanel(QFrame):
     """List, filter and select the recipients of a mailing.
 
     ``changed`` follows a change of selection or channel. ``remedy_requested`` carries an exclusion that cannot be
-    resolved here, ``added`` the id and contact name of a member to add.
+    resolved here, ``added`` the id and contact name of a member to add, and ``group_added`` the ids of several.
     """
 
     changed = Signal()
     remedy_requested = Signal(object)
     added = Signal(int, str)
+    group_added = Signal(object)
 
     def __init__(self, recipients: RecipientSelection) -> None:
         super().__init__()
@@ -209,7 +213,11 @@ class RecipientsPanel(QFrame):
         self._is_narrow = False
 
         self.add = button(_("Add"), "link", icon="plus", on=self.open_member_picker)
-        self._head = wrap_layout(row(label(_("Recipients"), "sub"), None, self.add, margins=(16, 10, 12, 0)))
+        self.groups: Sequence[RecipientGroup] = ()
+        self.add_class = button(_("A class"), "link", icon="plus", on=lambda: self.offer_groups(self.add_class))
+        self.add_class.hide()
+        title = label(_("Recipients"), "sub")
+        self._head = wrap_layout(row(title, None, self.add_class, self.add, spacing=4, margins=(16, 10, 12, 0)))
         self.chips = ChipBar()
         for key, text in (("all", _("Everybody")), ("email", _("E-mail")), ("paper", _("Paper"))):
             self.chips.add_state(key, text)
@@ -355,6 +363,15 @@ class RecipientsPanel(QFrame):
         """Show and focus the field that adds a member as a recipient."""
         self._filters.setCurrentIndex(_ADD_MEMBER)
         self.member_picker.setFocus()
+
+    def show_groups(self, groups: Sequence[RecipientGroup]) -> None:
+        self.groups = groups
+        self.add_class.setVisible(bool(groups))
+
+    def offer_groups(self, under: QWidget) -> None:
+        """Open the menu of the classes that can be added."""
+        items = [(group.label, partial(self.group_added.emit, group.party_ids), True) for group in self.groups]
+        popup_under_button(build_grouped_menu(self, items), under)
 
     def _add(self, party_id: int | None) -> None:
         if party_id is not None:

@@ -41,6 +41,13 @@ class ActivitiesField(QWidget):
             else:
                 box.setCheckState(Qt.CheckState.Checked if id_ in activity_ids else Qt.CheckState.Unchecked)
 
+    def tick(self, activity_ids: Collection[int]) -> None:
+        """Tick some more activities as the user would, if they are offered."""
+        for id_, box in self.boxes.items():
+            if id_ in activity_ids and not box.isHidden() and id_ not in self.value():
+                box.setCheckState(Qt.CheckState.Checked)
+                self._emit_value()
+
     def get_raw_input(self) -> tuple[int, ...]:
         """Return for a draft the ticked ids, then the mixed ones negated, which is how drafts store them."""
         return (*self.value(), *sorted(-id_ for id_ in self.get_mixed_ids()))

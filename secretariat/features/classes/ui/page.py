@@ -1,0 +1,176 @@
+"""Show the classes of a season (« Cours »)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from datetime import time
+from functools import partial
+
+from PySide6.QtWidgets import QPushButton
+
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import NOTHING, join_details, join_texts
+from secretariat.core.roles import Permission
+from secretariat.core.routes import Route
+from secretariat.core.text_normalization import capitalise_first
+from secretariat.features.classes.routes import ClassesRoute, PrintClassListsRoute, PrintTimetableRoute
+from secretariat.features.classes.rows import ClassRow, SeasonClasses
+from secretariat.features.classes.service import ClassService
+from secretariat.features.classes.text import format_class_dates, format_places_taken, format_pupil_count
+from secretariat.features.classes.ui.pupil_dialog import NewPupilDialog
+from secretariat.features.classes.ui.schedule_dialog import open_schedule_dialog
+from secretariat.features.dues.routes import DuesScalesRoute
+from secretariat.features.dues.text.class_phrases import format_slot, format_slots
+from secretariat.features.mail.routes import WriteToMembersRoute
+from secretariat.features.members.routes import ActivityMembersRoute
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.indicator_painting import PillSpec
+from secretariat.ui.kit.columns import Columns
+from secretariat.ui.kit.list_page import ListPage
+from secretariat.ui.kit.menus import MenuItem
+from secretariat.ui.kit.record_inspector import RecordSummary
+from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.basic_controls import button, set_shown, with_accessible_name
+from secretariat.ui.widgets.combo_field import ComboField
+
+
+class ClassesPage(ListPage[ClassRow]):
+    """The list of classes. ``year`` is the starting year of the season that the user chose, if she did."""
+
+    title = N_("Classes")
+    empty_icon = "people"
+    empty_title = N_("No classes in this season")
+    empty_hint = N_("A class is added with its price, under “Rates”.")
+    link_count = 3
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(context)
+        self.year: int | None = None
+        self.seasons = with_accessible_name(ComboField(), _("Season"), min_width=180)
+        self.seasons.activated.connect(lambda _index: self.show_season(self.seasons.value()))
+        self.header.add_filters(self.seasons)
+        self.seasons.hide()
+
+        self.print_timetable = button(
+            _("Print the timetable"), icon="calendar", on=lambda: context.go_to(PrintTimetableRoute(self.year))
+        )
+        self.print_lists = button(
+            _("Print all the lists"), icon="printer", on=lambda: context.go_to(PrintClassListsRoute(year=self.year))
+        )
+        self.header.add_actions(self._build_add_button(), self.print_timetable, self.print_lists)
+        self.show_season(None)
+
+    def show_season(self, year: int | None) -> None:
+        """List the classes of the season that starts in ``year``, or of the running one."""
+        self.year = year
+        self.live.set_query(lambda app: app.service(ClassService).classes(year), self._show_classes)
+
+    def _show_classes(self, classes: SeasonClasses) -> None:
+        labels = classes.season_labels
+        self.seasons.set_options([(year, _("Season {year}", year=text)) for year, text in labels.items()])
+        self.seasons.set_value(classes.season.year)
+        set_shown(self.seasons, len(labels) > 1)
+        self.header.set_actions_shown(bool(classes.rows))
+        self.show_rows(classes.rows)
+
+    def go_to(self, route: Route) -> None:
+        if isinstance(route, ClassesRoute):
+            self.show_season(route.year)
+            if route.activity_id is not None:
+                self.live.call_when_loaded(partial(self.select_row, route.activity_id))
+
+    def build_empty_actions(self) -> list[QPushButton]:
+        return [self._build_add_button()]
+
+    def _build_add_button(self) -> QPushButton:
+        return button(_("Add a class…"), icon="plus", on=lambda: self.context.go_to(DuesScalesRoute()))
+
+    def add_columns(self, columns: Columns[ClassRow]) -> None:
+        columns.add_name("name", _("Class"), lambda row: row.name, width=190, stretch=2)
+        columns.add_text("slots", _("Schedule"), _format_hours, width=280, stretch=5, sort=_get_first_lesson)
+        columns.add_text("places", _("Place"), _format_places, width=160, stretch=2, is_hidden=True)
+        columns.add_text("teacher", _("Teacher"), lambda row: row.schedule.teacher or NOTHING, width=140, stretch=1)
+        columns.add_number(
+            "pupils", _("Pupils"), lambda row: len(row.pupils), format_places_taken, width=100, is_brief=True
+        )
+        columns.add_number("to_renew", pgettext("pupils", "To renew"), lambda row: len(row.to_renew), width=112)
+
+    def format_footer(self, rows: Sequence[ClassRow]) -> str:
+        pupil_ids = {party_id for row in rows for party_id in row.pupils}
+        return join_details(ngettext("{count} class", "{count} classes", len(rows)), format_pupil_count(len(pupil_ids)))
+
+    def summarize(self, row: ClassRow) -> RecordSummary:
+        lessons = (capitalise_first(format_slot(slot)) for slot in row.schedule.slots)
+        return RecordSummary(
+            row.name,
+            [row.schedule.teacher],
+            {
+                _("Schedule"): join_texts(*lessons, format_class_dates(row.schedule), separator="\n"),
+                format_pupil_count(len(row.pupils)): "\n".join(row.pupils.values()),
+                _("{count} to renew", count=len(row.to_renew)): "\n".join(row.to_renew.values()),
+            },
+            _describe_places(row),
+        )
+
+    def list_actions(self, row: ClassRow) -> list[MenuItem]:
+        go_to = self.context.go_to
+        year = row.season.year
+        return [
+            (_("Print the list"), partial(go_to, PrintClassListsRoute(row.id, year)), True),
+            (_("Enrol a pupil"), partial(self._enrol_pupil, row), Permission.COMMON),
+            (_("Edit the schedule and places"), partial(self.edit, row), Permission.COMMON),
+            (_("Write to the pupils"), partial(self._write_to, row.pupils), bool(row.pupils) and Permission.COMMON),
+            (_("See the pupils’ records"), partial(go_to, ActivityMembersRoute(row.id, year)), True),
+            (
+                _("Write to those yet to renew"),
+                partial(self._write_to, row.to_renew),
+                bool(row.to_renew) and Permission.COMMON,
+            ),
+        ]
+
+    def edit(self, row: ClassRow | None) -> None:
+        if row is not None:
+            open_schedule_dialog(self, row, self.rows)
+
+    def _request_delete(self, row: ClassRow) -> None:
+        self.context.notify(_("A class is removed with its price, under “Rates”."), kind="refused")
+
+    @needs(Permission.COMMON)
+    def _enrol_pupil(self, row: ClassRow) -> None:
+        app = self.context.opened
+        act(
+            self.context,
+            lambda _progress: app.members.picker_rows(),
+            on_done=lambda members: NewPupilDialog(self, row, members).open(),
+            owner=self,
+        )
+
+    def _write_to(self, party_ids: Iterable[int]) -> None:
+        self.context.go_to(WriteToMembersRoute(tuple(party_ids)))
+
+
+def _format_hours(row: ClassRow) -> str:
+    return capitalise_first(format_slots(replace(slot, place="") for slot in row.schedule.slots)) or NOTHING
+
+
+def _format_places(row: ClassRow) -> str:
+    return join_details(*dict.fromkeys(slot.place for slot in row.schedule.slots)) or NOTHING
+
+
+def _get_first_lesson(row: ClassRow) -> tuple[int, time]:
+    """Return a key that sorts classes through the week, and last those without a lesson."""
+    return min(((slot.weekday, slot.starts or time.min) for slot in row.schedule.slots), default=(7, time.min))
+
+
+def _describe_places(row: ClassRow) -> PillSpec | None:
+    if row.schedule.capacity is None:
+        return None
+
+    free = row.schedule.capacity - len(row.pupils)
+    if free > 0:
+        return PillSpec(text=ngettext("{count} place left", "{count} places left", free), tone="ok")
+    if free < 0:
+        return PillSpec(text=ngettext("{count} pupil too many", "{count} pupils too many", -free), tone="warn")
+    return PillSpec(text=pgettext("event", "Full"), tone="warn")

@@ -1,0 +1,3 @@
+"""Load the fixtures of the window tests."""
+
+from tests.helpers.ui.fixtures import *  # noqa: F403
