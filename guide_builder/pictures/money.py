@@ -14,6 +14,7 @@ from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import (
     DuesScalesRoute,
+    EnrolmentSheetsRoute,
     LateDuesRoute,
     NewCampaignRoute,
     NewDepositSlipRoute,
@@ -137,6 +138,12 @@ def scale(scene: Scene) -> Subject:
 @picture("a-encaisser", on="cluster", size=_WIDE)
 def debts(scene: Scene) -> Subject:
     return scene.go_to(LateDuesRoute())
+
+
+@picture("fiche-inscription")
+def enrolment_sheets(scene: Scene) -> Subject:
+    scene.go_to(EnrolmentSheetsRoute())
+    return scene.dialog
 
 
 @picture("releve-du-compte")

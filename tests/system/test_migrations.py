@@ -127,6 +127,7 @@ FROZEN = {
     "0105_payment_sharing.py": "18db5db4c5330e8f",
     "0106_order_lists.py": "4b1147773f4307de",
     "0107_classes.py": "804caa5216ffdb3c",
+    "0108_colour_of_papers.py": "f10e6df9277a4268",
 }
 
 

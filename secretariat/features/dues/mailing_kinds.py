@@ -15,6 +15,7 @@ from secretariat.features.dues.queries.stale_letters import (
     has_debt_changed,
     has_new_headcounts,
     has_other_debt_changed,
+    has_price_list_changed,
     has_renewal_price_changed,
     has_renewed,
     has_reversed_payment,
@@ -32,6 +33,7 @@ from secretariat.features.dues.text.letter_template_types import (
     PAYMENT_REMINDER,
     RECEIPT,
     RENEWAL,
+    RENEWAL_NOTICE,
 )
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECIPIENTS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
@@ -65,10 +67,11 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
         yield letters.prepare_formal_notices()
     elif template is PAYMENT_REMINDER:
         yield letters.prepare_payment_reminders([debt.id for debt in app.dues.other_debts()[:MAX_SAMPLE_RECIPIENTS]])
-    elif template is RENEWAL:
+    elif template in (RENEWAL, RENEWAL_NOTICE):
+        prepare = letters.prepare_renewals if template is RENEWAL else letters.prepare_renewal_notices
         year = app.association.period().year
         next_year = year + 1
-        yield from map(letters.prepare_renewals, (year, next_year))
+        yield from map(prepare, (year, next_year))
     elif template is RECEIPT:
         yield letters.prepare_receipts([row.id for row in app.dues.payments()[:MAX_SAMPLE_RECIPIENTS]])
     elif template is ACCOUNT_STATEMENT:
@@ -89,6 +92,10 @@ KINDS = (
     _declare(
         template=RENEWAL,
         stale_checks={**MEMBERS_ONLY, has_renewed: StaleReason.RENEWED, has_renewal_price_changed: StaleReason.PRICE},
+    ),
+    _declare(
+        template=RENEWAL_NOTICE,
+        stale_checks={**MEMBERS_ONLY, has_renewed: StaleReason.RENEWED, has_price_list_changed: StaleReason.PRICE},
     ),
     _declare(
         template=HEADCOUNT_REQUEST,

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from secretariat.core.roles import Permission
-from secretariat.core.routes import DuesRoute, PaymentsRoute
+from secretariat.core.routes import DuesRoute, PaymentsRoute, WindowRoute
 from secretariat.features.mail.routes import ComposerRoute
 
 
@@ -168,16 +170,29 @@ class SendDuesCertificatesRoute(ComposerRoute, frozen=True):
 
 
 class SendRenewalLettersRoute(ComposerRoute, frozen=True):
-    """Compose the invitation to renew for the season that starts in ``year``, by default to all « À renouveler »."""
+    """Compose the invitation to renew for the season that starts in ``year``, by default to all « À renouveler ».
+
+    ``kind`` is the name of the template: the personal letter, or the notice with the price list.
+    """
 
     permission = Permission.MONEY
 
     year: int
     party_ids: tuple[int, ...] = ()
+    kind: str = "renewal"
 
     @property
     def record_ids(self) -> tuple[int, ...]:
         return self.party_ids
+
+    def with_kind(self, kind: str) -> ComposerRoute:
+        return replace(self, kind=kind)
+
+
+class EnrolmentSheetsRoute(WindowRoute, frozen=True):
+    """Print the paper enrolment sheets; those of ``party_ids`` are proposed first."""
+
+    party_ids: tuple[int, ...] = ()
 
 
 class SendAccountStatementRoute(ComposerRoute, frozen=True):

@@ -29,7 +29,9 @@ def can_use_bcc(text: Correspondence, emailed: Iterable[Addressee], keys: Collec
 
     The letter's own PDF does not count, since it can be written for nobody in particular.
     """
-    personal_keys = {enclosure.key for enclosure in text.enclosures if enclosure.is_personal} - {text.letter_key}
+    personal_keys = {
+        enclosure.key for enclosure in text.enclosures if enclosure.is_personal and not enclosure.has_common_version
+    } - {text.letter_key}
     addresses = {addressee.email.casefold() for addressee in emailed}
     return is_common_mailing(text.mailing_kind) and personal_keys.isdisjoint(keys) and len(addresses) > 1
 

@@ -63,6 +63,7 @@ class Correspondence(ABC):
         page: Page of the letter on which the body is printed.
         remark: Note shown to a user who edits the body.
         with_parent_copies: False if the user declined the copies to second parents.
+        bcc_counterpart: Name of the template that replaces this one when the user asks for Bcc, or declines it.
     """
 
     letter_key: ClassVar[str] = LETTER_KEY
@@ -89,6 +90,7 @@ class Correspondence(ABC):
     page: int = 1
     remark: str = ""
     with_parent_copies: bool = True
+    bcc_counterpart: str = ""
 
     @property
     def kind(self) -> str:
@@ -162,6 +164,10 @@ class Correspondence(ABC):
 
     def with_signer(self, choice: str) -> Self:
         """Return a copy signed by those whom a choice names. The base class is never signed and returns self."""
+        return self
+
+    def with_enclosures(self, keys: Collection[str]) -> Self:
+        """Return the letters whose text suits the selected enclosures. Most texts mention none, and return self."""
         return self
 
     def without_bounced_addresses(self, bounce_dates: Mapping[str, date]) -> Self:

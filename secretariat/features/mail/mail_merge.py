@@ -308,6 +308,7 @@ def queue_mailing(
         held_s: Seconds to wait before sending.
     """
     progress = progress or Progress()
+    text = text.with_enclosures(enclosures)
     mail_merge = MailMerge(
         text=text, channels_by_party=channels_by_party, enclosures=enclosures, prefers_bcc=prefers_bcc and not sender
     )
@@ -343,6 +344,7 @@ def send_test_email(
     if account is None:
         raise UserError(N_("Choose an address to send from first."))
 
+    text = text.with_enclosures(enclosures)
     email, *others = MailMerge(text=text, channels_by_party={}, enclosures=enclosures).build_emails(
         [replace(recipient, channel=Channel.EMAIL) for recipient in group]
     )

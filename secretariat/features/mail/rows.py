@@ -108,6 +108,7 @@ class Enclosure:
     is_selected: bool = True
     is_printed: bool = True  # also printed after paper letters
     is_email_only: bool = False  # not offered when everything goes on paper
+    has_common_version: bool = False  # a personal one that can also be made for nobody in particular, in Bcc
     detail: str = ""
     make: Callable[[int], tuple[MailAttachment, ...]] | None = field(default=None, compare=False)
 

@@ -13,7 +13,7 @@ from secretariat.core.roles import Permission
 from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, NormalizedString
 from secretariat.db.model_base import FREE_FIELDS, Record
 from secretariat.features.members.rules.discounts import Discount
-from secretariat.features.members.rules.extra_fields import ExtraKind, PaperAudience, PaperValidity
+from secretariat.features.members.rules.extra_fields import ExtraKind, PaperAudience, PaperValidity, SheetUse
 from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.season_rows import SeasonChoice
 
@@ -95,6 +95,7 @@ class CustomField(Record):
     validity: Mapped[PaperValidity | None] = mapped_column(EnumType(PaperValidity), default=None)
     validity_years: Mapped[int | None] = mapped_column(default=None)
     audience: Mapped[PaperAudience | None] = mapped_column(EnumType(PaperAudience), default=None)
+    sheet_use: Mapped[SheetUse | None] = mapped_column(EnumType(SheetUse), default=None)  # None leaves it out
 
 
 class Party(Record):

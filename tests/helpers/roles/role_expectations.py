@@ -24,6 +24,7 @@ _PERFORMERS = {
     "committees/service:set_signature": BOTH,
     "committees/service:set_usual_signer": BOTH,
     "dues/": TREASURER,
+    "dues/service/enrolment_sheets:": BOTH,
     "dues/service/enrolments:save_enrolment": BOTH,
     "dues/service/waiting_lists:": BOTH,
     "events/": SECRETARY,

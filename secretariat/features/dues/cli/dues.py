@@ -22,6 +22,7 @@ from secretariat.core.money import EUR, get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.cli.account_statements import add_statement_command
 from secretariat.features.dues.cli.dues_pay import add_pay_command
+from secretariat.features.dues.cli.enrolment_sheets import add_sheet_command
 from secretariat.features.dues.cli.enrolments import add_enrolment_commands
 from secretariat.features.dues.cli.never_reduced import add_never_reduced_options, format_price_name, read_never_reduced
 from secretariat.features.dues.cli.waiting_lists import add_waiting_command
@@ -86,6 +87,7 @@ def add_commands(commands: Subparsers) -> None:
 
     add_pay_command(dues)
     add_statement_command(dues)
+    add_sheet_command(dues)
     _add_change_options(add_command(dues, "change", change_due, _("increase or reduce a due")))
 
     instalments_parser = add_command(dues, "instalments", agree_instalments, _("set up instalments for a due"))

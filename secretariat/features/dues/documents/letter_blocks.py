@@ -204,13 +204,14 @@ def build_enrolment_link(association: AssociationDetail) -> LetterLink | None:
 
 
 def build_payment_instructions(
-    association: AssociationDetail, owed: Decimal, reference: str, *, with_link: bool = False
+    association: AssociationDetail, owed: Decimal | None, reference: str, *, with_link: bool = False
 ) -> PaymentInstructions:
     """Build the « How to pay » block for transfer or cheque, with a transfer QR code for euros.
 
-    ``with_link`` adds the association's enrolment link, if it has one. That page is for dues only.
+    ``with_link`` adds the association's enrolment link, if it has one. That page is for dues only. If the reader
+    works out what is ``owed``, it is None, and there is no QR code.
     """
-    amount = format_money(owed, association.currency)
+    amount = "" if owed is None else format_money(owed, association.currency)
     holder = association.account_holder or association.name
 
     transfer = []
@@ -229,11 +230,15 @@ def build_payment_instructions(
         # The page may be a form that takes no money, so the other ways to pay remain.
         title = _("Payment by transfer or cheque") if association.iban else _("Payment by cheque")
 
+    sepa_transfer = None
+    if owed is not None and association.currency == "EUR":
+        sepa_transfer = SepaTransfer(holder, association.iban, owed, reference)
+
     return PaymentInstructions(
         title=title,
         link=link,
         lines=tuple((label, value) for label, value in lines if value),
-        transfer=SepaTransfer(holder, association.iban, owed, reference) if association.currency == "EUR" else None,
+        transfer=sepa_transfer,
     )
 
 

@@ -17,6 +17,7 @@ from secretariat.features.dues.documents.letter_blocks import (
     drop_free_activities,
     separate_discounts,
 )
+from secretariat.features.dues.documents.renewal_base import RenewalCorrespondence
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rows.shares import NamedShare
 from secretariat.features.dues.rules.shares import ShareKind, sum_shares
@@ -26,7 +27,6 @@ from secretariat.features.dues.text.letter_template_types import (
     SHARES_TABLE,
 )
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_conditions import describe_condition_results, evaluate_condition
 from secretariat.features.mail.text.template_types import Placeholder, may_use_field
@@ -34,32 +34,17 @@ from secretariat.pdf.letter_content import LetterPart
 
 
 @dataclass(frozen=True, kw_only=True)
-class RenewalLetters(LetterCorrespondence):
+class RenewalLetters(RenewalCorrespondence):
     """Render the invitations to renew; ``renewals`` and their members' ``credits`` are by the reader's party id.
 
     So are the ``shares``, which come before the family discount and end with her own.
     """
 
-    renewals: Mapping[int, PlannedDue]
     shares: Mapping[int, tuple[NamedShare, ...]]
     earlier_debts: Mapping[int, Mapping[int, Decimal]]  # then by due id, since relatives may share one
     credits: Mapping[int, Decimal]
     activity_names: Mapping[int, str]
     supplement_ids: frozenset[int]
-
-    @property
-    def has_joint_letters(self) -> bool:
-        return not self.has_member_details
-
-    @property
-    def asks_for_payment(self) -> bool:
-        return PAYMENT_INSTRUCTIONS.mark in self.body
-
-    def join_addressees(self, group: Sequence[Addressee]) -> list[Addressee]:
-        """Join a family's letters, unless rolling years give its members different periods."""
-        if len({self.renewals[addressee.party_id].starts_on for addressee in group}) > 1:
-            return list(group)
-        return super().join_addressees(group)
 
     def format_variant_name(self, addressee: Addressee) -> str:
         """Name a version by what it adds to the usual letter, not by all that it leaves out."""
@@ -122,6 +107,7 @@ class RenewalLetters(LetterCorrespondence):
             "period": _("from {start} to {end}", start=format_date(first.starts_on), end=format_date(first.ends_on)),
             "membership": membership,
             "enrolment_link": self.stationery.association.enrolment_url,
+            "has_sheet": self.has_sheet,
             "expected": format_money(expected, currency),
             "total_to_pay": format_money(expected - credit + debt, currency),
             "earlier_debt": format_money(debt, currency) if debt else "",

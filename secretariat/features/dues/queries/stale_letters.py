@@ -8,7 +8,7 @@ from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.features.association.queries import (
     has_automatic_dues,
 )
-from secretariat.features.dues.models import ActivityPrice, Due, Enrolment, ScaleLine
+from secretariat.features.dues.models import ActivityPrice, Due, Enrolment, Scale, ScaleLine
 from secretariat.features.dues.queries.balance_sql import select_payments_of_dues
 from secretariat.features.dues.queries.enrolment_plan import load_renewals
 from secretariat.features.dues.queries.household_dues import is_due_of
@@ -96,6 +96,17 @@ def has_renewal_price_changed(outgoing: PendingMessage) -> bool:
         (ScaleLine, (ScaleLine.scale_id == terms.scale_id) & ScaleLine.category_id.in_(rate_ids)),
         (ActivityPrice, ActivityPrice.activity_id.in_(activity_ids)),
         (Enrolment, Enrolment.due_id.in_({due.due_id for due in renewals.values() if due.due_id})),
+    )
+    return any(outgoing.has_changed(model, condition) for model, condition in sources)
+
+
+def has_price_list_changed(outgoing: PendingMessage) -> bool:
+    """Return whether a price of the season changed after the message that lists them was written."""
+    terms = load_season_terms(outgoing.session, outgoing.at.date(), outgoing.mailing.about_id)
+    sources = (
+        (Scale, Scale.id == terms.scale_id),
+        (ScaleLine, ScaleLine.scale_id == terms.scale_id),
+        (ActivityPrice, ActivityPrice.year == terms.year),
     )
     return any(outgoing.has_changed(model, condition) for model, condition in sources)
 

@@ -96,6 +96,7 @@ SHARES_TABLE = Placeholder(
     mark="[détail]", label=N_("Breakdown of dues"), origin=N_("the rate and each person’s activities")
 )
 DEBTS_TABLE = Placeholder(mark="[sommes]", label=N_("Amounts owed"), origin=N_("one line each, and the total"))
+PRICE_LIST = Placeholder(mark="[tarifs]", label=N_("Price list"), origin=N_("the season’s rates and activities"))
 PAYMENT_INSTRUCTIONS = Placeholder(
     mark="[règlement]", label=N_("How to pay"), origin=N_("taken from the settings of the association")
 )
@@ -137,13 +138,22 @@ DUES_CALL = TemplateType(
     placeholders=(DUES_TABLE, PAYMENT_INSTRUCTIONS, COUPON),
     required_fields=(("deadline",),),
 )
+_RENEWAL_FIELDS = {
+    "year": _YEAR,
+    "enrolment_link": MergeField(
+        label=N_("Enrolment or payment link"),
+        if_so=N_("the association has an enrolment link"),
+        if_not=N_("the association has no enrolment link"),
+    ),
+    "has_sheet": MergeField(if_so=N_("the enrolment sheet is enclosed"), if_not=N_("no enrolment sheet is enclosed")),
+}
 RENEWAL = TemplateType(
     name="renewal",
     label=N_("Renewal letter"),
     fields=add_common_fields(
         _OPTION_FIELDS
+        | _RENEWAL_FIELDS
         | {
-            "year": _YEAR,
             "period": _PERIOD,
             "membership": MergeField(label=N_("Membership to renew"), is_personal=True),
             "earlier_debt": MergeField(
@@ -160,16 +170,27 @@ RENEWAL = TemplateType(
             ),
             "expected": MergeField(label=N_("Amount expected"), is_personal=True),
             "total_to_pay": MergeField(label=N_("Total to pay"), is_personal=True),
-            "enrolment_link": MergeField(
-                label=N_("Enrolment or payment link"),
-                if_so=N_("the association has an enrolment link"),
-                if_not=N_("the association has no enrolment link"),
-            ),
             "credit": _CREDIT,
         },
         MergeFieldOrigin.DUES,
     ),
     placeholders=(SHARES_TABLE, PAYMENT_INSTRUCTIONS),
+)
+RENEWAL_NOTICE = TemplateType(
+    name="renewal_notice",
+    label=N_("Renewal with the price list"),
+    fields=add_common_fields(
+        _RENEWAL_FIELDS
+        | {
+            "price_notes": MergeField(
+                label=N_("Reductions offered"),
+                if_so=N_("the season has reductions"),
+                if_not=N_("the season has no reduction"),
+            )
+        },
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(PRICE_LIST, PAYMENT_INSTRUCTIONS),
 )
 HEADCOUNT_REQUEST = TemplateType(
     name="headcount_request",

@@ -19,6 +19,7 @@ from secretariat.features.dues.routes import (
     CallMissingDuesRoute,
     CampaignYearRoute,
     DuesScalesRoute,
+    EnrolmentSheetsRoute,
     LateDuesRoute,
     MemberDuesRoute,
     NewCampaignRoute,
@@ -659,6 +660,7 @@ class SeasonView(QWidget):
             ]
         ticked_ids = tuple(member.id for member in self._get_ticked())
         routes.append((_("Certificates of membership and payment"), SendDuesCertificatesRoute(year, ticked_ids)))
+        routes.append((_("Enrolment sheet…"), EnrolmentSheetsRoute(ticked_ids)))
         return [(text, partial(self._context.go_to, route)) for text, route in routes]
 
     def _list_season_actions(self) -> list[DueMenuAction]:

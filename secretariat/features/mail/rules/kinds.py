@@ -12,6 +12,7 @@ BILLING_MAILING_KINDS = frozenset(
     {
         "dues_call",
         "renewal",
+        "renewal_notice",
         *REMINDER_MAILING_KINDS,
         "payment_reminder",
         "receipt",
@@ -48,6 +49,7 @@ def is_common_mailing(kind: str) -> bool:
         "notes",
         "notes_draft",
         "press_release",
+        "renewal_notice",
     )
 
 

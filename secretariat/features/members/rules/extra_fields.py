@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import date
 from decimal import Decimal
+from enum import StrEnum
 from typing import Any
 
 from secretariat.core.date_parsing import DateTense, parse_date
@@ -60,6 +61,13 @@ class PaperAudience(TextChoices):
 
     MINORS = "minors", N_("Minors only")
     ADULTS = "adults", N_("Adults only")
+
+
+class SheetUse(StrEnum):
+    """The ways in which the paper enrolment sheet asks for a custom field."""
+
+    BLANK = "blank"
+    PREFILLED = "prefilled"
 
 
 class InvalidExtraValueError(UserError):

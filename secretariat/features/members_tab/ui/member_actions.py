@@ -14,7 +14,12 @@ from secretariat.core.i18n import _, document_language, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route, SavedListRoute
 from secretariat.core.text_normalization import tidy_name_case
-from secretariat.features.dues.routes import SendDuesCertificatesRoute, SendRemindersRoute, SendRenewalLettersRoute
+from secretariat.features.dues.routes import (
+    EnrolmentSheetsRoute,
+    SendDuesCertificatesRoute,
+    SendRemindersRoute,
+    SendRenewalLettersRoute,
+)
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.members.routes import CustomFieldsRoute
@@ -100,6 +105,7 @@ class MemberActions(QObject):
         printing = menu.add_group(_("Print"))
         printing.addAction(_("Cards"), partial(self.make_cards, rows))
         printing.addAction(_("Labels"), partial(self.make_labels, rows))
+        printing.addAction(_("Enrolment sheet…"), partial(self.print_enrolment_sheets, rows))
         printing.addAction(_("Print the list"), partial(self.print_list, rows))
 
         exports = menu.add_group(_("Export"))
@@ -163,6 +169,7 @@ class MemberActions(QObject):
         printing = menu.add_group(_("Print"))
         printing.addAction(_("Print card…"), partial(self.make_cards, rows))
         printing.addAction(_("Print label…"), partial(self.make_labels, rows))
+        printing.addAction(_("Enrolment sheet…"), partial(self.print_enrolment_sheets, rows))
         self._add_record_actions(menu.add_group(pgettext("menu", "Record")), row)
 
         menu.addSeparator()
@@ -307,6 +314,10 @@ class MemberActions(QObject):
 
         if rows:
             open_renewal_dialog(self.page, [row.id for row in rows], self.page.year, self.page.view.clear_ticks)
+
+    def print_enrolment_sheets(self, rows: Sequence[MemberRow] = ()) -> None:
+        """Open the paper enrolment sheets, on those of these members if there are any."""
+        self.page.context.go_to(EnrolmentSheetsRoute(tuple(row.id for row in rows)))
 
     def show_statement(self, party_id: int) -> None:
         """Open the statement of a member's account."""

@@ -120,6 +120,7 @@ class MembersPage(BaseMembersPage):
         self.header.add_filters(self.seasons, self.season_note)
 
         if not self.setting.member_kind.has_organisations:
+            self.header.add_actions(button(_("Enrolment sheet…"), icon="printer", on=self._print_enrolment_sheets))
             self.header.add_actions(button(_("Cards…"), icon="card", on=lambda: self.go_to(PrintCardsRoute())))
         self.header.add_actions(button(_("Import…"), icon="upload", tip="Ctrl+I", on=self.actions_.import_file))
         self.header.add_main_action(
@@ -324,6 +325,10 @@ class MembersPage(BaseMembersPage):
 
     def _remind_listed_members(self) -> None:
         self.actions_.remind([row for row in self.model.matching_rows(ignoring="state") if row.is_unpaid])
+
+    def _print_enrolment_sheets(self) -> None:
+        ticked = self.view.selected_rows()
+        self.actions_.print_enrolment_sheets(ticked if len(ticked) > 1 else ())
 
     def _make_cards(self) -> None:
         self.actions_.make_cards(self._selected_or_visible_rows(), are_ticked=len(self.view.selected_rows()) > 1)

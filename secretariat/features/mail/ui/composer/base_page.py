@@ -345,7 +345,7 @@ class BaseComposerPage(Page):
         """Build the request to preview a recipient's message with the selected channels and enclosures."""
         by_email = self.recipients.gets_email(reader)
         return MailPreviewRequest(
-            text=text,
+            text=text.with_enclosures(self.enclosure_keys()),
             addressee=self.recipients.build_addressee(reader),
             group=self.recipients.list_sharing(reader, by_email=by_email),
             by_email=by_email,

@@ -21,6 +21,7 @@ from secretariat.features.mail.correspondence import Correspondence, ObstacleSou
 from secretariat.features.mail.mail_merge import read_mail_attachment
 from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
 from secretariat.features.mail.rows import Addressee, ExtraRecipient, MailAttachment
+from secretariat.features.mail.rules.kinds import is_common_mailing
 from secretariat.features.mail.rules.recipient_ids import find_unused_stand_in_id, has_party_record
 from secretariat.features.mail.templates import load_correspondence
 from secretariat.features.mail.ui.composer.base_page import NARROW_COMPOSER_WIDTH, BaseComposerPage
@@ -108,7 +109,7 @@ class MailComposerPage(BaseComposerPage):
         self.options.edit_requested.connect(self.editing.open)
         self.options.enclosures_changed.connect(self.refresh_summary)
         self.options.parent_copies.clicked.connect(self.refresh_summary)
-        self.options.bcc.clicked.connect(self.refresh_summary)
+        self.options.bcc.clicked.connect(self._on_bcc_clicked)
         self.options.proof_requested.connect(self.sending.preview_proof)
 
         self.list.added.connect(self._add_recipient)
@@ -293,6 +294,8 @@ class MailComposerPage(BaseComposerPage):
         """Show the senders, enclosures and templates; without ``ticks``, the enclosures stay ticked as they are."""
         self.senders.set_association(loaded.association, loaded.accounts_without_password)
         self.show_senders()
+        if text.bcc_counterpart:
+            self.options.bcc.setChecked(is_common_mailing(text.mailing_kind))
         self.show_enclosures(text, self.options.enclosure_states() if ticks is None else ticks)
         self.options.show_templates(
             [(template_type.name, _(template_type.label)) for template_type in text.kinds or (text.template,)],
@@ -416,7 +419,8 @@ class MailComposerPage(BaseComposerPage):
         if not self.editing.is_open:
             self.header.show_status(*text.format_status([recipient.addressee for recipient in chosen]))
         self.options.show_deliveries(*self.group_deliveries(), text.format_shared_contents(self.enclosure_keys()))
-        self.options.bcc.setVisible(self.offers_bcc)
+        has_several_drafts = self.senders.prefers_drafts and len(self.recipients.list_emailed()) > 1
+        self.options.bcc.setVisible(self.offers_bcc or (has_several_drafts and bool(text.bcc_counterpart)))
         self.options.show_enclosure_note(text.letter_key, not self.uses_bcc)
         if self.uses_bcc:
             self.options.show_bcc([addressee.name for addressee in self.list_personal_addressees()])
@@ -470,6 +474,13 @@ class MailComposerPage(BaseComposerPage):
 
     def _has_single_recipient(self) -> bool:
         return len(self.recipients.all) == 1 and is_single_recipient_route(self.route) and not self._is_list_requested
+
+    def _on_bcc_clicked(self) -> None:
+        text = self.correspondence
+        if text is not None and text.bcc_counterpart:
+            self._choose_kind(text.bcc_counterpart)
+        else:
+            self.refresh_summary()
 
     def wants_bcc(self) -> bool:
         return self.options.bcc.isChecked()
