@@ -210,6 +210,13 @@ def announce_change_date(unit: WriteUnit, due: Due, on: date | None) -> date:
     return min(announce_correction_date(unit, first_on), today)
 
 
+def can_change_in_place(unit: WriteUnit, state: DueState, on: date | None) -> bool:
+    """Return whether nothing has happened to a due, so that a change on a day, or a correction, needs no dated line."""
+    called_on = state.due.called_on
+    is_untouched = not (state.is_protected or state.lines) and called_on >= load_first_unlocked_date(unit.session)
+    return is_untouched and (on is None or is_in_same_financial_year(unit, called_on, on))
+
+
 def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | None = None) -> None:
     """Raise or lower a due: in place if nothing has happened to it, else by a dated line.
 
@@ -227,8 +234,7 @@ def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | N
     if not change:
         return
 
-    is_untouched = not (state.is_protected or state.lines) and due.called_on >= load_first_unlocked_date(unit.session)
-    if is_untouched and (on is None or is_in_same_financial_year(unit, due.called_on, on)):
+    if can_change_in_place(unit, state, on):
         due.amount += change
         return
 

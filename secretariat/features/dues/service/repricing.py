@@ -38,6 +38,7 @@ from secretariat.features.dues.service.change_approval import (
 from secretariat.features.dues.service.due_changes import (
     announce_change_date,
     build_enrolment_values,
+    can_change_in_place,
     change_price,
     change_price_to_total,
     compute_new_total,
@@ -525,9 +526,13 @@ class Repricing:
         for party_id in sorted(change.party_ids - self.members.keys()):
             delete_enrolment(unit, self._enrolments[party_id])
 
+        # A shared due counts until its dated change, so a due that is split from it must not count earlier.
+        is_dated = not all(can_change_in_place(unit, state, self._changed_on) for state in states)
+        split_on = self._changed_on if is_dated else None
+
         party_ids_by_due: dict[int, list[int]] = {}
         for group in groups:
-            due_id = self._save_due(group)
+            due_id = self._save_due(group, split_on)
             for member in group.members:
                 if group.price is None and self.terms.origin is not DuesOrigin.AUTOMATIC:
                     delete_enrolment(unit, self._enrolments[member.party_id])  # the next call says what is missing
@@ -550,8 +555,8 @@ class Repricing:
             cover_with_held_surpluses(unit, party_ids_by_due.keys())
             use_credits(unit, party_ids_by_due)
 
-    def _save_due(self, group: _Group) -> int | None:
-        """Create or correct a group's due and return its id; None if it needs none."""
+    def _save_due(self, group: _Group, split_on: date | None) -> int | None:
+        """Create or correct a group's due and return its id, or None. A new one counts from ``split_on``."""
         price = group.price
         if price is None or (price.is_free and not self._compute_total(group)):
             return None
@@ -559,7 +564,9 @@ class Repricing:
         total = self._compute_total(group)
         is_by_hand = total != self._compute_priced_total(group)
         if group.kept is None:
-            (due_id,) = insert_dues(self._unit, self.terms, [price])
+            first_on = split_on or date.min
+            terms = replace(self.terms, called_on=max(self.terms.called_on, first_on))
+            (due_id,) = insert_dues(self._unit, terms, [replace(price, due_on=max(price.due_on, first_on))])
             if is_by_hand:
                 due = self._unit.get(Due, due_id)
                 on = announce_change_date(self._unit, due, self._changed_on)
