@@ -17,7 +17,7 @@ import secretariat.features.dues.cli.dues
 import secretariat.features.dues.cli.enrolments
 import secretariat.features.dues.cli.never_reduced
 import secretariat.features.dues.cli.scales
-import secretariat.features.dues.importing.member_list_dues
+import secretariat.features.dues.importing.list_repricing
 import secretariat.features.dues.service.activities
 import secretariat.features.dues.service.rate_saving
 import secretariat.features.dues.service.renaming
@@ -65,7 +65,7 @@ ALLOWED = {
     secretariat.features.dues.cli.dues: 1,
     secretariat.features.dues.cli.enrolments: 3,
     secretariat.features.dues.service.activities: 2,
-    secretariat.features.dues.importing.member_list_dues: 2,
+    secretariat.features.dues.importing.list_repricing: 2,
     secretariat.features.member_import.dues_options: 2,
     secretariat.features.dues.service.rate_saving: 3,
     secretariat.features.dues.service.renaming: 3,

@@ -183,6 +183,9 @@ class ListedDuesLoader(Protocol):
         Call it after ``record``. ``line_keys`` are by party id.
         """
 
+    def load_totals(self, session: Session, party_ids: Collection[int]) -> ListedTotals:
+        """Load the season's totals for the members of the list, once it is written."""
+
     def add_prices(self, unit: WriteUnit) -> None:
         """Create the new rates and activities, before any record is written."""
 
@@ -250,16 +253,16 @@ class ListedPayments(Protocol):
 
     def summarize_season(self) -> ListedSeasonSummary: ...
 
-    def load_totals(self, session: Session, party_ids: Collection[int]) -> ListedTotals:
-        """Load the season's totals for the members of the list, once it is written."""
 
-    @property
-    def loader(self) -> ListedDuesLoader:
-        """Return the loader of what ``compare`` has found."""
+class DuesImport(NamedTuple):
+    """The reader of the dues in a list, and the loader of what its ``compare`` finds."""
+
+    reader: ListedPayments
+    loader: ListedDuesLoader
 
 
-LISTED_PAYMENTS: Hook[Callable[[Session, ListedDuesSource], ListedPayments]] = Hook()
-"""Return the reader of the dues in a member list. Raises ``UserError`` if the named season takes no enrolments."""
+LISTED_PAYMENTS: Hook[Callable[[Session, ListedDuesSource], DuesImport]] = Hook()
+"""Open the import of the dues in a member list. Raises ``UserError`` if the named season takes no enrolments."""
 
 
 class ListedSignatures(Protocol):

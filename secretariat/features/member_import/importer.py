@@ -22,8 +22,8 @@ from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.hookspecs import (
     LISTED_PAYMENTS,
+    DuesImport,
     ListedDuesSource,
-    ListedPayments,
     ListedSignatures,
 )
 from secretariat.features.member_import.import_groups import find_new_categories
@@ -90,7 +90,7 @@ class MemberImporter:
         session = unit.session
         self.parsed = ParsedMemberList(command, load_known_members(session, command, today), today)
         self._orders = self.parsed.orders
-        self._dues = self._open_payments(session)
+        self._dues, self._loader = self._open_payments(session) or (None, None)
         orders = self._dues.orders if self._dues else None
         self.parsed.parse(orders.is_erased if orders else None, self._progress)
         self._drafts = self.parsed.drafts
@@ -125,8 +125,8 @@ class MemberImporter:
         self._line_dues.compare()
         self._plan_changes(session)
 
-    def _open_payments(self, session: Session) -> ListedPayments | None:
-        """Return the reader of the dues, which are in the columns that fill no field; None for a list of refusals."""
+    def _open_payments(self, session: Session) -> DuesImport | None:
+        """Open the import of the dues, which are in the columns that fill no field; None for a list of refusals."""
         table = self._source.table
         roles = self._mapping.roles
         if self.parsed.is_opt_out:
@@ -313,17 +313,17 @@ class MemberImporter:
 
         Raises ``UnpricedSeasonError`` if the list is for a past season whose rates are not given.
         """
-        return self._dues.loader.prepare(unit) if self._dues else ""
+        return self._loader.prepare(unit) if self._loader else ""
 
     @screen_language()
     def add_totals(self, session: Session, report: ImportReport) -> ImportReport:
         """Return the report with the debts and totals of the written list, and a note if its own total differs."""
-        totals = self._dues.load_totals(session, self._party_ids) if self._dues else None
+        totals = self._loader.load_totals(session, self._party_ids) if self._loader else None
         report = replace(report, debts=self.debts, totals=totals, total_warning=self._source.sheet_warning)
         report = replace(report, left_out=self._line_dues.list_left_out())
-        if self._dues:
+        if self._loader:
             report = replace(
-                report, season=replace(report.season, family_discount=self._dues.loader.proposed_family_discount)
+                report, season=replace(report.season, family_discount=self._loader.proposed_family_discount)
             )
 
         other_rows = (self._lines.get_cells(index) for index, draft in enumerate(self._drafts) if draft.reasons)
@@ -351,8 +351,8 @@ class MemberImporter:
         if paid_on > self._today:
             raise UserError(N_("The date of the payments is in the future. Choose today or an earlier day."))
 
-        if self._dues:
-            self._dues.loader.add_prices(unit)
+        if self._loader:
+            self._loader.add_prices(unit)
         territory = self.parsed.known.territory
         new_ids = save_person_lines(unit, self._changes.build_lines(), territory, self._today, self._progress)
         self._options.write(unit, new_ids)
@@ -362,12 +362,10 @@ class MemberImporter:
         parties = {index: new_ids.get(ref, ref) for index, ref in self._refs.items()}
         self._party_ids.update(new_ids.values())
         self._remember_lines(parties)
-        if self._dues:
-            self.notes = self._line_dues.record(unit, new_ids, paid_on)
-            self.payment_count = self._dues.loader.recorded
-            self.debts = self._dues.loader.settle(
-                unit, {id_: self._drafts[index].key for index, id_ in parties.items()}
-            )
+        if self._loader:
+            self.notes = self._line_dues.record(unit, self._loader, new_ids, paid_on)
+            self.payment_count = self._loader.recorded
+            self.debts = self._loader.settle(unit, {id_: self._drafts[index].key for index, id_ in parties.items()})
             for debt in self.debts:
                 if debt.is_settled(self._answers.owing):
                     self._settled_keys |= debt.line_keys

@@ -14,6 +14,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.hookspecs import (
     LinePaymentsPreview,
+    ListedDuesLoader,
     ListedMember,
     ListedPayments,
     NewPrices,
@@ -196,11 +197,13 @@ class ListedDues:
             values = self._drafts[index].values
             values[KEPT_AS_EXTRA] = values.get(KEPT_AS_EXTRA, {}) | stale
 
-    def record(self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date) -> tuple[str, ...]:
+    def record(
+        self, unit: WriteUnit, loader: ListedDuesLoader, new_ids: Mapping[int, int], paid_on: date
+    ) -> tuple[str, ...]:
         """Enrol, record the payments and return the new notes. Cells that cannot become one go on the record."""
         assert self._dues is not None
         shown_notes = set(self._dues.notes)
-        unrecorded = self._dues.loader.record(unit, new_ids, self._source.file_name, paid_on)
+        unrecorded = loader.record(unit, new_ids, self._source.file_name, paid_on)
         notes = tuple(note for note in self._dues.notes if note not in shown_notes)
 
         table = self._source.table

@@ -9,12 +9,13 @@ from datetime import date
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years
-from secretariat.features.dues.importing.list_plan import DuesPlan
-from secretariat.features.dues.importing.member_list_claims import (
+from secretariat.features.dues.importing.list_repricing import ListRepricer
+from secretariat.features.dues.importing.member_list_family_discount import ImportedDiscounts, fix_family_reductions
+from secretariat.features.dues.importing.understanding.claims import (
     ListedAccount,
     ListedClaim,
 )
-from secretariat.features.dues.importing.member_list_family_discount import ImportedDiscounts, fix_family_reductions
+from secretariat.features.dues.importing.understanding.list_plan import DuesPlan
 from secretariat.features.dues.queries.renewal_choices import load_later_record_choices
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
@@ -51,14 +52,14 @@ class ListEnroller:
             if refs := enrolments.fixed_refs:
                 fix_family_reductions(unit, year, {resolve_ref(ref, new_ids) for ref in refs}, enrolments.first_date)
             # The approved changes come first, so that following the records does not announce them as refused.
-            enrolments.save_changes(unit, new_ids)
+            ListRepricer(enrolments).save_changes(unit, new_ids)
             if refs := enrolments.growing_household_refs:
                 # Enrolled alone, the newcomer would hold the due, and her discount would apply to its rate.
                 on = date.min if self._context.is_club else None
                 enrol(unit, self._load_terms(unit, year, on, listed_on), refs)
 
         unenrolled_ids = [new_ids[ref] for ref in self._findings.unenrolled_refs]
-        keeps_later = bool(self._plan.later_choices)
+        keeps_later = bool(self._context.known.later_choices)
         follow_record_changes(
             unit,
             year=year,
@@ -71,7 +72,7 @@ class ListEnroller:
         if enrolments is None:
             return {}
 
-        if year < self._context.running.year:
+        if year < self._context.known.running.year:
             on = announce_correction_date(unit, self._context.period.starts_on)
         else:
             on = self._choose_unpaid_date(unit, paid_on)
@@ -82,8 +83,8 @@ class ListEnroller:
         if refs := enrolments.renewed_refs | self._findings.stated_refs:
             enrol(unit, terms, self._list_party_ids(year, refs, new_ids), with_household=False)
 
-        enrolments.save_changes(unit, new_ids)
-        enrolments.save_discounts(unit, new_ids)
+        ListRepricer(enrolments).save_changes(unit, new_ids)
+        ListRepricer(enrolments).save_discounts(unit, new_ids)
         follow_record_changes(unit, year=year, approve=keep_protected, keeps_later_choices=keeps_later)
         if self._context.source.may_set_amounts and (enrolments.gives_discounts or enrolments.fixed_refs):
             self._recognise_family_discount(unit, new_ids)
@@ -119,7 +120,7 @@ class ListEnroller:
         year = self._context.year
         dates = self._plan.choose_dates(paid_on)
         entries = (claim.entry for claim in claims if claim.entry.year == year)
-        return [max(entry.received_on or dates[year], self._context.open_on) for entry in entries]
+        return [max(entry.received_on or dates[year], self._context.known.open_on) for entry in entries]
 
     def _load_terms(self, unit: WriteUnit, year: int, on: date | None, listed_on: date | None) -> SeasonTerms:
         terms = load_season_terms(unit.session, self._context.today, year, on)
@@ -149,14 +150,16 @@ class ListEnroller:
 
     def _restore_later_choices(self, unit: WriteUnit) -> None:
         """Give back their records' choices to those who have renewed since the list's season."""
-        if not self._plan.later_choices:
+        if not self._context.known.later_choices:
             return
         for party_id, listed in load_later_record_choices(unit.session, self._context.year).items():
-            choice = self._plan.later_choices.get(party_id, listed)
+            choice = self._context.known.later_choices.get(party_id, listed)
             if choice != listed:
                 load_latest_membership(unit, party_id).category_id = choice.category_id
                 set_activities(unit, party_id, choice.activity_ids)
-                set_discount(unit, party_id, choice.discount, is_from_list=party_id in self._plan.listed_discount_ids)
+                set_discount(
+                    unit, party_id, choice.discount, is_from_list=party_id in self._context.known.listed_discount_ids
+                )
         mark_followed(unit)
 
     def _list_party_ids(self, year: int, refs: set[int], new_ids: Mapping[int, int]) -> set[int]:
@@ -181,7 +184,7 @@ class ListEnroller:
         for account in listed:
             first_on = min(claim.entry.received_on or dates[account.year] for claim in account.claims)
             if not self._plan.orders:
-                first_on = financial_years.find_start(max(first_on, self._context.open_on))
+                first_on = financial_years.find_start(max(first_on, self._context.known.open_on))
             batches[account.year, first_on].append(account)
 
         for (year, _day), accounts in sorted(batches.items()):

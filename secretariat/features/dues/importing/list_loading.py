@@ -2,23 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import date
+from functools import cached_property
+
+from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.importing.list_enrolling import ListEnroller
-from secretariat.features.dues.importing.list_plan import DuesPlan, OrdersPlan
 from secretariat.features.dues.importing.member_list_prices import list_answered_rates, write_new_prices
 from secretariat.features.dues.importing.member_list_recording import ListedPaymentWriter
-from secretariat.features.dues.importing.member_list_totals import settle_new_dues
+from secretariat.features.dues.importing.member_list_totals import load_listed_totals, settle_new_dues
 from secretariat.features.dues.importing.online_orders import OrderRecorder
 from secretariat.features.dues.importing.order_lists import save_order_list
 from secretariat.features.dues.importing.order_seasons import move_to_season, pass_on_rates
+from secretariat.features.dues.importing.ordered_dues import (
+    correct_replaced_rates,
+    date_back_dues,
+    date_later_classes,
+    withdraw_codes,
+)
 from secretariat.features.dues.importing.prior_settlements import settle_dues
 from secretariat.features.dues.importing.promotion_codes import withdraw_promotion_codes
+from secretariat.features.dues.importing.understanding.list_plan import DuesPlan, OrdersPlan
+from secretariat.features.dues.importing.understanding.list_reader import DuesListReader
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.service.rate_saving import retire_default_category
 from secretariat.features.dues.service.rates import add_past_season, load_season_to_price
@@ -27,18 +37,29 @@ from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.rows import (
     ListedDebt,
+    ListedTotals,
 )
 
 
 class DuesLoader:
     """The one implementation of ``ListedDuesLoader``. The preview runs it too, and rolls it back."""
 
-    def __init__(self, plan: DuesPlan) -> None:
-        self._plan = plan
-        self._context = plan.context
-        self._findings = plan.findings
-        self._enroller = ListEnroller(plan)
+    def __init__(self, reader: DuesListReader) -> None:
+        self._reader = reader
+        self._context = reader.context
+        self._findings = reader.findings
         self.recorded = 0
+
+    @cached_property
+    def _plan(self) -> DuesPlan:
+        return self._reader.build_plan()
+
+    @cached_property
+    def _enroller(self) -> ListEnroller:
+        return ListEnroller(self._plan)
+
+    def load_totals(self, session: Session, party_ids: Collection[int]) -> ListedTotals:
+        return load_listed_totals(session, self._context.year, self._context.today, party_ids)
 
     @property
     def proposed_family_discount(self) -> str:
@@ -53,10 +74,14 @@ class DuesLoader:
             return ""
 
         is_unpriced = (
-            self._context.is_club and self._context.scale is None and self._context.year < self._context.running.year
+            self._context.is_club
+            and not self._context.known.has_scale
+            and self._context.year < self._context.known.running.year
         )
         if is_unpriced and self._plan.lines and not self._plan.orders:
-            add_past_season(unit, self._context.year, list_answered_rates(self._context, self._plan.lines))
+            add_past_season(
+                unit, self._context.year, list_answered_rates(unit.session, self._context, self._plan.lines)
+            )
             return _("The {season} season is added with these rates.", season=self._context.period.label)
         return ""
 
@@ -79,12 +104,12 @@ class DuesLoader:
         """Enrol, record the payments, and return why some lines could not be recorded, by position."""
         orders = self._plan.orders
         if orders and orders.enrolments:
-            orders.enrolments.withdraw_codes(unit)
-            orders.enrolments.correct_replaced_rates(unit)
-            orders.enrolments.date_back_dues(unit)
+            withdraw_codes(unit, orders.enrolments)
+            correct_replaced_rates(unit, orders.enrolments)
+            date_back_dues(unit, orders.enrolments)
 
         reasons = self._enroller.enrol_members(unit, new_ids, paid_on)
-        if self._context.scale is None and self._plan.new_prices.rates:
+        if not self._context.known.has_scale and self._plan.new_prices.rates:
             retire_default_category(unit)
 
         if orders:
@@ -117,7 +142,7 @@ class DuesLoader:
                 self._findings.expect(claim, announced - (recorded or ZERO))
 
         if writer.has_locked_dates:
-            self._findings.notes.append(format_locked_payments_note(self._context.open_on))
+            self._findings.notes.append(format_locked_payments_note(self._context.known.open_on))
         if writer.credit and not self._findings.has_announced_credit:
             amount_text = format_money(writer.credit, self._context.currency)
             self._findings.notes.append(_("{amount} more than was due is kept as a credit.", amount=amount_text))
@@ -129,7 +154,7 @@ class DuesLoader:
 
         year = self._context.year
         if orders.enrolments:
-            orders.enrolments.date_later_classes(unit, new_ids)
+            date_later_classes(unit, orders.enrolments, new_ids)
         for item, is_activity in orders.known_items.items():
             item.is_activity = is_activity
         for order in orders.new_orders:

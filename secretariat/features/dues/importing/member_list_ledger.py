@@ -14,7 +14,8 @@ from sqlalchemy.orm import Session
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.recorded_payments import RecordedGift, RecordedPayment
+from secretariat.features.dues.importing.understanding.listed_ledger import ListedLedger, TypedCredit
+from secretariat.features.dues.importing.understanding.recorded_payments import RecordedGift, RecordedPayment
 from secretariat.features.dues.models import GIFT_OPERATION_MARK, LIST_OPERATION_PREFIX
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.open_charges import CalledDueTotals, load_called_dues
@@ -40,149 +41,77 @@ class _DuePart(NamedTuple):
     amount: Decimal
 
 
-class _TypedCredit(NamedTuple):
-    """Hold what is left of the credit of one typed payment."""
+def load_listed_ledger(session: Session, years: Mapping[int, MembershipPeriod]) -> ListedLedger:
+    """Load the dues of some seasons, given by starting year, with all the payments and gifts."""
+    ledger = ListedLedger(
+        years=years,
+        dues=_load_dues(session, years),
+        typed_by_due=_load_typed_totals(session),
+        typed_credits=_load_typed_credits(session),
+    )
+    dues_by_id = {due.id: due for due in ledger.dues.values()}
 
-    payment_id: int
-    paid_on: date
-    amount: Decimal
+    payments = _note_payments(ledger, session, _note_gifts(ledger, session))
+    ledger.paid_by_day = _merge_daily_amounts(ledger.imported_payments, _load_typed_by_day(session, dues_by_id))
+    _note_typed_parts(ledger, _load_typed_parts(session, dues_by_id), payments)
+    return ledger
 
 
-class ListedLedger:
-    """Hold what members owe for a season, and how much of it has ever been recorded.
+def _note_gifts(ledger: ListedLedger, session: Session) -> dict[int, Decimal]:
+    """Fill ``gifts``, and return by payment id those that a list gave as such, which were never dues."""
+    query = (
+        select(Transaction.id, Transaction.party_id, Transaction.paid_on, Transaction.operation, Split.amount)
+        .join(Split, Split.transaction_id == Transaction.id)
+        .join(FinanceCategory, FinanceCategory.id == Split.category_id)
+        .where(FinanceCategory.key == CategoryKey.GIFTS, Split.amount > ZERO)
+    )
 
-    Every ``year`` is the starting year of a season. A payment is either imported from a list, or typed.
+    listed: dict[int, Decimal] = defaultdict(Decimal)
+    for payment_id, party_id, paid_on, operation, amount in session.execute(query):
+        year = _parse_imported_year(operation) if GIFT_OPERATION_MARK in (operation or "") else None
+        if party_id is not None:
+            ledger.gifts[party_id].append(RecordedGift(amount, paid_on, year))
+        if year is not None:
+            listed[payment_id] += amount
+    return listed
 
-    Attributes:
-        dues: The uncancelled dues by (party id, year), also for those who share a household's due.
-        payment_dates: The (party id, day) of every member's payments, and of the planned deposit of her cheques.
-        payment_years: By payment id, the season that it was imported for, or the earliest that it pays.
-        gifts: The gifts by party id, cancelled or not.
-    """
 
-    def __init__(self, session: Session, years: Mapping[int, MembershipPeriod]) -> None:
-        self._years = years
-        self.dues = _load_dues(session, years)
-        dues_by_id = {due.id: due for due in self.dues.values()}
+def _note_payments(
+    ledger: ListedLedger, session: Session, listed_gifts: Mapping[int, Decimal]
+) -> dict[int, RecordedPayment]:
+    """Return all payments by id, after noting the dates of members' payments and those that were imported."""
+    columns = (Payment.id, Payment.amount, Payment.method, Payment.cheque_number, Payment.paid_on)
+    origin = (Payment.party_id, Payment.operation, Payment.payer_name, Payment.guardian_id, Payment.reference)
 
-        self.payment_dates: set[tuple[int, date]] = set()
-        self.payment_years: dict[int, int] = {}
-        self._imported_payments: dict[tuple[int, int], list[RecordedPayment]] = defaultdict(list)  # like ``dues``
-        self.gifts: dict[int, list[RecordedGift]] = defaultdict(list)
-        payments = self._note_payments(session, self._note_gifts(session))
-
-        self._typed_by_due = _load_typed_totals(session)
-        self._paid_by_day = _merge_daily_amounts(self._imported_payments, _load_typed_by_day(session, dues_by_id))
-
-        self._typed_payments: dict[int, list[RecordedPayment]] = defaultdict(list)  # by due id
-        self._excess_by_due: dict[int, Decimal] = defaultdict(Decimal)
-        self._note_typed_parts(_load_typed_parts(session, dues_by_id), payments)
-
-        self._typed_credits = _load_typed_credits(session)
-
-    def _note_gifts(self, session: Session) -> dict[int, Decimal]:
-        """Fill ``gifts``, and return by payment id those that a list gave as such, which were never dues."""
-        query = (
-            select(Transaction.id, Transaction.party_id, Transaction.paid_on, Transaction.operation, Split.amount)
-            .join(Split, Split.transaction_id == Transaction.id)
-            .join(FinanceCategory, FinanceCategory.id == Split.category_id)
-            .where(FinanceCategory.key == CategoryKey.GIFTS, Split.amount > ZERO)
+    payments = {}
+    for row in session.execute(select(*columns, *origin).add_columns(Payment.deposit_from).order_by(Payment.id)):
+        payment_id = row.id
+        party_id = row.party_id
+        day = row.paid_on
+        year = _parse_imported_year(row.operation)
+        is_default_payer = row.guardian_id is not None and year is None  # a form names the guardian unasked
+        payer = "" if is_default_payer else row.payer_name
+        amount = row.amount - listed_gifts.get(payment_id, ZERO)
+        payments[payment_id] = RecordedPayment(
+            payment_id, amount, row.method, row.cheque_number, day, payer, row.reference, row.deposit_from
         )
+        if party_id is None or not amount:
+            continue
 
-        listed: dict[int, Decimal] = defaultdict(Decimal)
-        for payment_id, party_id, paid_on, operation, amount in session.execute(query):
-            year = _parse_imported_year(operation) if GIFT_OPERATION_MARK in (operation or "") else None
-            if party_id is not None:
-                self.gifts[party_id].append(RecordedGift(amount, paid_on, year))
-            if year is not None:
-                listed[payment_id] += amount
-        return listed
+        ledger.payment_dates |= {(party_id, day), (party_id, row.deposit_from or day)}
+        if year is not None:
+            ledger.payment_years[payment_id] = year
+            ledger.imported_payments[party_id, year].append(payments[payment_id])
+    return payments
 
-    def _note_payments(self, session: Session, listed_gifts: Mapping[int, Decimal]) -> dict[int, RecordedPayment]:
-        """Return all payments by id, after noting the dates of members' payments and those that were imported."""
-        columns = (Payment.id, Payment.amount, Payment.method, Payment.cheque_number, Payment.paid_on)
-        origin = (Payment.party_id, Payment.operation, Payment.payer_name, Payment.guardian_id, Payment.reference)
 
-        payments = {}
-        for row in session.execute(select(*columns, *origin).add_columns(Payment.deposit_from).order_by(Payment.id)):
-            payment_id = row.id
-            party_id = row.party_id
-            day = row.paid_on
-            year = _parse_imported_year(row.operation)
-            is_default_payer = row.guardian_id is not None and year is None  # a form names the guardian unasked
-            payer = "" if is_default_payer else row.payer_name
-            amount = row.amount - listed_gifts.get(payment_id, ZERO)
-            payments[payment_id] = RecordedPayment(
-                payment_id, amount, row.method, row.cheque_number, day, payer, row.reference, row.deposit_from
-            )
-            if party_id is None or not amount:
-                continue
-
-            self.payment_dates |= {(party_id, day), (party_id, row.deposit_from or day)}
-            if year is not None:
-                self.payment_years[payment_id] = year
-                self._imported_payments[party_id, year].append(payments[payment_id])
-        return payments
-
-    def _note_typed_parts(self, parts: Iterable[_DuePart], payments: Mapping[int, RecordedPayment]) -> None:
-        """Count each typed payment for the earliest season that it pays, and what it gives later ones as an excess."""
-        for part in sorted(parts, key=lambda part: part.due.year):
-            if part.due.year == self.payment_years.setdefault(part.payment_id, part.due.year):
-                self._typed_payments[part.due.id].append(payments[part.payment_id]._replace(amount=part.amount))
-            else:
-                self._excess_by_due[part.due.id] += part.amount
-
-    def get_paid_by_year(self, party_id: int, day: date) -> Mapping[int, Decimal]:
-        """Return by year what was imported for a member on a day or, failing that, what was typed for her due."""
-        return self._paid_by_day.get((party_id, day), {})
-
-    def has_payment_on(self, party_id: int, day: date) -> bool:
-        """Return whether a member or the payer of her due paid on a day, or one of her cheques is planned for it."""
-        return (party_id, day) in self.payment_dates or (party_id, day) in self._paid_by_day
-
-    def list_dues(self, party_ids: Iterable[int], year: int) -> list[CalledDueTotals]:
-        """Return the distinct dues of some members for a year."""
-        dues = (self.dues.get((party_id, year)) for party_id in party_ids)
-        return list({due.id: due for due in dues if due is not None}.values())
-
-    def sum_imported(self, party_ids: Iterable[int], year: int) -> Decimal:
-        return sum((payment.amount for payment in self._list_imported(party_ids, year)), ZERO)
-
-    def _list_imported(self, party_ids: Iterable[int], year: int) -> list[RecordedPayment]:
-        return [payment for party_id in sorted(party_ids) for payment in self._imported_payments[party_id, year]]
-
-    def list_payments(self, party_ids: Collection[int], year: int) -> list[RecordedPayment]:
-        """Return the payments that were imported or typed for a year's dues."""
-        return self._list_imported(party_ids, year) + self.list_typed(party_ids, year)
-
-    def list_typed(self, party_ids: Iterable[int], year: int) -> list[RecordedPayment]:
-        """Return the payments that were typed for a year's dues."""
-        return [payment for due in self.list_dues(party_ids, year) for payment in self._typed_payments[due.id]]
-
-    def list_compared_ids(self, party_ids: Collection[int], year: int) -> list[int]:
-        """Return the ids of the payments that :meth:`sum_recorded` counts."""
-        ids = [payment.id for payment in self.list_payments(party_ids, year)]
-        return ids + [credit.payment_id for credit in self._list_credits(party_ids, year)]
-
-    def _list_credits(self, party_ids: Iterable[int], year: int) -> list[_TypedCredit]:
-        period = self._years[year]
-        credits = (credit for party_id in party_ids for credit in self._typed_credits.get(party_id, ()))
-        return [credit for credit in credits if period.starts_on <= credit.paid_on <= period.ends_on]
-
-    def list_imported_ids(self, years: Collection[int]) -> list[int]:
-        """Return the ids of the payments that lists brought for some years."""
-        by_debtor = self._imported_payments.items()
-        return [payment.id for (_party_id, year), payments in by_debtor if year in years for payment in payments]
-
-    def sum_earlier_excess(self, party_ids: Iterable[int], year: int) -> Decimal:
-        """Return what a year's dues got from payments that were typed for an earlier year."""
-        return sum((self._excess_by_due[due.id] for due in self.list_dues(party_ids, year)), ZERO)
-
-    def sum_recorded(self, party_ids: Collection[int], year: int) -> Decimal:
-        """Return the money recorded for a year's dues, with its excess. Cancelled payments count as recorded."""
-        typed = [self._typed_by_due.get(due.id, ZERO) for due in self.list_dues(party_ids, year)]
-        typed += [credit.amount for credit in self._list_credits(party_ids, year)]
-        return sum(typed, self.sum_imported(party_ids, year))
+def _note_typed_parts(ledger: ListedLedger, parts: Iterable[_DuePart], payments: Mapping[int, RecordedPayment]) -> None:
+    """Count each typed payment for the earliest season that it pays, and what it gives later ones as an excess."""
+    for part in sorted(parts, key=lambda part: part.due.year):
+        if part.due.year == ledger.payment_years.setdefault(part.payment_id, part.due.year):
+            ledger.typed_payments[part.due.id].append(payments[part.payment_id]._replace(amount=part.amount))
+        else:
+            ledger.excess_by_due[part.due.id] += part.amount
 
 
 def _load_dues(session: Session, years: Collection[int]) -> dict[tuple[int, int], CalledDueTotals]:
@@ -226,14 +155,14 @@ def _load_typed_parts(session: Session, dues_by_id: Mapping[int, CalledDueTotals
     ]
 
 
-def _load_typed_credits(session: Session) -> dict[int, list[_TypedCredit]]:
+def _load_typed_credits(session: Session) -> dict[int, list[TypedCredit]]:
     """Load by party id the credits that typed payments left."""
     imported_ids = set(session.scalars(_select_imported_ids()))
     credits_by_party = {}
     for party_id, credits in load_credits(session).items():
         typed = [credit for credit in credits if credit.allocation.payment_id not in imported_ids]
         credits_by_party[party_id] = [
-            _TypedCredit(credit.allocation.payment_id, credit.paid_on, credit.amount) for credit in typed
+            TypedCredit(credit.allocation.payment_id, credit.paid_on, credit.amount) for credit in typed
         ]
     return credits_by_party
 

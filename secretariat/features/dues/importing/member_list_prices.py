@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from sqlalchemy.orm import Session
+
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import group_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.member_list_context import ListImportContext
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
 from secretariat.features.dues.queries.rates import (
     load_activities,
     load_rates,
@@ -23,18 +25,16 @@ from secretariat.features.member_import.hookspecs import (
     ListedMember,
     NewPrices,
 )
-from secretariat.features.member_import.import_groups import build_category_finder
 
 
-def list_answered_rates(context: ListImportContext, lines: Mapping[int, ListedMember]) -> list[Rate]:
+def list_answered_rates(session: Session, context: ListImportContext, lines: Mapping[int, ListedMember]) -> list[Rate]:
     """Return the list's rates at the prices that the user gave. Raises ``UnpricedSeasonError`` if one lacks."""
-    find_category = build_category_finder(context.session)
     names = set()
     for line in lines.values():
-        _category_id, name = find_category(line.values.get("category") or line.former_rate)
+        _category_id, name = context.known.find_category(line.values.get("category") or line.former_rate)
         names.add(name)
     answers = {group_key(answer.name): answer for answer in context.answers.rates.values()}
-    current = {rate.name: rate for rate in load_rates(context.session, context.today)}
+    current = {rate.name: rate for rate in load_rates(session, context.today)}
 
     rates = []
     for name in sorted(names):

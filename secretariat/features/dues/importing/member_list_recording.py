@@ -12,19 +12,19 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.importing.member_list_claims import (
+from secretariat.features.dues.importing.member_list_ledger import load_listed_ledger
+from secretariat.features.dues.importing.understanding.claims import (
     ListedAccount,
     ListedClaim,
     build_payment_key,
     merge_payment_parts,
     sum_account_dues,
 )
-from secretariat.features.dues.importing.member_list_comparison import (
+from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
+from secretariat.features.dues.importing.understanding.payment_comparison import (
     list_new_amounts,
 )
-from secretariat.features.dues.importing.member_list_context import ListImportContext
-from secretariat.features.dues.importing.member_list_ledger import ListedLedger
-from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, GIFT_OPERATION_MARK, LIST_OPERATION_PREFIX, Due
 from secretariat.features.dues.queries.open_charges import CalledDueTotals
 from secretariat.features.dues.service.bulk_payments import insert_payments
@@ -61,7 +61,7 @@ class ListedPaymentWriter:
         self._new_ids = new_ids
         self._reasons = reasons
         self._file_name = file_name
-        self._ledger = ListedLedger(unit.session, context.years)
+        self._ledger = load_listed_ledger(unit.session, context.years)
         self._balances = {due.id: max(due.amount + due.mark - due.received, ZERO) for due in self._ledger.dues.values()}
         self.unrecorded: dict[int, str] = {}
         self.credit = ZERO
@@ -141,12 +141,12 @@ class ListedPaymentWriter:
         """Return the command of a payment of dues and a gift, after adding its means if that is new."""
         entry = claim.entry
         paid_on = min(entry.received_on or paid_on, self._context.today)
-        self.has_locked_dates |= paid_on < self._context.open_on
+        self.has_locked_dates |= paid_on < self._context.known.open_on
         means_id = get_means_account_id(self._unit, entry.other_means, may_add=entry.is_in_voucher_column)
         return RecordPayment(
             party_id=resolve_ref(claim.member.ref, self._new_ids),
             operation=_build_operation_key(entry, has_gift=bool(gift)),
-            paid_on=max(paid_on, self._context.open_on),
+            paid_on=max(paid_on, self._context.known.open_on),
             deposit_from=entry.planned_on if entry.is_held else None,
             amount=amount + gift,
             method=PaymentMethod.VOUCHER if means_id else entry.method,

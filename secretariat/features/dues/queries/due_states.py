@@ -9,13 +9,14 @@ import msgspec
 from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.money import Currency
 from secretariat.core.structs import Struct
 from secretariat.db.statement_cache import alias
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.reminder_schedule import CALL
-from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.dues.rules.settlement import DuesOrigin, compute_vat
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Payment, ReceivableAdjustment, Split, Transaction
 from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
 from secretariat.features.ledger.queries.invoices import select_invoiced
@@ -103,6 +104,18 @@ class DueState(Struct, kw_only=True):
     def list_manual_lines(self) -> list[ReceivableAdjustment]:
         lines = [line for line in self.lines if not line.is_automatic]
         return [line for line in lines if line.kind not in (AdjustmentKind.VAT, AdjustmentKind.SETTLED)]
+
+
+def compute_new_total(state: DueState, change: Decimal, currency: Currency) -> Decimal:
+    """Return a due's total, tax included, once its price has changed by an amount. It is never below zero."""
+    net = state.total - state.tax
+    change = max(change, -net)
+    if not (state.tax and net and change):
+        return state.total + change
+
+    # The rate is recovered from the amounts, to one decimal because of the overseas rate of 8.5 %.
+    vat_rate = round(state.tax * 100 / net, 1)
+    return net + change + compute_vat(net + change, vat_rate, currency)
 
 
 def load_due_states(session: Session, on: date, *conditions: ColumnElement[bool]) -> dict[int, DueState]:

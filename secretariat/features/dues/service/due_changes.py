@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
-from secretariat.core.money import Currency, round_half_up
+from secretariat.core.money import round_half_up
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.statement_cache import load_records_by
@@ -25,10 +25,10 @@ from secretariat.features.dues.models import (
     Instalment,
     StoredShare,
 )
-from secretariat.features.dues.queries.due_states import DueState, load_due_states
+from secretariat.features.dues.queries.due_states import DueState, compute_new_total, load_due_states
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue, SeasonTerms
 from secretariat.features.dues.rules.pricing import Enrollee
-from secretariat.features.dues.rules.settlement import DuesOrigin, compute_vat
+from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.rules.shares import ShareKey
 from secretariat.features.dues.service.allocations import apply_credit
 from secretariat.features.dues.service.stored_shares import add_share_by_hand, insert_shares
@@ -183,18 +183,6 @@ def use_credits(unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]]
     if used:
         amount_text = format_money(used, load_currency(unit.session))
         unit.notices.append(_("{amount} paid in advance went to these dues.", amount=amount_text))
-
-
-def compute_new_total(state: DueState, change: Decimal, currency: Currency) -> Decimal:
-    """Return a due's total, tax included, once its price has changed by an amount. It is never below zero."""
-    net = state.total - state.tax
-    change = max(change, -net)
-    if not (state.tax and net and change):
-        return state.total + change
-
-    # The rate is recovered from the amounts, to one decimal because of the overseas rate of 8.5 %.
-    vat_rate = round(state.tax * 100 / net, 1)
-    return net + change + compute_vat(net + change, vat_rate, currency)
 
 
 def announce_change_date(unit: WriteUnit, due: Due, on: date | None) -> date:

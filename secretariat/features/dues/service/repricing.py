@@ -19,7 +19,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import has_automatic_dues, load_today
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.call_headcounts import load_call_headcounts
-from secretariat.features.dues.queries.due_states import DueState, load_due_states
+from secretariat.features.dues.queries.due_states import DueState, compute_new_total, load_due_states
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.household_dues import load_related_ids
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
@@ -41,7 +41,6 @@ from secretariat.features.dues.service.due_changes import (
     can_change_in_place,
     change_price,
     change_price_to_total,
-    compute_new_total,
     delete_enrolment,
     insert_dues,
     lock_due_creation,

@@ -8,11 +8,11 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
-from secretariat.features.dues.importing.member_list_claims import ListedClaim
-from secretariat.features.dues.importing.member_list_context import ListImportContext
-from secretariat.features.dues.importing.member_list_findings import ListFindings
-from secretariat.features.dues.importing.recorded_payments import DATE_TOLERANCE, RecordedGift
+from secretariat.features.dues.importing.understanding.claims import ListedClaim
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.findings import ListFindings
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
+from secretariat.features.dues.importing.understanding.recorded_payments import DATE_TOLERANCE, RecordedGift
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.amount_cells import is_blank, sum_cell
 from secretariat.features.member_import.club_columns import GIFT_ROLES, ColumnRole

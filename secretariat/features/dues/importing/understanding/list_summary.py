@@ -7,16 +7,13 @@ from datetime import timedelta
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_money
-from secretariat.features.association.queries import has_rolling_seasons
-from secretariat.features.dues.importing.member_list_claims import ListedClaim, build_payment_key
-from secretariat.features.dues.importing.member_list_context import ListImportContext
-from secretariat.features.dues.importing.member_list_findings import ListFindings
-from secretariat.features.dues.queries.deposits import has_cheques_since
-from secretariat.features.dues.queries.season_periods import load_season
+from secretariat.features.association.rules.enums import MembershipYearKind
+from secretariat.features.dues.importing.understanding.claims import ListedClaim, build_payment_key
+from secretariat.features.dues.importing.understanding.findings import ListFindings
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.member_import.member_refs import is_unsaved_ref
 from secretariat.features.member_import.rows import ListedPaymentsSummary
-from secretariat.features.members.queries.membership_history_completeness import precedes_member_list
 
 _LONG_UNDER_WAY = timedelta(days=60)
 
@@ -70,7 +67,7 @@ def _has_old_cheques(context: ListImportContext, claims: Collection[ListedClaim]
     days = [claim.entry.received_on for claim in claims if claim.entry.method is PaymentMethod.CHEQUE]
     if context.today - starts_on < _LONG_UNDER_WAY or 2 * days.count(None) <= len(days):
         return False
-    return not has_cheques_since(context.session, starts_on)
+    return not context.known.has_season_cheques
 
 
 def list_undated_past_years(context: ListImportContext, findings: ListFindings) -> list[int]:
@@ -85,10 +82,10 @@ def list_undated_past_years(context: ListImportContext, findings: ListFindings) 
 def _is_estimated(context: ListImportContext, claim: ListedClaim) -> bool:
     """Return whether a due that does not exist yet may get a reduction that the preview cannot know."""
     year = claim.entry.year
-    terms = context.campaigns.get(year) or context.scale
-    if terms is None or (claim.member.ref, year) in context.ledger.dues:
+    has_prices = year in context.known.campaigns or context.known.has_scale
+    if not has_prices or (claim.member.ref, year) in context.ledger.dues:
         return False
-    return is_unsaved_ref(claim.member.ref) and context.has_reductions
+    return is_unsaved_ref(claim.member.ref) and context.known.has_reductions
 
 
 def format_payment_headers(context: ListImportContext, columns: Collection[int]) -> str:
@@ -98,21 +95,26 @@ def format_payment_headers(context: ListImportContext, columns: Collection[int])
     return format_list(titles) if titles else ""
 
 
+def _has_rolling_seasons(context: ListImportContext) -> bool:
+    kind, _month = context.known.calendar
+    return kind is MembershipYearKind.ROLLING
+
+
 def list_recent_seasons(context: ListImportContext) -> dict[int, str]:
     """Return by starting year the labels of a club's last and running seasons; nothing for online orders."""
-    if not context.is_club or context.source.order_columns is not None or has_rolling_seasons(context.session):
+    if not context.is_club or context.source.order_columns is not None or _has_rolling_seasons(context):
         return {}
-    year = context.running.year
-    return {year - 1: load_season(context.session, year - 1).label, year: context.running.label}
+    year = context.known.running.year
+    return {year - 1: context.find_season(year - 1).label, year: context.known.running.label}
 
 
 def list_caught_up_seasons(context: ListImportContext) -> dict[int, str]:
     """Return by starting year the labels of a club's past seasons, if its members were all entered since."""
-    past = {year: context.years[year].label for year in sorted(context.years) if year < context.running.year}
+    past = {year: context.years[year].label for year in sorted(context.years) if year < context.known.running.year}
     is_dated = context.source.order_columns is not None
     if is_dated or not (context.is_club and past):
         return {}
-    return past if precedes_member_list(context.session, context.running.starts_on - timedelta(days=1)) else {}
+    return past if context.known.has_later_member_list else {}
 
 
 def list_paid_past_seasons(context: ListImportContext, findings: ListFindings) -> dict[int, str]:
@@ -121,17 +123,17 @@ def list_paid_past_seasons(context: ListImportContext, findings: ListFindings) -
     The result is empty if more were made for later seasons, or if the list has columns for those as well.
     """
     is_dated = context.source.order_columns is not None
-    past_years = [year for year in findings.paid_years if year < context.running.year]
-    if is_dated or not (context.is_club and past_years) or has_rolling_seasons(context.session):
+    past_years = [year for year in findings.paid_years if year < context.known.running.year]
+    if is_dated or not (context.is_club and past_years) or _has_rolling_seasons(context):
         return {}
 
     year = max(past_years)
     past_count = sum(findings.paid_years[past_year] for past_year in past_years)
     later_count = findings.paid_years.total() - past_count
     keeps_history = len(context.dues_columns.groups) > 1 and any(
-        context.dues_columns.find_year(title) >= context.running.year for title in context.dues_columns.groups
+        context.dues_columns.find_year(title) >= context.known.running.year for title in context.dues_columns.groups
     )
-    is_closed = year in context.campaigns and not context.campaigns[year].is_open
+    is_closed = not context.known.campaigns.get(year, True)
     if later_count > past_count or keeps_history or is_closed:
         return {}
-    return {year: load_season(context.session, year).label}
+    return {year: context.find_season(year).label}

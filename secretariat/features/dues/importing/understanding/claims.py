@@ -10,8 +10,8 @@ from typing import NamedTuple
 import msgspec
 
 from secretariat.core.structs import Struct
-from secretariat.features.dues.importing.recorded_payments import has_other_origin
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.recorded_payments import has_other_origin
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
 from secretariat.features.member_import.list_kinds import ListKind

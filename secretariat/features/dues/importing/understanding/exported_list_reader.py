@@ -4,16 +4,15 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from decimal import Decimal
 
-from sqlalchemy.orm import Session
-
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.importing.member_list_payment_import import DuesListReader
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
+from secretariat.features.dues.importing.understanding.list_reader import DuesListReader
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.amount_cells import sum_cell
-from secretariat.features.member_import.hookspecs import LinePaymentsPreview, ListedDuesSource, ListedMember, NewPrices
+from secretariat.features.member_import.hookspecs import LinePaymentsPreview, ListedMember, NewPrices
 from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.members.fields.export_headers import get_dues_headers, get_season_headers
@@ -22,8 +21,8 @@ from secretariat.features.members.fields.export_headers import get_dues_headers,
 class ExportedListReader(DuesListReader):
     """The reader of an exported list. The new members whom it shows as not enrolled stay to renew."""
 
-    def __init__(self, session: Session, source: ListedDuesSource) -> None:
-        super().__init__(session, source)
+    def __init__(self, context: ListImportContext) -> None:
+        super().__init__(context)
         season_header, enrolled_header = get_season_headers()
         self._season_column = self.context.headers.index(season_header)
         self._enrolled_column = self.context.headers.index(enrolled_header)
@@ -59,8 +58,8 @@ class ExportedListReader(DuesListReader):
 class ExportedDuesReader(ExportedListReader):
     """The reader of the full export's list of members, which gives what each due asked, received and had settled."""
 
-    def __init__(self, session: Session, source: ListedDuesSource) -> None:
-        super().__init__(session, source)
+    def __init__(self, context: ListImportContext) -> None:
+        super().__init__(context)
         self._money_columns = tuple(self.context.headers.index(header) for header in get_dues_headers())
         _asked_column, self._paid_column, self._settled_column = self._money_columns
 

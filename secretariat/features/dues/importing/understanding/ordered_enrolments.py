@@ -8,29 +8,19 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
-from functools import partial
 
 import msgspec
-from sqlalchemy import select
-from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.structs import Struct
-from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_first_unlocked_date
-from secretariat.features.dues.importing.member_list_dues import ListedDue, ListedSeason, compute_price
-from secretariat.features.dues.importing.member_list_enrolments import ListedEnrolments
-from secretariat.features.dues.importing.ordered_rates import correct_replaced_rate
-from secretariat.features.dues.importing.promotion_codes import withdraw_promotion_code
-from secretariat.features.dues.models import Due, Enrolment
-from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
+from secretariat.features.dues.importing.understanding.known_dues import KnownDues
+from secretariat.features.dues.importing.understanding.listed_enrolments import ListedEnrolments
+from secretariat.features.dues.importing.understanding.listed_season import ListedDue, ListedSeason, compute_price
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.purchases import Purchase, PurchaseKind, is_free_price
-from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 from secretariat.features.member_import.hookspecs import ListedMember, NewPrices
-from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import DepositQuestion, ImportAnswers
 
@@ -66,8 +56,8 @@ class OrderedSeason(ListedSeason):
 
     def __init__(
         self,
-        session: Session,
-        terms: SeasonTerms,
+        known: KnownDues,
+        year: int,
         lines: Mapping[int, ListedMember],
         new_prices: NewPrices,
         purchases: SeasonPurchases,
@@ -75,7 +65,7 @@ class OrderedSeason(ListedSeason):
     ) -> None:
         self._joining_dates = joining_dates  # those that the orders move back
         self._purchases = purchases
-        super().__init__(session, terms, lines, new_prices)
+        super().__init__(known, year, lines, new_prices)
 
     def _apply_line(self, member: Enrollee, line: ListedMember) -> Enrollee:
         purchases = self._purchases.new.get(line.ref)
@@ -105,58 +95,52 @@ class OrderedEnrolments(ListedEnrolments):
     """Make each due come to what was ordered, plus what the orders do not mention."""
 
     def __init__(self, season: ListedSeason, purchases: SeasonPurchases, answers: ImportAnswers) -> None:
-        self._purchases = purchases
+        self.purchases = purchases
         self._full_prices = {build_rate_key(rate): answer for rate, answer in answers.full_prices.items()}
-        self._activity_amounts: dict[Purchase, Decimal] = {}
-        self._codes: dict[ListedDue, list[ReceivableAdjustment]] = defaultdict(list)
+        self.activity_amounts: dict[Purchase, Decimal] = {}
+        self.codes: dict[ListedDue, list[ReceivableAdjustment]] = defaultdict(list)
         self.questions: dict[str, DepositQuestion] = {}
         super().__init__(season, {}, answers)
 
     def _plan(self, due: ListedDue) -> None:
         if self._can_price(due):
             self._set_aside_codes(due)
-            self._season.impose_amount(due, self._price_orders(due))
+            self.season.impose_amount(due, self._price_orders(due))
         super()._plan(due)
 
     def _set_aside_codes(self, due: ListedDue) -> None:
         """Leave out the discounts that the payments of these orders brought, since this list says whose they are."""
-        payment_ids = self._purchases.payment_ids
+        payment_ids = self.purchases.payment_ids
         for state in due.states:
             codes = [line for line in state.lines if line.payment_id in payment_ids and not line.is_replacement]
             state.lines = [line for line in state.lines if line not in codes]
             due.total = (due.total or ZERO) - sum(line.amount for line in codes)
-            self._codes[due] += codes
+            self.codes[due] += codes
 
     def _get_current_total(self, due: ListedDue) -> Decimal:
-        return due.before + sum(line.amount for line in self._codes[due])
-
-    def withdraw_codes(self, unit: WriteUnit) -> None:
-        """Take back the discounts that were set aside. Call it before the changes are saved."""
-        for due in self._accepted:
-            for line in self._codes[due]:
-                withdraw_promotion_code(unit, line)
+        return due.before + sum(line.amount for line in self.codes[due])
 
     def _can_price(self, due: ListedDue) -> bool:
         if due.total is None or due.problem or any(state.tax for state in due.states):
             return False
         # The amount of a couple, or of a household that is only proposed, is not that of any one of them.
-        lines = [self._season.lines[ref] for ref in due.refs if self._purchases.new.get(ref)]
+        lines = [self.season.lines[ref] for ref in due.refs if self.purchases.new.get(ref)]
         return bool(lines) and all(line.rate_sharers | line.couple <= set(due.refs) for line in lines)
 
     def _is_approved(self, due: ListedDue) -> bool:
-        is_trusted = not self._purchases.trusted_refs.isdisjoint(due.refs)
+        is_trusted = not self.purchases.trusted_refs.isdisjoint(due.refs)
         return super()._is_approved(due) or (is_trusted and not any(state.is_invoiced for state in due.states))
 
-    def _get_change_date(self, due: ListedDue) -> date | None:
-        return min((purchase.ordered_on for purchase in self._purchases.list_new(due)), default=None)
+    def get_change_date(self, due: ListedDue) -> date | None:
+        return min((purchase.ordered_on for purchase in self.purchases.list_new(due)), default=None)
 
     def _price(self, due: ListedDue, members: Sequence[Enrollee]) -> Decimal:
-        return compute_price(self._season.prices, next(iter(due.states), None), members)
+        return compute_price(self.season.prices, next(iter(due.states), None), members)
 
     def _price_orders(self, due: ListedDue) -> Decimal:
         """Return what a due must come to. Its members' activities take the prices of their orders meanwhile."""
-        new = self._purchases.list_new(due)
-        known = self._purchases.list_known(due)
+        new = self.purchases.list_new(due)
+        known = self.purchases.list_known(due)
         counted = [purchase for purchase in new if purchase.kind is not PurchaseKind.REPEAT]
 
         # A form may sell the rate and the activities under one name, at their total.
@@ -166,7 +150,7 @@ class OrderedEnrolments(ListedEnrolments):
 
         amount = self._compute_unmentioned(due) + self._compute_rate(due)
         for index, member in enumerate(due.members):
-            for purchase in self._purchases.new.get(member.party_id, ()):
+            for purchase in self.purchases.new.get(member.party_id, ()):
                 if purchase.kind is PurchaseKind.ACTIVITY:
                     amount += self._price_activity(due, index, purchase)
                 elif purchase.kind is PurchaseKind.RATE:
@@ -177,19 +161,19 @@ class OrderedEnrolments(ListedEnrolments):
 
     def _is_rate_new(self, due: ListedDue) -> bool:
         """Return whether the list brings the first order of a due's rate."""
-        rates = [purchase for purchase in self._purchases.list_new(due) if purchase.kind is PurchaseKind.RATE]
-        was_ordered = any(purchase.kind is PurchaseKind.RATE for purchase in self._purchases.list_known(due))
+        rates = [purchase for purchase in self.purchases.list_new(due) if purchase.kind is PurchaseKind.RATE]
+        was_ordered = any(purchase.kind is PurchaseKind.RATE for purchase in self.purchases.list_known(due))
         return bool(rates) and not was_ordered
 
     def _compute_unmentioned(self, due: ListedDue) -> Decimal:
         """Return what a due asks apart from the new orders."""
-        if any(purchase.displaced for purchase in self._purchases.list_new(due)):
+        if any(purchase.displaced for purchase in self.purchases.list_new(due)):
             return due.before + due.settled
 
         members = []
         for member in due.members:
-            purchases = self._purchases.new.get(member.party_id, ())
-            ids = {self._season.activity_ids.get(name) for purchase in purchases for name in purchase.activities}
+            purchases = self.purchases.new.get(member.party_id, ())
+            ids = {self.season.activity_ids.get(name) for purchase in purchases for name in purchase.activities}
             others = {id_: price for id_, price in member.activities.items() if id_ not in ids}
             members.append(replace(member, activities=others))
 
@@ -202,7 +186,7 @@ class OrderedEnrolments(ListedEnrolments):
 
     def _compute_rate(self, due: ListedDue) -> Decimal:
         """Return what the new orders make owed for the rate, before their promotion codes."""
-        rates = [purchase for purchase in self._purchases.list_new(due) if purchase.kind is PurchaseKind.RATE]
+        rates = [purchase for purchase in self.purchases.list_new(due) if purchase.kind is PurchaseKind.RATE]
         if not rates:
             return ZERO
 
@@ -213,18 +197,18 @@ class OrderedEnrolments(ListedEnrolments):
             return self._choose_amount(rates[0], ordered, usual + waived)
 
         # A housemate has ordered the household's rate, perhaps in part.
-        before = sum(other.price for other in self._purchases.list_known(due) if other.kind is PurchaseKind.RATE)
+        before = sum(other.price for other in self.purchases.list_known(due) if other.kind is PurchaseKind.RATE)
         return max(ordered - max(usual - before, ZERO), ZERO)
 
     def _price_activity(self, due: ListedDue, index: int, purchase: Purchase) -> Decimal:
         """Give the activity of a due's member the price of its order, and return what that line makes owed."""
         member = due.members[index]
-        activity_id = self._season.activity_ids.get(purchase.name)
+        activity_id = self.season.activity_ids.get(purchase.name)
         amount = purchase.total
 
         if activity_id is not None and activity_id in member.activities:
             # The discount that an earlier order left is not one on this class.
-            priced_member = replace(member, discount=None) if self._purchases.list_known(due) else member
+            priced_member = replace(member, discount=None) if self.purchases.list_known(due) else member
             alone = replace(priced_member, activities={activity_id: member.activities[activity_id]})
             usual = self._price(due, [alone]) - self._price(due, [replace(priced_member, activities={})])
             amount += self._choose_amount(purchase, purchase.price, usual) - purchase.price
@@ -233,13 +217,13 @@ class OrderedEnrolments(ListedEnrolments):
             if price != usual:
                 due.members[index] = replace(member, activities={**member.activities, activity_id: price})
 
-        self._activity_amounts[purchase] = amount
+        self.activity_amounts[purchase] = amount
         return amount
 
     def _choose_amount(self, purchase: Purchase, ordered: Decimal, usual: Decimal) -> Decimal:
         """Return the amount ordered, or the usual one if that was only a deposit; add the question to ``questions``."""
         key = build_rate_key(purchase.listed_rate)
-        if ordered >= usual or key in self._purchases.full_price_keys:
+        if ordered >= usual or key in self.purchases.full_price_keys:
             return ordered
 
         is_full_price = self._full_prices.get(key, is_free_price(purchase.listed_rate) or is_free_price(purchase.name))
@@ -253,62 +237,6 @@ class OrderedEnrolments(ListedEnrolments):
         self.questions.setdefault(key, question)
         return ordered if is_full_price else usual
 
-    def correct_replaced_rates(self, unit: WriteUnit) -> None:
-        """Offer to treat as mistakes the rates that the orders replace. Call it before the changes are saved."""
-        for listed in self._accepted:
-            ordered_on = self._get_change_date(listed)
-            for member in listed.members:
-                enrolled = self._season.enrolled.get(member.party_id)
-                is_stored_rate = member.category_id > 0
-                if ordered_on and enrolled and is_stored_rate and enrolled.category_id != member.category_id:
-                    correct_replaced_rate(unit, self._season.terms, enrolled, member.category_id, ordered_on)
-
-    def date_back_dues(self, unit: WriteUnit) -> None:
-        """Make a due that a class's order created start with an older order. Call it before the changes are saved."""
-        first_open_on = max(load_first_unlocked_date(unit.session), self._season.terms.starts_on)
-        for listed in self._accepted:
-            known = self._purchases.list_known(listed)
-            first_on = max(self._get_change_date(listed) or date.max, first_open_on)
-
-            for state in listed.states:
-                due = state.due
-                classes = [purchase for purchase in known if purchase.ordered_on == due.called_on]
-                if not classes or first_on >= due.called_on or state.is_invoiced:
-                    continue
-                if due.origin is DuesOrigin.AUTOMATIC and all(item.kind is PurchaseKind.ACTIVITY for item in classes):
-                    amount = min(sum((purchase.price for purchase in classes), ZERO), due.amount)
-                    due.called_on = due.due_on = first_on
-                    _postpone(unit, due, amount, first_on, classes[0].ordered_on)
-
-    def date_later_classes(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
-        """Make a class owed from the day of its own order, as if each order had been imported on its day."""
-        open_on = load_first_unlocked_date(unit.session)
-        for listed in self._accepted:
-            first_on = self._get_change_date(listed) or date.min
-            for purchase in self._purchases.list_new(listed):
-                amount = self._activity_amounts.get(purchase)
-                if not amount or purchase.ordered_on <= first_on:
-                    continue
-
-                party_id = resolve_ref(listed.refs[0], new_ids)
-                query = select(Due).join(Enrolment).where(Enrolment.party_id == party_id)
-                due = unit.session.scalar(query.where(Enrolment.year == self._season.terms.year))
-                if due is not None and (listed.total or ZERO) - listed.before >= amount:
-                    _postpone(unit, due, amount, max(first_on, due.called_on, open_on), purchase.ordered_on)
-
 
 def _is_waiver(line: ReceivableAdjustment) -> bool:
     return line.amount < 0 and not (line.is_automatic or line.payment_id or line.kind is AdjustmentKind.SETTLED)
-
-
-def _postpone(unit: WriteUnit, due: Due, amount: Decimal, owed_on: date, later_on: date) -> None:
-    """Make a part of a due owed from a later date."""
-    if later_on <= owed_on:
-        return
-
-    build_line = partial(ReceivableAdjustment, receivable_id=due.id, reason=_("Enrolment changed"), is_automatic=True)
-    if owed_on == due.called_on and due.amount >= amount:
-        due.amount -= amount
-    else:
-        unit.add(build_line(kind=AdjustmentKind.REDUCTION, amount=-amount, noted_on=owed_on))
-    unit.add(build_line(kind=AdjustmentKind.COMPLEMENT, amount=amount, noted_on=later_on))

@@ -6,11 +6,11 @@ from decimal import Decimal
 from secretariat.core.i18n import _, screen_language
 from secretariat.core.locale_formatting import format_first_few_names, format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.features.dues.importing.member_list_claims import ListedAccount, ListedClaim
-from secretariat.features.dues.importing.member_list_comparison import list_new_amounts
-from secretariat.features.dues.importing.member_list_context import ListImportContext
-from secretariat.features.dues.importing.member_list_findings import ListFindings
-from secretariat.features.dues.importing.recorded_payments import is_identified, may_be_same_event
+from secretariat.features.dues.importing.understanding.claims import ListedAccount, ListedClaim
+from secretariat.features.dues.importing.understanding.findings import ListFindings
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
+from secretariat.features.dues.importing.understanding.payment_comparison import list_new_amounts
+from secretariat.features.dues.importing.understanding.recorded_payments import is_identified, may_be_same_event
 from secretariat.features.ledger.rules.kinds import ZERO
 
 

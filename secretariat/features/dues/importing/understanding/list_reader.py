@@ -10,23 +10,39 @@ from decimal import Decimal
 from functools import cached_property
 from itertools import chain
 
-from sqlalchemy.orm import Session
-
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.importing.further_payments import settle_further_payments
-from secretariat.features.dues.importing.list_loading import DuesLoader
-from secretariat.features.dues.importing.list_plan import DuesPlan
-from secretariat.features.dues.importing.member_list_amounts import ListedAmounts
-from secretariat.features.dues.importing.member_list_choices import MissingChoices
-from secretariat.features.dues.importing.member_list_claims import (
+from secretariat.features.dues.importing.understanding.claims import (
     ListedAccount,
     ListedClaim,
     sort_claims,
     sum_account_dues,
 )
-from secretariat.features.dues.importing.member_list_comparison import (
+from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.duplicate_payments import explain_duplicates
+from secretariat.features.dues.importing.understanding.family_payments import (
+    check_family_balances,
+    share_family_payments,
+)
+from secretariat.features.dues.importing.understanding.findings import ListFindings
+from secretariat.features.dues.importing.understanding.further_payments import settle_further_payments
+from secretariat.features.dues.importing.understanding.line_amounts import ListedAmounts
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
+from secretariat.features.dues.importing.understanding.list_plan import DuesPlan
+from secretariat.features.dues.importing.understanding.list_summary import (
+    format_payment_headers,
+    list_caught_up_seasons,
+    list_paid_past_seasons,
+    list_recent_seasons,
+    summarize_payments,
+)
+from secretariat.features.dues.importing.understanding.listed_enrolments import ListedEnrolments
+from secretariat.features.dues.importing.understanding.listed_gifts import ListedGifts
+from secretariat.features.dues.importing.understanding.listed_season import ListedSeason
+from secretariat.features.dues.importing.understanding.missing_choices import MissingChoices
+from secretariat.features.dues.importing.understanding.payment_cells import OWED_PATTERN
+from secretariat.features.dues.importing.understanding.payment_comparison import (
     describe_payment,
     explain_skipped_payment,
     find_other_season,
@@ -36,35 +52,11 @@ from secretariat.features.dues.importing.member_list_comparison import (
     warn_of_credit,
     warn_of_shared_payment,
 )
-from secretariat.features.dues.importing.member_list_context import ListImportContext
-from secretariat.features.dues.importing.member_list_dues import ListedSeason
-from secretariat.features.dues.importing.member_list_duplicates import explain_duplicates
-from secretariat.features.dues.importing.member_list_enrolments import ListedEnrolments
-from secretariat.features.dues.importing.member_list_families import check_family_balances, share_family_payments
-from secretariat.features.dues.importing.member_list_findings import ListFindings
-from secretariat.features.dues.importing.member_list_summary import (
-    format_payment_headers,
-    list_caught_up_seasons,
-    list_paid_past_seasons,
-    list_recent_seasons,
-    summarize_payments,
-)
-from secretariat.features.dues.importing.member_list_totals import load_listed_totals
-from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, ParsedDuesEntry
-from secretariat.features.dues.importing.understanding.listed_gifts import ListedGifts
-from secretariat.features.dues.importing.understanding.payment_cells import OWED_PATTERN
-from secretariat.features.dues.queries.call_headcounts import load_default_headcount_date
-from secretariat.features.dues.queries.rates import load_activities
-from secretariat.features.dues.queries.renewal_choices import load_later_record_choices
-from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
-from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
-from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.amount_cells import sum_cell
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.hookspecs import (
     LinePaymentsPreview,
-    ListedDuesSource,
     ListedMember,
     ListedOrders,
     NewPrices,
@@ -76,10 +68,7 @@ from secretariat.features.member_import.rows import (
     Difference,
     ListedPaymentsSummary,
     ListedSeasonSummary,
-    ListedTotals,
 )
-from secretariat.features.members.queries.dues_options import load_listed_discount_ids, load_rate_names
-from secretariat.features.members.season_rows import SeasonChoice
 from secretariat.importing.left_out import LeftOutAmount
 from secretariat.importing.values import ValueQuestion
 
@@ -90,18 +79,11 @@ class DuesListReader:
     The readers of particular lists extend it. They read ``context``, which does not change, and add to ``findings``.
     """
 
-    def __init__(self, session: Session, source: ListedDuesSource) -> None:
-        self.context = ListImportContext(session, source)
+    def __init__(self, context: ListImportContext) -> None:
+        self.context = context
         self.findings = ListFindings()
         self.notes = self.findings.notes
         self._gifts = ListedGifts(self.context, self.findings)
-
-        # A list that is for no season in particular tells of today.
-        self._later_choices: dict[int, SeasonChoice] = {}
-        self._listed_discount_ids: set[int] = set()
-        if self.context.answers.year is not None:
-            self._later_choices = load_later_record_choices(session, self.context.year)
-            self._listed_discount_ids = load_listed_discount_ids(session)
 
         # What ``compare`` works out, for the loader to write.
         self._new_prices = NewPrices()
@@ -122,29 +104,27 @@ class DuesListReader:
 
     @property
     def rate_amounts(self) -> Mapping[str, Decimal]:
-        return self.context.rate_amounts
+        return self.context.known.rate_amounts
 
     @property
     def activity_amounts(self) -> Mapping[str, Decimal]:
-        return {activity.name: activity.amount for activity in load_activities(self.context.session, self.context.year)}
+        return self.context.known.activity_amounts
 
     @property
     def season_starts_on(self) -> date:
         return self.context.period.starts_on
 
-    @cached_property
+    @property
     def default_headcount_date(self) -> date:
-        return load_default_headcount_date(self.context.session, self.context.today)
+        return self.context.known.default_headcount_date
 
     @property
     def bracket_rates(self) -> Collection[str]:
-        session = self.context.session
-        prices = SeasonPrices(session, load_season_terms(session, self.context.today, self.context.year))
-        return [name for rate_id, name in load_rate_names(session).items() if rate_id in prices.bracket_rate_ids]
+        return self.context.known.bracket_rates
 
     @property
     def later_enrolled_ids(self) -> Collection[int]:
-        return self._later_choices.keys()
+        return self.context.known.later_choices.keys()
 
     @property
     def _lists_payments(self) -> bool:
@@ -171,12 +151,11 @@ class DuesListReader:
             lines = self._lines
             if year != self.context.year:  # what the list changes on a record is for its own season
                 lines = {ref: line for ref, line in lines.items() if (ref, year) not in self.context.ledger.dues}
-            terms = load_season_terms(self.context.session, self.context.today, year)
-            self._seasons[year] = self._build_season(terms, lines)
+            self._seasons[year] = self._build_season(year, lines)
         return self._seasons[year]
 
-    def _build_season(self, terms: SeasonTerms, lines: Mapping[int, ListedMember]) -> ListedSeason:
-        return ListedSeason(self.context.session, terms, lines, self._new_prices)
+    def _build_season(self, year: int, lines: Mapping[int, ListedMember]) -> ListedSeason:
+        return ListedSeason(self.context.known, year, lines, self._new_prices)
 
     def _plan_enrolments(self, season: ListedSeason, amounts: Mapping[int, Sequence[Decimal]]) -> ListedEnrolments:
         return ListedEnrolments(season, amounts, self.context.answers)
@@ -545,7 +524,7 @@ class DuesListReader:
         if entry.year != NO_SEASON:
             self.findings.paid_years[entry.year] += 1
         elif entry.paid_on is not None:
-            self.findings.paid_years[load_period(self.context.session, entry.paid_on).year] += 1
+            self.findings.paid_years[self.context.find_period(entry.paid_on).year] += 1
 
     def _report_known_payment(self, member: ListedMember, entry: ParsedDuesEntry) -> bool:
         """Warn of a payment that is recorded for another season; return whether it is."""
@@ -606,10 +585,10 @@ class DuesListReader:
         if (member.ref, year) in self.context.ledger.dues:
             return True
 
-        campaign = self.context.campaigns.get(year)
-        if campaign is not None and not campaign.is_open:
+        campaigns = self.context.known.campaigns
+        if not campaigns.get(year, True):
             return False
-        if is_unsaved_ref(member.ref) or campaign is None or (self.context.is_club and year == self.context.year):
+        if is_unsaved_ref(member.ref) or year not in campaigns or (self.context.is_club and year == self.context.year):
             return True
         price, _problem = self._find_price(member, year)
         return price is not None
@@ -817,7 +796,7 @@ class DuesListReader:
 
     def summarize_season(self) -> ListedSeasonSummary:
         """Sum up what the list does to its season's dues, with the questions that this raises."""
-        if not self.context.years and find_open_next_season(self.context.session, self.context.today) is None:
+        if not self.context.years and not self.context.known.is_next_season_open:
             return ListedSeasonSummary()
         summary = ListedSeasonSummary(
             label=self.context.period.label,
@@ -827,7 +806,7 @@ class DuesListReader:
         )
 
         if past := list_caught_up_seasons(self.context) | list_paid_past_seasons(self.context, self.findings):
-            running = self.context.running
+            running = self.context.known.running
             summary = replace(summary, choices={**past, running.year: running.label, **summary.choices})
 
         if self._enrolments is None:
@@ -835,14 +814,8 @@ class DuesListReader:
         changes = tuple(self._enrolments.protected_changes)
         return replace(summary, protected_changes=changes, lowered_dues=tuple(self._enrolments.lowered_dues.values()))
 
-    def load_totals(self, session: Session, party_ids: Collection[int]) -> ListedTotals:
-        return load_listed_totals(session, self.context.year, self.context.today, party_ids)
-
-    @cached_property
-    def loader(self) -> DuesLoader:
-        return DuesLoader(self._build_plan())
-
-    def _build_plan(self) -> DuesPlan:
+    def build_plan(self) -> DuesPlan:
+        """Return for the loader what ``compare`` has found."""
         return DuesPlan(
             context=self.context,
             findings=self.findings,
@@ -850,8 +823,6 @@ class DuesListReader:
             new_prices=self._new_prices,
             enrolments=self._enrolments,
             get_season=self._get_season,
-            later_choices=self._later_choices,
-            listed_discount_ids=self._listed_discount_ids,
             lists_payments=bool(self._lists_payments and self.columns),
             keeps_unpriced_payments=self._keeps_unpriced_payments,
         )

@@ -10,34 +10,30 @@ from datetime import date
 from decimal import Decimal
 from functools import cached_property
 
-from sqlalchemy.orm import Session
-
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
-from secretariat.core.member_kind import MemberKind
-from secretariat.features.association.queries import load_member_kind
-from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.list_plan import DuesPlan, OrdersPlan
-from secretariat.features.dues.importing.member_list_claims import ListedClaim
-from secretariat.features.dues.importing.member_list_comparison import describe_payment, warn_of_credit
-from secretariat.features.dues.importing.member_list_dues import ListedSeason
-from secretariat.features.dues.importing.member_list_duplicates import explain_duplicates
-from secretariat.features.dues.importing.member_list_enrolments import ListedEnrolments
-from secretariat.features.dues.importing.member_list_payment_import import DuesListReader
-from secretariat.features.dues.importing.order_enrolments import OrderedEnrolments, OrderedSeason
-from secretariat.features.dues.importing.order_list_lines import OrderListLines, is_couple_partner, is_same_money
-from secretariat.features.dues.importing.order_list_purchases import OrderPurchaseReader
-from secretariat.features.dues.importing.order_lists import load_has_instalments
-from secretariat.features.dues.importing.order_seasons import list_late_seasons
+from secretariat.features.dues.importing.understanding.claims import ListedClaim
 from secretariat.features.dues.importing.understanding.dues_entries import NO_SEASON, ParsedDuesEntry
-from secretariat.features.dues.importing.understanding.payment_cells import PaymentCellParser
+from secretariat.features.dues.importing.understanding.duplicate_payments import explain_duplicates
+from secretariat.features.dues.importing.understanding.known_dues import KnownOrders
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
+from secretariat.features.dues.importing.understanding.list_plan import DuesPlan, OrdersPlan
+from secretariat.features.dues.importing.understanding.list_reader import DuesListReader
+from secretariat.features.dues.importing.understanding.listed_enrolments import ListedEnrolments
+from secretariat.features.dues.importing.understanding.listed_season import ListedSeason
+from secretariat.features.dues.importing.understanding.order_lines import (
+    OrderListLines,
+    is_couple_partner,
+    is_same_money,
+)
+from secretariat.features.dues.importing.understanding.ordered_enrolments import OrderedEnrolments, OrderedSeason
+from secretariat.features.dues.importing.understanding.payment_comparison import describe_payment, warn_of_credit
+from secretariat.features.dues.importing.understanding.purchase_reader import OrderPurchaseReader
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import OnlineOrder, UnlinkedPayment
-from secretariat.features.dues.queries.season_periods import load_season
-from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.purchases import PurchaseKind
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
-from secretariat.features.member_import.hookspecs import ListedDuesSource, ListedMember, ListedOrders
+from secretariat.features.member_import.hookspecs import ListedMember, ListedOrders
 from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import ListedPaymentsSummary, ListedSeasonSummary
@@ -49,15 +45,13 @@ from secretariat.importing.left_out import LeftOutAmount
 class OrderListReader(DuesListReader):
     """The reader of a member list whose payments are known by their order's reference, not by each year's total."""
 
-    def __init__(self, session: Session, source: ListedDuesSource, columns: OrderColumns) -> None:
-        self._late_seasons = _list_late_seasons(session, source, columns)
-        answers = source.answers
-        if answers.year is None and self._is_likeliest_season_over(source.today):
-            answers = replace(answers, year=self._late_seasons[0].year)
-        super().__init__(session, replace(source, answers=answers))
-
-        may_change_season = source.answers.year is not None and bool(source.records_payments)
-        self._order_lines = OrderListLines(self.context, columns, may_change_season=may_change_season)
+    def __init__(
+        self, context: ListImportContext, known: KnownOrders, columns: OrderColumns, *, is_season_named: bool
+    ) -> None:
+        super().__init__(context)
+        self._known = known
+        may_change_season = is_season_named and bool(context.source.records_payments)
+        self._order_lines = OrderListLines(context, known, columns, may_change_season=may_change_season)
         self._reader = OrderPurchaseReader(self.context, self._order_lines)
 
         # What ``compare`` works out, for the loader to write.
@@ -95,11 +89,11 @@ class OrderListReader(DuesListReader):
         return self._reader
 
     def _is_likeliest_season_over(self, today: date) -> bool:
-        return bool(self._late_seasons) and self._late_seasons[0].ends_on < today
+        return bool(self._known.late_seasons) and self._known.late_seasons[0].ends_on < today
 
-    def _build_season(self, terms: SeasonTerms, lines: Mapping[int, ListedMember]) -> ListedSeason:
-        if terms.year != self.context.year or not self.context.source.may_set_amounts:
-            return super()._build_season(terms, lines)
+    def _build_season(self, year: int, lines: Mapping[int, ListedMember]) -> ListedSeason:
+        if year != self.context.year or not self.context.source.may_set_amounts:
+            return super()._build_season(year, lines)
 
         lines = dict(lines)
         joining_dates = {}
@@ -108,10 +102,8 @@ class OrderListReader(DuesListReader):
                 joining_dates[ref] = joined_on
                 lines[ref] = line._replace(values={**line.values, "state": State.ACTIVE, "joined_on": joined_on})
 
-        self._reader.purchases.reordering_refs = self._reader.load_reordering_ids()
-        return OrderedSeason(
-            self.context.session, terms, lines, self._new_prices, self._reader.purchases, joining_dates
-        )
+        self._reader.purchases.reordering_refs = self._reader.find_reordering_ids()
+        return OrderedSeason(self.context.known, year, lines, self._new_prices, self._reader.purchases, joining_dates)
 
     def _plan_enrolments(self, season: ListedSeason, amounts: Mapping[int, Sequence[Decimal]]) -> ListedEnrolments:
         if not self.context.source.may_set_amounts:
@@ -164,8 +156,8 @@ class OrderListReader(DuesListReader):
                     payments.append((ListedClaim(member, entry), entry.amount))
 
         # Those of other orders are other money, and those of dues are recognised as the line's own payment.
-        excluded_ids = [payment.id for order in lines.all_orders.values() for payment in order.payments]
-        excluded_ids += [paid.payment.id for unlinked in lines.unlinked.values() for paid in unlinked]
+        excluded_ids = [payment.id for order in self._known.orders.values() for payment in order.payments]
+        excluded_ids += [paid.payment.id for unlinked in self._known.unlinked.values() for paid in unlinked]
         explained = explain_duplicates(self.context, payments, excluded_ids)
         return {claim.member.position: warning for claim, warning in explained}
 
@@ -195,7 +187,7 @@ class OrderListReader(DuesListReader):
             item.year = recorded.year or entry.year
             item.payment_id = recorded.payment.id
             self.findings.known_count += 1
-            same = (paid for paid in self._order_lines.unlinked[member.ref] if is_same_money(paid, entry))
+            same = (paid for paid in self._known.unlinked[member.ref] if is_same_money(paid, entry))
             self.findings.account_for(claim, sum((paid.payment.amount for paid in same), ZERO))
         elif duplicate_warning:
             warnings.append(duplicate_warning)
@@ -258,18 +250,14 @@ class OrderListReader(DuesListReader):
             )
 
     def _awaits_payments_list(self, reference: str, entry: ParsedDuesEntry) -> bool:
+        expects_instalments = self.context.answers.payments.expects_instalments(self._known.has_instalments)
         is_unlisted = entry.method is PaymentMethod.CARD and not self._order_lines.stored[reference].lines
-        return is_unlisted and bool(self.context.source.records_payments) and self._has_instalments
-
-    @cached_property
-    def _has_instalments(self) -> bool:
-        remembered = load_has_instalments(self.context.session, self.context.year)
-        return self.context.answers.payments.expects_instalments(remembered)
+        return is_unlisted and bool(self.context.source.records_payments) and expects_instalments
 
     def _plan_move(self, member: ListedMember, entry: ParsedDuesEntry) -> None:
         reference = self._order_lines.get_reference(member)
         items = [item for item in self._order_lines.misplaced[reference] if item.party_id == member.ref]
-        former = load_season(self.context.session, items[0].year or entry.year).label
+        former = self.context.find_season(items[0].year or entry.year).label
         warnings = self.findings.warnings[member.position]
         if member.ref not in self._get_season(entry.year).dues:
             warnings.append(_("This member cannot be enrolled for {season}.", season=self.context.period.label))
@@ -312,7 +300,7 @@ class OrderListReader(DuesListReader):
 
         Warns if the two differ.
         """
-        for recorded in self._order_lines.unlinked.get(member.ref, ()):
+        for recorded in self._known.unlinked.get(member.ref, ()):
             payment = recorded.payment
             if self._claimed[payment.id, member.ref] >= payment.amount or not is_same_money(recorded, entry):
                 continue
@@ -417,8 +405,8 @@ class OrderListReader(DuesListReader):
 
     def summarize_season(self) -> ListedSeasonSummary:
         summary = super().summarize_season()
-        if len(self._late_seasons) > 1 or self._is_likeliest_season_over(self.context.today):
-            choices = dict(sorted((season.year, season.label) for season in self._late_seasons))
+        if len(self._known.late_seasons) > 1 or self._is_likeliest_season_over(self.context.today):
+            choices = dict(sorted((season.year, season.label) for season in self._known.late_seasons))
             summary = replace(summary, choices=choices if len(choices) > 1 else {})
         if self._ordered_enrolments:
             questions = tuple(self._ordered_enrolments.questions.values())
@@ -426,7 +414,7 @@ class OrderListReader(DuesListReader):
             summary = replace(summary, deposit_questions=questions, lowering_needs_answer=True)
         return summary
 
-    def _build_plan(self) -> DuesPlan:
+    def build_plan(self) -> DuesPlan:
         known = self._reader.known_items
         later_refs = self._reader.purchases.later_refs
         orders = OrdersPlan(
@@ -439,13 +427,4 @@ class OrderListReader(DuesListReader):
             valid_references=list(filter(self._order_lines.count_valid_lines, self._order_lines.rows)),
             earlier_joiner_ids={ref for ref in later_refs if self._reader.find_earlier_joining(ref)},
         )
-        return replace(super()._build_plan(), orders=orders)
-
-
-def _list_late_seasons(session: Session, source: ListedDuesSource, columns: OrderColumns) -> list[MembershipPeriod]:
-    """List the seasons that a club's orders may be for, likeliest first, if they all predate the running one."""
-    if load_member_kind(session) is not MemberKind.PERSONS:
-        return []
-    parser = PaymentCellParser(source.today, None, has_month_first=False)
-    days = (parser.parse_date_cell(columns.get_cell(row.cells, "day")) for row in source.table.rows)
-    return list_late_seasons(session, source.today, [day for day in days if day])
+        return replace(super().build_plan(), orders=orders)

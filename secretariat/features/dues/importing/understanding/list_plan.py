@@ -6,14 +6,14 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date
 
 from secretariat.core.structs import Struct
-from secretariat.features.dues.importing.member_list_context import ListImportContext
-from secretariat.features.dues.importing.member_list_dues import ListedSeason
-from secretariat.features.dues.importing.member_list_enrolments import ListedEnrolments
-from secretariat.features.dues.importing.member_list_findings import ListFindings
-from secretariat.features.dues.importing.member_list_summary import (
+from secretariat.features.dues.importing.understanding.findings import ListFindings
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
+from secretariat.features.dues.importing.understanding.list_summary import (
     list_undated_past_years,
 )
-from secretariat.features.dues.importing.order_enrolments import OrderedEnrolments
+from secretariat.features.dues.importing.understanding.listed_enrolments import ListedEnrolments
+from secretariat.features.dues.importing.understanding.listed_season import ListedSeason
+from secretariat.features.dues.importing.understanding.ordered_enrolments import OrderedEnrolments
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import OnlineOrder
 from secretariat.features.member_import.hookspecs import (
@@ -23,7 +23,6 @@ from secretariat.features.member_import.hookspecs import (
 from secretariat.features.member_import.rows import (
     get_default_payment_date,
 )
-from secretariat.features.members.season_rows import SeasonChoice
 
 
 class OrdersPlan(Struct, frozen=True, kw_only=True):
@@ -55,7 +54,6 @@ class DuesPlan(Struct, frozen=True, kw_only=True):
         lines: By reference, the first line of each member whose due the list may affect.
         enrolments: None if the list says nothing of dues.
         get_season: Gives the dues as the list leaves them, for the season that starts in a year.
-        later_choices: By party id, the records of those who have renewed since the list's season.
         keeps_unpriced_payments: A payment is recorded, as a credit, when its member's due cannot be computed.
     """
 
@@ -65,8 +63,6 @@ class DuesPlan(Struct, frozen=True, kw_only=True):
     new_prices: NewPrices
     enrolments: ListedEnrolments | None
     get_season: Callable[[int], ListedSeason]
-    later_choices: Mapping[int, SeasonChoice]
-    listed_discount_ids: Collection[int]
     lists_payments: bool
     keeps_unpriced_payments: bool
     orders: OrdersPlan | None = None

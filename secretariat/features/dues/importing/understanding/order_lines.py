@@ -8,20 +8,15 @@ from collections.abc import Collection, Iterable, Sequence
 from datetime import date
 from itertools import chain
 
-from sqlalchemy import select
-
 from secretariat.core.i18n import _
-from secretariat.features.dues.importing.member_list_context import ListImportContext
-from secretariat.features.dues.importing.order_money import is_imported_payment
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.known_dues import KnownOrders
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import (
     OnlineOrder,
     UnlinkedPayment,
-    load_orders,
-    load_unlinked_payments,
 )
-from secretariat.features.ledger.models import Refund
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.hookspecs import ListedMember
 from secretariat.features.member_import.member_refs import pick_representative_ref
@@ -36,26 +31,23 @@ class OrderListLines:
 
     Attributes:
         rows: The cells of the lines, by reference of their order.
-        all_orders: Every stored order, by reference.
         stored: The stored state of each order of the list; that of a new one is empty.
-        unlinked: By party id, the payments that were typed, or imported without the reference of their order.
         misplaced: By reference, the stored items that may move to the season that the user named. Their lines are
             read like new ones, but bring no money.
     """
 
-    def __init__(self, context: ListImportContext, columns: OrderColumns, *, may_change_season: bool) -> None:
+    def __init__(
+        self, context: ListImportContext, known: KnownOrders, columns: OrderColumns, *, may_change_season: bool
+    ) -> None:
         self._context = context
+        self.known = known
         self.columns = columns
         self.rows: dict[str, list[Sequence[str]]] = defaultdict(list)
         for row in context.source.table.rows:
             if reference := columns.get_cell(row.cells, "order"):
                 self.rows[reference].append(row.cells)
 
-        self.all_orders = load_orders(context.session)
-        self.stored = {reference: self.all_orders.get(reference) or OnlineOrder(reference) for reference in self.rows}
-        known = [order for order in self.all_orders.values() if order.items or order.reference in self.rows]
-        self.unlinked = load_unlinked_payments(context.session, known)
-
+        self.stored = {reference: known.orders.get(reference) or OnlineOrder(reference) for reference in self.rows}
         self.misplaced: dict[str, list[OrderItem]] = {}
         if may_change_season:
             self._find_misplaced_orders()
@@ -132,7 +124,7 @@ class OrderListLines:
     def list_season_items(self) -> list[OrderItem]:
         """List the stored items of the season, without those that are refunded here or in this list."""
         items = []
-        for order in self.all_orders.values():
+        for order in self.known.orders.values():
             rows = self.rows.get(order.reference, ())
             refunded = self.select_refunded(rows)
             amounts = {self.columns.read_total(cells) for cells in rows if cells not in refunded}
@@ -154,14 +146,11 @@ class OrderListLines:
             if entry and (entry.year != year or (entry.paid_on or date.min) > self._context.period.ends_on):
                 return
 
-        refunded_ids = set(self._context.session.scalars(select(Refund.payment_id)))
         placed = {(item.party_id, item.rate) for item in self.list_season_items()}
         for reference, order in self.stored.items():
             items = [item for item in order.items if item.year not in (None, year)]
-            is_refunded = any(payment.ending or payment.id in refunded_ids for payment in order.payments)
-            is_typed = not all(is_imported_payment(order, payment) for payment in order.payments)
             is_renewed = any((item.party_id, item.rate) in placed for item in items)
-            if items and not (is_refunded or is_typed or is_renewed):
+            if items and not (is_renewed or reference in self.known.unmovable):
                 self.misplaced[reference] = items
 
 

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
-from secretariat.features.dues.importing.member_list_dues import ListedSeason, compute_price
 from secretariat.features.dues.importing.understanding.itemised_amounts import ItemisedAmounts, share_family_total
+from secretariat.features.dues.importing.understanding.listed_season import ListedSeason, compute_price
 from secretariat.features.dues.rules.listed_amounts import remove_discounts
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.club_columns import ColumnRole

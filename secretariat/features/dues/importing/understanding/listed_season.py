@@ -4,30 +4,20 @@ from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from functools import partial
-from typing import NamedTuple
 
 import msgspec
-from sqlalchemy import select
-from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.structs import Struct
-from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.models import Due, Enrolment
-from secretariat.features.dues.queries.due_states import DueState, load_due_states
-from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
-from secretariat.features.dues.queries.enrolments import load_enrollees
+from secretariat.features.dues.importing.understanding.known_dues import KnownDues
+from secretariat.features.dues.queries.due_states import DueState, compute_new_total
 from secretariat.features.dues.queries.season_prices import SeasonPrices
-from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.listed_amounts import PriceFunction, fit_to_amount, remove_discounts
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
-from secretariat.features.dues.service.due_changes import compute_new_total
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember, NewPrices
-from secretariat.features.member_import.import_groups import build_category_finder
 from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.rows import RateAnswer
-from secretariat.features.members.queries.dues_options import load_activity_names, load_member_activity_ids
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 from secretariat.features.members.rules.members import State
 
@@ -79,13 +69,6 @@ class ListedDue(Struct, eq=False):
         return is_one_due and not self.has_known_edit and self.listed_price is None
 
 
-class SavedIds(NamedTuple):
-    """The stored ids of the new rates and of all activities, by the ids of the plan; 0 for a rate left uncreated."""
-
-    rates: Mapping[int, int]
-    activities: Mapping[int, int]
-
-
 def _build_provisional_id(index: int) -> int:
     """Return an id for a rate, an activity or a household that the import will create. No stored one is negative."""
     return -1 - index
@@ -105,32 +88,23 @@ def compute_price(prices: SeasonPrices, state: DueState | None, members: Sequenc
 class ListedSeason:
     """Apply the lines of a list to a season's records and enrolments; ``dues`` is the result, by reference."""
 
-    def __init__(
-        self, session: Session, terms: SeasonTerms, lines: Mapping[int, ListedMember], new_prices: NewPrices
-    ) -> None:
-        self.terms = terms
+    def __init__(self, known: KnownDues, year: int, lines: Mapping[int, ListedMember], new_prices: NewPrices) -> None:
+        season = known.get_season(year)
+        self.terms = season.prices.terms
         self.lines = lines
-        self.prices = SeasonPrices(session, terms)
-        self._find_category = build_category_finder(session)
-        self._new_rate_ids: dict[str, int] = {}
-        self.activity_ids = {name: id_ for id_, name in load_activity_names(session).items()}
+        self.prices = season.prices
+        self.enrolled = season.enrolled
+        self._states = season.states
+        self._find_category = known.find_category
+        self.new_rate_ids: dict[str, int] = {}
+        self.activity_ids = {name: id_ for id_, name in known.activity_names.items()}
         self._assume_prices(new_prices)
 
-        due_ids = select(Enrolment.due_id).where(Enrolment.year == terms.year)
-        states = load_due_states(session, terms.today, Due.id.in_(due_ids.correlate(None))).values()
-        self._states = {member.party_id: state for state in states for member in state.enrollees}
-        without_due = load_enrollees(session, terms.today, Enrolment.year == terms.year, Enrolment.due_id.is_(None))
-        self.enrolled = {member.party_id: member for member in without_due.values()}
-        self.enrolled |= {member.party_id: member for state in states for member in state.enrollees}
-
-        plan = plan_enrolments(session, terms)
-        to_enrol = [member for due in (*plan.dues, *plan.free) for member in due.enrollees]
-        members = {member.party_id: member for member in (*to_enrol, *plan.unpriced)} | self.enrolled
         self.dues: dict[int, ListedDue] = {}
         self._new_household_ids = {
             ref: _build_provisional_id(line.position) for line in lines.values() for ref in line.new_household
         }
-        self._group(members | self._build_joiners(members, load_member_activity_ids(session)))
+        self._group({**season.members, **self._build_joiners(season.members, season.record_activity_ids)})
         if self.prices.family_discount is not None:
             self._plan_family_reductions()
 
@@ -146,15 +120,6 @@ class ListedSeason:
         """Return the distinct dues of some members. Those who cannot be enrolled have none."""
         return list(dict.fromkeys(self.dues[ref] for ref in refs if ref in self.dues))
 
-    def find_saved_ids(self, session: Session) -> SavedIds:
-        """Return the ids that the rates and activities have once the import has created the new ones."""
-        find_category = build_category_finder(session)
-        ids_by_name = {normalize(name): id_ for id_, name in load_activity_names(session).items()}
-        return SavedIds(
-            rates={id_: find_category(name)[0] for name, id_ in self._new_rate_ids.items()},
-            activities={id_: ids_by_name[normalize(name)] for name, id_ in self.activity_ids.items()},
-        )
-
     def _assume_prices(self, new_prices: NewPrices) -> None:
         """Add to ``prices`` the rates and activities that the import will create, under provisional ids."""
         for rate in new_prices.rates:
@@ -164,13 +129,13 @@ class ListedSeason:
             self.prices.activities[activity_id] = activity.amount or ZERO
 
     def _assume_rate(self, rate: RateAnswer) -> int:
-        rate_id = self._new_rate_ids.setdefault(rate.name, _build_provisional_id(len(self._new_rate_ids)))
+        rate_id = self.new_rate_ids.setdefault(rate.name, _build_provisional_id(len(self.new_rate_ids)))
         self.prices.assume_rate(rate_id, rate.name, rate.amount, is_per_household=rate.is_per_household)
         return rate_id
 
     def _find_or_assume_rate_id(self, name: str) -> int:
-        if name in self._new_rate_ids:
-            return self._new_rate_ids[name]
+        if name in self.new_rate_ids:
+            return self.new_rate_ids[name]
         category_id, _name = self._find_category(name)
         return category_id or self._assume_rate(RateAnswer(name=name))
 

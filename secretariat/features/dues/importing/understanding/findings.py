@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from decimal import Decimal
 
-from secretariat.features.dues.importing.member_list_claims import ListedAccount, ListedClaim
+from secretariat.features.dues.importing.understanding.claims import ListedAccount, ListedClaim
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.member_import.rows import Difference
 from secretariat.importing.left_out import LeftOutAmount

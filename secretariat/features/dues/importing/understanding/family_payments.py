@@ -8,17 +8,17 @@ from decimal import Decimal
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
-from secretariat.features.dues.importing.member_list_amounts import ListedAmounts
-from secretariat.features.dues.importing.member_list_claims import (
+from secretariat.features.dues.importing.understanding.claims import (
     ListedAccount,
     sum_claims,
 )
-from secretariat.features.dues.importing.member_list_comparison import (
+from secretariat.features.dues.importing.understanding.findings import ListFindings
+from secretariat.features.dues.importing.understanding.line_amounts import ListedAmounts
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
+from secretariat.features.dues.importing.understanding.listed_season import ListedSeason
+from secretariat.features.dues.importing.understanding.payment_comparison import (
     warn_of_shared_payment,
 )
-from secretariat.features.dues.importing.member_list_context import ListImportContext
-from secretariat.features.dues.importing.member_list_dues import ListedSeason
-from secretariat.features.dues.importing.member_list_findings import ListFindings
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import (
     ListedMember,

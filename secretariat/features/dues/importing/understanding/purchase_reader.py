@@ -5,27 +5,26 @@ See docs/design/imports.md#online-orders.
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
-from functools import cached_property
 
-from sqlalchemy import func, select
-
+from secretariat.core.i18n import _, screen_language
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import name_key
-from secretariat.features.dues.importing.member_list_context import ListImportContext
-from secretariat.features.dues.importing.order_enrolments import SeasonPurchases
-from secretariat.features.dues.importing.order_list_lines import OrderListLines, is_couple_partner, is_same_money
-from secretariat.features.dues.importing.order_purchases import PurchaseMatcher
-from secretariat.features.dues.importing.ordered_rates import ask_to_follow_orders
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
-from secretariat.features.dues.models import Enrolment, EnrolmentActivity, OrderItem
-from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
-from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
+from secretariat.features.dues.importing.understanding.order_lines import (
+    OrderListLines,
+    is_couple_partner,
+    is_same_money,
+)
+from secretariat.features.dues.importing.understanding.ordered_enrolments import SeasonPurchases
+from secretariat.features.dues.importing.understanding.purchase_matching import PurchaseMatcher
+from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.rules.purchases import Purchase, PurchaseKind, contradicts, is_deposit_or_balance
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember, OrderedChoice
 from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rate_matching import RateMatcher
-from secretariat.features.members.models import Activity, Category, Erasure, Membership, Party
-from secretariat.features.members.rules.members import State
 
 _NOBODY_REF = 0  # for an item without a party; no line of a list has this reference
 
@@ -43,27 +42,23 @@ class OrderPurchaseReader:
     def __init__(self, context: ListImportContext, order_lines: OrderListLines) -> None:
         self._context = context
         self._lines = order_lines
-        self.purchases = SeasonPurchases()
+        self._known = order_lines.known
+        self.purchases = SeasonPurchases(later_refs=set(self._known.later_ids))
         self.by_position: dict[int, Purchase] = {}
         self.known_items: dict[Purchase, OrderItem] = {}
         self.duplicate_positions: set[int] = set()
         self._paid_at_desk: dict[int, Purchase] = {}  # by party id
 
     def is_erased(self, name: str, cells: Sequence[str]) -> bool:
-        order = self._lines.stored.get(self._lines.columns.get_cell(cells, "order"))
-        party_ids = {item.party_id for item in order.items if item.party_id} if order else set()
-        if not party_ids or party_ids.isdisjoint(self._erased_ids):
-            return False
-
         # The erased name is kept nowhere, so her line is the one that names none of the order's other members.
-        others = self._context.session.scalars(select(Party.name).where(Party.id.in_(party_ids)))
-        return name_key(name) not in (name_key(other) for other in others)
+        others = self._known.surviving_names.get(self._lines.columns.get_cell(cells, "order"))
+        return others is not None and name_key(name) not in (name_key(other) for other in others)
 
     def read_choices(
         self, lines: Sequence[ListedMember], rates: RateMatcher, activities: RateMatcher | None
     ) -> dict[int, OrderedChoice]:
         purchases = self.purchases
-        self._load_known_purchases(rates)
+        self._read_known_purchases(rates)
         new = {}
         for line in lines:
             reference = self._lines.get_reference(line)
@@ -71,8 +66,10 @@ class OrderPurchaseReader:
                 new[line.position] = self._read_purchase(line, rates, activities)
 
         may_create = self._context.source.may_set_amounts
-        matcher = PurchaseMatcher(rates, activities, self._context.rate_amounts, new.values(), may_create=may_create)
-        enrolled = self._load_enrolled_activities()
+        matcher = PurchaseMatcher(
+            rates, activities, self._context.known.rate_amounts, new.values(), may_create=may_create
+        )
+        enrolled = self._known.enrolled_activities
         self._settle_paid_memberships(lines, rates, enrolled)
         for ref, new_purchases in purchases.new.items():
             matcher.match(new_purchases, purchases.known[ref], enrolled.get(ref, []))
@@ -89,65 +86,19 @@ class OrderPurchaseReader:
     def find_earlier_joining(self, party_id: int) -> date | None:
         """Return the date of a member's first new order if it may replace her later joining date; else None."""
         first_on = min((purchase.ordered_on for purchase in self.purchases.new.get(party_id, ())), default=date.max)
-        return first_on if first_on < self._ordered_joining_dates.get(party_id, date.min) else None
+        return first_on if first_on < self._known.joining_dates.get(party_id, date.min) else None
 
-    def load_reordering_ids(self) -> set[int]:
-        """Load the members who ordered classes last season, and are enrolled at most by the payment of a new order."""
-        is_enrolled = (Enrolment.party_id == OrderItem.party_id) & (Enrolment.year == self._context.year)
-        query = select(OrderItem, Enrolment).outerjoin(Enrolment, is_enrolled)
+    def find_reordering_ids(self) -> set[int]:
+        """Return the members who ordered classes last season, and are enrolled at most by paying a new order."""
+        return {id_ for id_, paid_ids in self._known.former_pupils.items() if paid_ids <= self.purchases.payment_ids}
 
-        party_ids = set()
-        for item, enrolment in self._context.session.execute(query.where(OrderItem.year == self._context.year - 1)):
-            may_be_reordering = enrolment is None or (
-                enrolment.is_from_payment and enrolment.payment_id in self.purchases.payment_ids
-            )
-            if item.party_id is not None and item.has_class and may_be_reordering:
-                party_ids.add(item.party_id)
-        return party_ids
-
-    @cached_property
-    def _erased_ids(self) -> set[int | None]:
-        return set(self._context.session.scalars(select(Erasure.party_id)))
-
-    @cached_property
-    def _ordered_joining_dates(self) -> dict[int, date]:
-        """Load by party id the joining dates that an earlier order may replace.
-
-        They are those that an order gave to a member who has never left and, if the season is over, those that may
-        only be the day on which the record was typed.
-        """
-        unbroken = select(Membership.party_id).group_by(Membership.party_id).having(func.count() == 1).correlate(None)
-        query = select(Membership.party_id, OrderItem.ordered_on).join(
-            OrderItem, OrderItem.party_id == Membership.party_id
-        )
-        query = query.where(Membership.joined_on == OrderItem.ordered_on, Membership.state == State.ACTIVE)
-        dates = dict(self._context.session.execute(query.where(Membership.party_id.in_(unbroken))).all())
-
-        if self._context.is_season_over:
-            terms = load_season_terms(self._context.session, self._context.today, self._context.year)
-            entered = select(Membership.party_id, Membership.joined_on).where(
-                Membership.state == State.ACTIVE, may_have_joined_earlier(self._context.session, terms)
-            )
-            dates |= {party_id: day for party_id, day in self._context.session.execute(entered) if day}
-        return dates
-
-    @cached_property
-    def _enrolled_rates(self) -> dict[int, str]:
-        """Load by party id the rate of those who are enrolled for the season."""
-        query = select(Enrolment.party_id, Category.name).join(Category, Category.id == Enrolment.category_id)
-        return dict(self._context.session.execute(query.where(Enrolment.year == self._context.year)).all())
-
-    def _load_known_purchases(self, rates: RateMatcher) -> None:
+    def _read_known_purchases(self, rates: RateMatcher) -> None:
         purchases = self.purchases
-        if self._context.is_season_over:
-            later = select(Enrolment.party_id).where(Enrolment.year > self._context.year)
-            purchases.later_refs.update(self._context.session.scalars(later))
-
         for item in self._lines.list_season_items():
             ref = item.party_id or _NOBODY_REF
             purchase = Purchase(
                 listed_rate=item.rate,
-                name=rates.find_name(item.rate) or item.rate or self._enrolled_rates.get(ref, ""),
+                name=rates.find_name(item.rate) or item.rate or self._known.enrolled_rates.get(ref, ""),
                 ordered_on=item.ordered_on,
                 price=item.amount if item.price is None else item.price,
                 total=item.amount,
@@ -157,16 +108,6 @@ class OrderPurchaseReader:
             self.known_items[purchase] = item
             if item.is_full_price:
                 purchases.full_price_keys.add(build_rate_key(item.rate))
-
-    def _load_enrolled_activities(self) -> dict[int, list[str]]:
-        """Load by party id the names of the activities that are taken in the season."""
-        query = select(Enrolment.party_id, Activity.name).join_from(Enrolment, EnrolmentActivity).join(Activity)
-        query = query.where(Enrolment.year == self._context.year).order_by(Activity.position, Activity.id)
-
-        names: dict[int, list[str]] = {}
-        for party_id, name in self._context.session.execute(query):
-            names.setdefault(party_id, []).append(name)
-        return names
 
     def _read_purchase(self, line: ListedMember, rates: RateMatcher, activities: RateMatcher | None) -> Purchase:
         """Read a new line and, if it sets a due of the list's season, file it under its member."""
@@ -201,9 +142,7 @@ class OrderPurchaseReader:
 
         # A due whose payment was typed may have been corrected by hand since.
         recorded = [
-            paid
-            for paid in self._lines.unlinked.get(line.ref, ())
-            if paid.payment.reference not in self._lines.all_orders
+            paid for paid in self._known.unlinked.get(line.ref, ()) if paid.payment.reference not in self._known.orders
         ]
         if self._lines.is_new_money(line) and any(is_same_money(paid, entry) for paid in recorded):
             return
@@ -215,8 +154,8 @@ class OrderPurchaseReader:
                 purchases.trusted_refs.add(line.ref)
 
         # A membership that was paid at the desk counts like an earlier order.
-        rate = self._enrolled_rates.get(line.ref, "")
-        price = self._context.rate_amounts.get(rate)
+        rate = self._known.enrolled_rates.get(line.ref, "")
+        price = self._context.known.rate_amounts.get(rate)
         typed = sum(paid.amount for paid in recorded if paid.year == entry.year and paid.payment.cancelled_on is None)
         if price and typed >= price and not purchases.known[line.ref]:
             known = Purchase(listed_rate="", name=rate, ordered_on=date.min, price=price, total=price)
@@ -237,7 +176,7 @@ class OrderPurchaseReader:
             if is_known_rate and contradicts(purchase, paid, enrolled.get(line.ref, ())):
                 names[line.ref] = line.name
 
-        if names and ask_to_follow_orders(list(names.values()), self._context.period.label):
+        if names and _ask_to_follow_orders(list(names.values()), self._context.period.label):
             for ref in names:
                 self.purchases.known[ref].remove(self._paid_at_desk[ref])
 
@@ -261,3 +200,21 @@ class OrderPurchaseReader:
             declined=purchase.declined,
             is_duplicate=is_duplicate,
         )
+
+
+@screen_language()
+def _ask_to_follow_orders(names: Sequence[str], season: str) -> bool:
+    """Ask whether the orders of some members who have paid a season replace their enrolments."""
+    question = ActionQuestion(
+        title=_("Do these orders replace an enrolment?"),
+        text=_(
+            "A payment for {season} is already recorded for {names}, but the order gives another rate, price or choice "
+            "of activities. Does it replace the enrolment, or is it a further purchase?",
+            season=season,
+            names=format_list(names),
+        ),
+        proposed=_("Keep the enrolment"),
+        alternative=_("Follow the order"),
+        has_default=False,
+    )
+    return chooses_alternative(question)

@@ -2,17 +2,13 @@
 
 from dataclasses import replace
 from decimal import Decimal
-from functools import cached_property
 
 from secretariat.core.i18n import _
-from secretariat.features.dues.importing.member_list_context import ListImportContext
-from secretariat.features.dues.models import Enrolment
-from secretariat.features.dues.queries.enrolments import load_enrollees
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.member_import.hookspecs import ListedMember
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
 from secretariat.features.member_import.rows import Difference
-from secretariat.features.members.queries.dues_options import load_activity_names, load_rate_names
 from secretariat.features.members.text import format_discount
 
 
@@ -33,33 +29,24 @@ class MissingChoices:
         self._context = context
         self.differences: dict[int, list[Difference]] = {}
 
-    @cached_property
-    def _enrolled(self) -> dict[int, Enrollee]:
-        enrollees = load_enrollees(self._context.session, self._context.today, Enrolment.year == self._context.year)
-        return {member.party_id: member for member in enrollees.values() if not member.has_left}
-
-    @cached_property
-    def _rate_names(self) -> dict[int, str]:
-        return load_rate_names(self._context.session)
-
-    @cached_property
-    def _activity_names(self) -> dict[int, str]:
-        return load_activity_names(self._context.session)
+    def _find_enrolment(self, ref: int) -> Enrollee | None:
+        member = self._context.known.get_season(self._context.year).enrolled.get(ref)
+        return None if member is None or member.has_left else member
 
     def complete(self, line: ListedMember, amount: Decimal | None) -> ListedMember:
         """Return a line with the values that its enrolment lacks as changes. ``amount`` is its due for the season."""
         rate, activities, discount = line.unchanged
-        member = self._enrolled.get(line.ref) if any(line.unchanged) else None
+        member = self._find_enrolment(line.ref) if any(line.unchanged) else None
         if member is None or not self._is_for_enrolment(line, member, amount):
             return line
 
         differences = []
-        enrolled_rate = self._rate_names.get(member.category_id, "")
+        enrolled_rate = self._context.known.rate_names.get(member.category_id, "")
         if rate and rate != enrolled_rate:
             line = line._replace(values={**line.values, "category": rate})
             differences.append(Difference(label=_("Rate"), before=enrolled_rate, after=rate))
 
-        enrolled_names = sorted(self._activity_names[id_] for id_ in member.activities)
+        enrolled_names = sorted(self._context.known.activity_names[id_] for id_ in member.activities)
         if activities and sorted(activities) != enrolled_names:
             line = line._replace(activities=activities)
             before = ", ".join(enrolled_names)

@@ -1,30 +1,20 @@
-"""Preview and save what an imported member list does to the enrolments of its season."""
+"""Work out what an imported member list does to the enrolments of its season."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
-from functools import partial
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
-from secretariat.db.statement_cache import load_records_by
-from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.dues.importing.member_list_choices import hash_kept_enrolment
-from secretariat.features.dues.importing.member_list_dues import ListedDue, ListedSeason, SavedIds, compute_price
-from secretariat.features.dues.models import Enrolment
-from secretariat.features.dues.rules.listed_amounts import fit_to_amount
-from secretariat.features.dues.rules.pricing import Enrollee
-from secretariat.features.dues.service.change_approval import accept_changes
-from secretariat.features.dues.service.repricing import Repricing
+from secretariat.features.dues.importing.understanding.listed_season import ListedDue, ListedSeason
+from secretariat.features.dues.importing.understanding.missing_choices import hash_kept_enrolment
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
-from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref, resolve_ref
+from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.rows import Difference, ImportAnswers, LoweredDue
-from secretariat.features.members.mutations.dues_options import set_discount
-from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.text import format_discount_size
 
 
@@ -35,11 +25,11 @@ class ListedEnrolments:
     """
 
     def __init__(self, season: ListedSeason, amounts: Mapping[int, Sequence[Decimal]], answers: ImportAnswers) -> None:
-        self._season = season
+        self.season = season
         self._amounts = amounts
         self._answers = answers
         self._label = pgettext("column", "Dues {year}", year=season.terms.label)
-        self._accepted: list[ListedDue] = []
+        self.accepted: list[ListedDue] = []
         self._asked_refs: set[int] = set()
 
         self.warnings: dict[int, list[str]] = defaultdict(list)
@@ -59,19 +49,19 @@ class ListedEnrolments:
             self._plan(due)
 
     def _format(self, amount: Decimal | None) -> str:
-        return format_money(amount or ZERO, self._season.prices.currency)
+        return format_money(amount or ZERO, self.season.prices.currency)
 
     def _plan(self, due: ListedDue) -> None:
-        lines = [self._season.lines[ref] for ref in due.refs if ref in self._season.lines]
+        lines = [self.season.lines[ref] for ref in due.refs if ref in self.season.lines]
         has_edit = due.total != due.before  # before any amount of the list is imposed
-        amount = self._season.reconcile_amounts(due, self._amounts)
+        amount = self.season.reconcile_amounts(due, self._amounts)
         if amount is not None:
             self._plan_differing_amount(due, lines, amount)
-        elif due.total is None and lines[0].ref in self._amounts and self._season.terms.scale_id is None:
+        elif due.total is None and lines[0].ref in self._amounts and self.season.terms.scale_id is None:
             self.warnings[lines[0].position].append(_("This person’s rate has no amount."))
 
         is_stated = due.listed_price is not None or not self._amounts.keys().isdisjoint(due.refs)
-        if is_stated and self._season.prices.family_discount is not None:
+        if is_stated and self.season.prices.family_discount is not None:
             due.members = [replace(member, is_family_reduction_fixed=True) for member in due.members]
 
         names = format_list([member.name for member in due.members])
@@ -89,7 +79,7 @@ class ListedEnrolments:
             is_accepted = True
 
         if is_accepted:
-            self._accepted.append(due)
+            self.accepted.append(due)
             return
         if has_edit:
             self._mark_kept_enrolments(due)
@@ -98,7 +88,7 @@ class ListedEnrolments:
 
     def _may_lower(self, line: ListedMember, names: str, before: Decimal, after: Decimal) -> bool:
         """Add an existing due that the list lowers to the question about them, and return the answer."""
-        self._ask_to_lower(self._season.terms.year, line.ref, names, before, after)
+        self._ask_to_lower(self.season.terms.year, line.ref, names, before, after)
         if not self._answers.lowers_dues:
             self._warn_of_kept_amount(line, after, before)
         return bool(self._answers.lowers_dues)
@@ -123,19 +113,19 @@ class ListedEnrolments:
     def _mark_kept_enrolments(self, due: ListedDue) -> None:
         """Mark the enrolments that do not follow their lines."""
         for member in due.members:
-            line = self._season.lines.get(member.party_id)
-            enrolled = self._season.enrolled.get(member.party_id)
+            line = self.season.lines.get(member.party_id)
+            enrolled = self.season.enrolled.get(member.party_id)
             if line is None or enrolled is None:
                 continue
             self.kept_positions.add(line.position)
             if member.party_id not in self._refused_refs:
-                self.kept_hashes[line.position] = (hash_kept_enrolment(self._season.terms.year, enrolled),)
+                self.kept_hashes[line.position] = (hash_kept_enrolment(self.season.terms.year, enrolled),)
 
     def _is_approved(self, due: ListedDue) -> bool:
         """Return whether a protected due changes without a question."""
         return due.only_adds_new_members
 
-    def _get_change_date(self, due: ListedDue) -> date | None:
+    def get_change_date(self, due: ListedDue) -> date | None:
         """Return the date from which a due changes, if the list gives one."""
         return None
 
@@ -147,7 +137,7 @@ class ListedEnrolments:
             self.kept_refs.update(due.refs)
 
         if not is_for_proposed_household and self._has_new_amount(lines):
-            self._season.impose_amount(due, amount)
+            self.season.impose_amount(due, amount)
         else:
             self._warn_of_kept_amount(lines[0], amount, due.total)
 
@@ -155,9 +145,9 @@ class ListedEnrolments:
         # An amount that was imported before, and differs now, was changed by hand since.
         for line in lines:
             for amount in self._amounts.get(line.ref, ()):
-                if line.ref not in self._season.enrolled:
+                if line.ref not in self.season.enrolled:
                     return True
-                if hash_imported_value("due", self._season.terms.year, amount) not in line.imported_hashes:
+                if hash_imported_value("due", self.season.terms.year, amount) not in line.imported_hashes:
                     return True
         return False
 
@@ -165,7 +155,7 @@ class ListedEnrolments:
         self.warnings[line.position].append(
             _(
                 "The {season} due of {name} stays at {kept}. With this list it would be {listed}.",
-                season=self._season.terms.label,
+                season=self.season.terms.label,
                 name=line.name,
                 kept=self._format(kept),
                 listed=self._format(listed),
@@ -179,7 +169,7 @@ class ListedEnrolments:
 
         The user who names the season asks for its dues, even before they are called.
         """
-        season = self._season
+        season = self.season
         refs = {*season.enrolled, *payer_refs}
         if is_season_named or season.terms.last_day_to_pay is not None:
             self.renewed_refs = {ref for ref in asked_refs if ref in season.dues and ref not in season.enrolled}
@@ -188,17 +178,17 @@ class ListedEnrolments:
 
         joining_refs = (refs & self.kept_refs) - season.enrolled.keys()
         self.unannounced_refs = {ref for ref in joining_refs if is_saved_ref(ref) and season.dues[ref].states}
-        self._accepted = [due for due in self._accepted if due.total is not None and refs.intersection(due.refs)]
+        self.accepted = [due for due in self.accepted if due.total is not None and refs.intersection(due.refs)]
 
     @property
     def growing_household_refs(self) -> set[int]:
         """Return the known members who renew, and whose new due will also be that of a new member."""
-        dues = [due for due in self._accepted if not due.states and any(map(is_unsaved_ref, due.refs))]
+        dues = [due for due in self.accepted if not due.states and any(map(is_unsaved_ref, due.refs))]
         return {ref for due in dues for ref in due.refs if is_saved_ref(ref)} & self._asked_refs
 
     @property
     def accepted_refs(self) -> set[int]:
-        return {ref for due in self._accepted for ref in due.refs} - self.kept_refs
+        return {ref for due in self.accepted for ref in due.refs} - self.kept_refs
 
     @property
     def _refused_refs(self) -> set[int]:
@@ -212,29 +202,29 @@ class ListedEnrolments:
     @property
     def first_date(self) -> date:
         """Return the date before which the list changes no due; ``date.min`` if it gives none."""
-        return min((self._get_change_date(due) or date.min for due in self._accepted), default=date.min)
+        return min((self.get_change_date(due) or date.min for due in self.accepted), default=date.min)
 
     @property
     def fixed_refs(self) -> set[int]:
         """Return the members whose family reduction the list decides."""
-        return {member.party_id for due in self._accepted for member in due.members if member.is_family_reduction_fixed}
+        return {member.party_id for due in self.accepted for member in due.members if member.is_family_reduction_fixed}
 
     @property
     def gives_discounts(self) -> bool:
         """Return whether the list gives a new discount, by an amount or by a column of its own."""
-        if any(line.discount for line in self._season.lines.values()):
+        if any(line.discount for line in self.season.lines.values()):
             return True
-        return any(member.discount for due in self._accepted if due.listed_price is not None for member in due.members)
+        return any(member.discount for due in self.accepted if due.listed_price is not None for member in due.members)
 
     def describe(self) -> dict[int, Difference]:
         """Return by position of a line the due that it creates or changes."""
         differences = {}
-        for due in self._accepted:
+        for due in self.accepted:
             for member in due.members:
-                line = self._season.lines.get(member.party_id)
+                line = self.season.lines.get(member.party_id)
                 if line is None:
                     continue
-                is_new = not due.states and member.party_id not in self._season.enrolled
+                is_new = not due.states and member.party_id not in self.season.enrolled
                 if is_new or due.total != due.before or member.party_id in self.renewed_refs:
                     before = self._format(due.before) if due.states else ""
                     after = self._describe_total(due)
@@ -252,91 +242,8 @@ class ListedEnrolments:
         if holder.surcharge:
             return _("{asked} ({amount} above the price)", asked=text, amount=self._format(holder.surcharge))
         if holder.discount is not None:
-            size = format_discount_size(holder.discount, self._season.prices.currency)
+            size = format_discount_size(holder.discount, self.season.prices.currency)
             return _("{asked} ({discount} off)", asked=text, discount=size)
         if holder.family_reduction:
             return _("{asked} ({discount} off)", asked=text, discount=self._format(holder.family_reduction))
         return text
-
-    def save_changes(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
-        """Give the enrolments that exist by now what the preview showed. The records must be written already."""
-        by_date: dict[date | None, list[ListedDue]] = defaultdict(list)
-        refs = self.ahead_refs | (self.fixed_refs - self._season.enrolled.keys())
-        for due in self._accepted:
-            # The enrolments of a past season do not follow the records.
-            is_past_edit = self._season.terms.is_past_club_season and due.is_edited and bool(due.states)
-            if due.listed_price is not None or due.needs_approval or is_past_edit or refs.intersection(due.refs):
-                by_date[self._get_change_date(due)].append(due)
-        if not by_date:
-            return
-
-        # Most orders change nothing, and one reading of the season shows which.
-        year = self._season.terms.year
-        stored = Repricing(unit, year)
-        saved_ids = self._season.find_saved_ids(unit.session)
-        for on, dues in by_date.items():
-            changed = [due for due in dues if self._differs(stored, due, new_ids, saved_ids)]
-            if not changed:
-                continue
-
-            # The dues that this import has just created had the list's amounts from the start: there is nothing to ask.
-            is_from_start = (
-                on is None and self._season.terms.is_past_club_season and not any(due.states for due in dues)
-            )
-            party_ids = [resolve_ref(ref, new_ids) for due in changed for ref in due.refs]
-            repricing = Repricing(unit, year, party_ids, on=on, is_mistake=is_from_start)
-            for due in changed:
-                for member, is_regrouped in self._build_members(repricing, due, new_ids, saved_ids):
-                    if is_regrouped:
-                        repricing.regroup(member.party_id)
-                    repricing.edit(member)
-            repricing.apply(accept_changes, is_quiet=True)
-
-    def _differs(self, stored: Repricing, due: ListedDue, new_ids: Mapping[int, int], saved_ids: SavedIds) -> bool:
-        members = self._build_members(stored, due, new_ids, saved_ids)
-        return any(is_regrouped or member != stored.members[member.party_id] for member, is_regrouped in members)
-
-    def _build_members(
-        self, repricing: Repricing, due: ListedDue, new_ids: Mapping[int, int], saved_ids: SavedIds
-    ) -> list[tuple[Enrollee, bool]]:
-        """Return the enrolled members of a due as the list leaves them, each with whether her household changes."""
-        members = []
-        are_regrouped = []
-        for planned in due.members:
-            member = repricing.members.get(resolve_ref(planned.party_id, new_ids))
-            if member is None:
-                continue
-            if rate_id := saved_ids.rates.get(planned.category_id, planned.category_id):
-                member = replace(member, category_id=rate_id)
-            if planned.is_family_reduction_fixed:
-                member = replace(member, family_reduction=planned.family_reduction, is_family_reduction_fixed=True)
-            activities = {saved_ids.activities[id_]: price for id_, price in planned.activities.items()}
-            members.append(
-                replace(member, activities=activities, discount=planned.discount, surcharge=planned.surcharge)
-            )
-            are_regrouped.append(planned.household_id != member.household_id)
-
-        if due.listed_price is not None and len(members) == len(due.members):
-            # The scale's own reductions are known for a new member only once her record exists.
-            price = partial(compute_price, repricing.prices, repricing.find_state(members[0].party_id))
-            members = fit_to_amount(members, due.listed_price, price, repricing.prices.currency)
-        return list(zip(members, are_regrouped, strict=True))
-
-    def save_discounts(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
-        """Show on the records the discounts that the amounts gave. One for a season never replaces a lasting one."""
-        dues = [due for due in self._accepted if due.listed_price is not None]
-        if not dues:
-            return
-
-        year = self._season.terms.year
-        stored = load_discounts(unit.session)
-        enrolments = load_records_by(unit.session, Enrolment.year, year)
-        given = {enrolment.party_id: enrolment.discount for enrolment in enrolments}
-
-        for due in dues:
-            for ref in due.refs:
-                party_id = resolve_ref(ref, new_ids)
-                discount = given.get(party_id)
-                former = stored.get(party_id)
-                if (discount or former) and (former is None or (former.year is not None and former.year <= year)):
-                    set_discount(unit, party_id, replace(discount, year=year) if discount else None, is_from_list=True)

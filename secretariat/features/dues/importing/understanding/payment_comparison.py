@@ -8,18 +8,18 @@ from decimal import Decimal
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
-from secretariat.features.dues.importing.member_list_claims import ListedAccount, ListedClaim
-from secretariat.features.dues.importing.member_list_context import ListImportContext
-from secretariat.features.dues.importing.member_list_findings import ListFindings
-from secretariat.features.dues.importing.member_list_ledger import ListedLedger
-from secretariat.features.dues.importing.recorded_payments import (
+from secretariat.features.dues.importing.understanding.claims import ListedAccount, ListedClaim
+from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
+from secretariat.features.dues.importing.understanding.findings import ListFindings
+from secretariat.features.dues.importing.understanding.list_context import ListImportContext
+from secretariat.features.dues.importing.understanding.listed_ledger import ListedLedger
+from secretariat.features.dues.importing.understanding.recorded_payments import (
     compute_new_amounts,
     is_identified,
     is_other_payment,
     is_other_transaction,
     may_be_same_event,
 )
-from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.queries.open_charges import CalledDueTotals
 from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -177,7 +177,7 @@ def _is_of_other_day(context: ListImportContext, account: ListedAccount, entry: 
     """Return whether an entry is dated, and no member of its account has a payment on that day."""
     if entry.paid_on is None:
         return False
-    days = {entry.paid_on, max(entry.paid_on, context.open_on)}
+    days = {entry.paid_on, max(entry.paid_on, context.known.open_on)}
     return not any(context.ledger.has_payment_on(ref, day) for ref in account.refs for day in days)
 
 
