@@ -126,15 +126,20 @@ def check_not_paid_meanwhile(command: RecordPayment, charges: Sequence[Charge], 
 
 def validate_payment(command: RecordPayment, currency: Currency, day: date) -> None:
     """Raise ``ValidationError`` for an impossible amount or date; ``day`` is today."""
+    validate_money(command.amount, command.paid_on, currency, day)
+
+
+def validate_money(amount: Decimal, paid_on: date, currency: Currency, day: date) -> None:
+    """Do what :func:`validate_payment` does, for money that has no command."""
     errors: dict[str, UserError] = {}
     try:
-        check_amount(command.amount, currency)
+        check_amount(amount, currency)
     except UserError as error:
         errors["amount"] = error
 
-    if command.paid_on > day:
+    if paid_on > day:
         errors["paid_on"] = UserError(N_("A payment cannot be dated in the future. Enter the date it was received."))
-    elif command.paid_on < add_months(day, -12 * RETENTION_YEARS):
+    elif paid_on < add_months(day, -12 * RETENTION_YEARS):
         errors["paid_on"] = UserError(N_("This day is more than ten years ago. Check the year."))
     if errors:
         raise ValidationError(errors)

@@ -26,6 +26,7 @@ from secretariat.features.events.rules.tickets import (
     ParticipantPriceCategory,
     TicketChoice,
     TicketPaymentEntry,
+    choose_price_category,
 )
 from secretariat.features.ledger.models import (
     Account,
@@ -106,12 +107,10 @@ def load_place_price_categories(
         party_ids[day] |= {place.organisation_id, place.person_id}
     by_day = {day: load_price_categories(session, event, ids, day, prices) for day, ids in party_ids.items()}
 
-    categories = []
-    for place, day in zip(places, days, strict=True):
-        place_party_ids = (place.organisation_id, place.person_id)
-        party_categories = [by_day[day][id_] for id_ in place_party_ids if id_ and id_ in by_day[day]]
-        categories.append(max(party_categories, default=ParticipantPriceCategory.GUEST))
-    return categories
+    return [
+        choose_price_category(by_day[day].get(id_) for id_ in (place.organisation_id, place.person_id) if id_)
+        for place, day in zip(places, days, strict=True)
+    ]
 
 
 def load_registration_payments(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
@@ -41,6 +41,11 @@ class ParticipantPriceCategory(enum.IntEnum):
     GUEST = 0
     LATE = 1
     MEMBER = 2
+
+
+def choose_price_category(categories: Iterable[ParticipantPriceCategory | None]) -> ParticipantPriceCategory:
+    """Return the category of a place from those of its person and its organisation; None for one that has none."""
+    return max(filter(None, categories), default=ParticipantPriceCategory.GUEST)
 
 
 class TicketChoice(NamedTuple):

@@ -8,7 +8,7 @@ from typing import Any
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.money import check_amount, get_currency
-from secretariat.core.text_normalization import collapse_spaces, name_key
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.events.commands.events import (
     BulkEvent,
@@ -24,6 +24,7 @@ from secretariat.features.events.rules.events import (
     NonexistentTimeError,
     local_time_to_utc,
 )
+from secretariat.features.events.rules.place_holders import build_holder_values
 from secretariat.features.members.models import Activity
 
 
@@ -33,16 +34,13 @@ def build_registration_values(event_id: int, bulk: BulkEvent, event: dict[str, A
         {
             "person_id": row.person_id,
             "organisation_id": row.organisation_id,
-            "name": collapse_spaces(row.name),
-            "organisation_name": collapse_spaces(row.organisation_name),
-            "email": collapse_spaces(row.email),
+            **build_holder_values(row.name, row.organisation_name, row.email),
             "state": row.state,
             "registered_at": row.registered_at,
             "arrived_at": row.arrived_at,
             "is_walk_in": row.is_walk_in,
             "options": row.options,
             "event_id": event_id,
-            "folded_name": name_key(row.name),
             "price": event["member_price"] if row.organisation_id or row.person_id else event["guest_price"],
         }
         for row in bulk.registrations

@@ -8,12 +8,13 @@ from typing import Any
 
 from sqlalchemy import func, select
 
-from secretariat.core.text_normalization import collapse_spaces, name_key
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.participant_import.plain_lines import ListedContact, PlainParticipantLines
 from secretariat.features.events.rules.participant_import.plan_types import PlannedRegistration, RegistrationKey
+from secretariat.features.events.rules.place_holders import build_holder_values
 from secretariat.features.events.service.new_registrations import reopen_registration
 from secretariat.features.events.ticket_ledger import TicketLedger
 from secretariat.features.members.commands import NewContact
@@ -72,14 +73,10 @@ def _build_column_values(registration: PlannedRegistration) -> dict[str, Any]:
     return {
         "person_id": participant.person_id,
         "organisation_id": participant.organisation_id,
-        "name": collapse_spaces(participant.name),
-        "folded_name": name_key(participant.name),
-        "organisation_name": collapse_spaces(participant.organisation_name),
-        "email": collapse_spaces(registration.email),
+        **build_holder_values(participant.name, participant.organisation_name, registration.email, registration.note),
         "state": registration.state,
         "price": registration.price,
         "price_source": registration.price_source,
-        "note": collapse_spaces(registration.note),
         "channel": registration.channel,
         "ticket": collapse_spaces(registration.ticket),
         "ticket_type": collapse_spaces(registration.ticket_type),

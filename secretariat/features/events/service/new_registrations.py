@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.name_comparison import is_same_name
-from secretariat.core.text_normalization import capitalize_name, collapse_spaces, name_key
+from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.models import Event, Registration
@@ -25,6 +25,7 @@ from secretariat.features.events.rows.events import (
 from secretariat.features.events.rules.events import (
     RegistrationState,
 )
+from secretariat.features.events.rules.place_holders import build_holder_values
 from secretariat.features.events.rules.tickets import ParticipantPriceCategory
 from secretariat.features.members.models import Party
 
@@ -34,29 +35,26 @@ class AlreadyRegisteredError(UserError):
 
 
 def build_registration(unit: WriteUnit, event: Event, command: RegisterParticipant) -> Registration:
+    name = command.name.strip()
+    email = command.email.strip()
+    if command.person_id is not None:
+        person = unit.get(Party, command.person_id)
+        name = name or person.name
+        email = email or person.email
+
+    organisation_name = command.organisation_name.strip()
+    if command.organisation_id is not None and not organisation_name:
+        organisation_name = unit.get(Party, command.organisation_id).name
+
     row = Registration(
         event_id=event.id,
         person_id=command.person_id,
         organisation_id=command.organisation_id,
-        name=capitalize_name(collapse_spaces(command.name)),
-        organisation_name=collapse_spaces(command.organisation_name),
-        email=collapse_spaces(command.email),
-        note=collapse_spaces(command.note),
         registered_at=unit.now,
         state=RegistrationState.REGISTERED,
+        **build_holder_values(name, organisation_name, email, command.note),
     )
-
-    if command.person_id is not None:
-        person = unit.get(Party, command.person_id)
-        row.name = row.name or person.name
-        row.email = row.email or person.email
-    row.folded_name = name_key(row.name)
-
-    if command.organisation_id is not None and not row.organisation_name:
-        organisation = unit.get(Party, command.organisation_id)
-        # An organisation without a contact registers under its own name: do not repeat that name.
-        row.organisation_name = "" if organisation.folded_name == row.folded_name else organisation.name
-    elif command.organisation_id is None and command.person_id is None:
+    if command.organisation_id is None and command.person_id is None:
         # A stand is often taken under the member's own name.
         row.organisation_id = find_member_organisation_id(unit.session, row.organisation_name or row.name)
 

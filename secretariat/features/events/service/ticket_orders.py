@@ -8,10 +8,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.dues.importing.online_orders import OrderRecorder
 from secretariat.features.dues.importing.order_lists import RefundDates, save_order_list
 from secretariat.features.dues.models import OrderItem
 from secretariat.features.dues.queries.online_orders import load_paid_references
+from secretariat.features.dues.service.payment_checks import validate_money
 from secretariat.features.events.models import Registration
 from secretariat.features.events.rules.participant_import.plain_lines import ListedTicketPayment
 from secretariat.features.events.rules.participant_import.plan_types import RegistrationKey
@@ -53,6 +55,12 @@ class TicketListRecorder:
                 refunded_item_ids.add(item_id)
             elif line.amount and rank not in paid_ranks:
                 entries[rank] = self._build_money(line)
+
+        currency = load_currency(self._unit.session)
+        today = load_today(self._unit)
+        for money in entries.values():
+            if money.amount > 0:
+                validate_money(money.amount, money.paid_on, currency, today)
         self._payment_ids.update(zip(entries, self._ledger.insert_money(list(entries.values())), strict=True))
 
         item_ids = self._insert_items(sold)

@@ -26,6 +26,7 @@ from secretariat.features.events.rules.tickets import (
     PriceSource,
     RegistrationChannel,
     TicketPaymentEntry,
+    choose_price_category,
 )
 from secretariat.importing.left_out import LeftOutAmount
 
@@ -154,10 +155,7 @@ class ParticipantImportContext(Struct, frozen=True, kw_only=True):
     def get_price_category(self, candidate: ParticipantCandidate, line: ParticipantLine) -> ParticipantPriceCategory:
         """Return whether a candidate is priced as a member, late member or guest on the order date."""
         parties = (candidate.organisation_id, candidate.person_id)
-        return max(
-            self.price_categories.get((party_id, self.get_order_date(line)), ParticipantPriceCategory.GUEST)
-            for party_id in parties
-        )
+        return choose_price_category(self.price_categories.get((id_, self.get_order_date(line))) for id_ in parties)
 
     def compute_price(self, line: ParticipantLine, price_category: ParticipantPriceCategory) -> tuple[Decimal, str]:
         """Return (price after discount, ticket type name) for a line; the name is empty for standard prices.
