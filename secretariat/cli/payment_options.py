@@ -24,6 +24,8 @@ def add_payment_options(parser: ArgumentParser, *, has_cheques: bool = True, has
     parser.add_argument("--refunded-on", action="append", default=[], metavar=_("ORDER=DATE"), help=refund_help)
     export_help = _("the day on which an old list of orders was exported")
     parser.add_argument("--exported-on", metavar=_("DATE"), help=export_help)
+    old_help = _("the list imported before was exported earlier than the refunds")
+    parser.add_argument("--old-export", action="store_true", help=old_help)
     if has_campaign:
         instalments_help = _("whether the HelloAsso campaign can be paid in instalments")
         parser.add_argument("--instalments", action=BooleanOptionalAction, help=instalments_help)
@@ -47,6 +49,7 @@ def parse_payment_options(arguments: Namespace, today: date) -> PaymentAnswers:
         refund_dates=refund_dates,
         has_instalments=arguments.instalments,
         exported_on=parse_date(arguments.exported_on, DateTense.PAST, today) if arguments.exported_on else None,
+        was_export_old=arguments.old_export,
     )
 
 

@@ -33,6 +33,7 @@ class FigureColumn(Struct, frozen=True, kw_only=True):
         meanings: What the column can be. ``NOT_IMPORTED`` is always offered as well.
         meaning: Key of the user's answer, or of the meaning that the title makes sure. Empty while the column waits.
         is_count: The cells look like counts. It only decides how the total is written until the column has a meaning.
+        is_fixed: The file's format gives the meaning, so there is no other to choose.
     """
 
     position: int
@@ -41,6 +42,7 @@ class FigureColumn(Struct, frozen=True, kw_only=True):
     meanings: tuple[FigureMeaning, ...]
     meaning: str = ""
     is_count: bool = False
+    is_fixed: bool = False
 
     @property
     def is_open(self) -> bool:
@@ -48,7 +50,7 @@ class FigureColumn(Struct, frozen=True, kw_only=True):
 
     @property
     def choices(self) -> tuple[FigureMeaning, ...]:
-        return (*self.meanings, NOT_IMPORTED)
+        return self.meanings if self.is_fixed else (*self.meanings, NOT_IMPORTED)
 
     def format_total(self, currency: str) -> str:
         is_count = next((meaning.is_count for meaning in self.meanings if meaning.key == self.meaning), self.is_count)

@@ -40,12 +40,14 @@ class PaymentAnswers(Struct, frozen=True, kw_only=True):
         refund_dates: By ``RefundQuestion.key``.
         has_instalments: Whether the campaign of a list of orders can be paid in instalments.
         exported_on: The day on which the list was true, if that is not today.
+        was_export_old: The earlier lists, which showed the refunded orders as valid, were exported before the refunds.
     """
 
     deposited_until: date | None = None
     refund_dates: Mapping[str, date] = msgspec.field(default_factory=dict)
     has_instalments: bool | None = None
     exported_on: date | None = None
+    was_export_old: bool = False
 
     def expects_instalments(self, remembered: bool | None) -> bool:
         """Return whether orders wait for the list of payments, given the campaign's last answer, if any."""
@@ -75,11 +77,15 @@ class RefundQuestion(Struct, frozen=True, kw_only=True):
         order = "" if self.key == self.name else _("Order {order}", order=self.key)
         return join_details(self.name, order, format_money(self.amount, get_currency(currency)))
 
-    def check(self, day: date, today: date) -> None:
+    def is_contradicted(self, day: date, today: date) -> bool:
+        """Return whether only an earlier list, which may have been an old export, rules out a day."""
+        return self.valid_on is not None and min(self.paid_on, today) <= day < min(self.valid_on, today)
+
+    def check(self, day: date, today: date, *, was_export_old: bool = False) -> None:
         """Raise ``RefundDateError`` if the refund cannot have been made on a day."""
         if day > today:
             raise RefundDateError(N_("The refund of {order} is in the future. Check its date."), order=self.key)
-        if self.valid_on and day < min(self.valid_on, today):
+        if self.valid_on and day < min(self.valid_on, today) and not was_export_old:
             message = N_("Order {order} was still valid on {day}. Its refund cannot be earlier.")
             raise RefundDateError(message, order=self.key, day=format_short_date(self.valid_on))
         if day < min(self.paid_on, today):
@@ -130,7 +136,7 @@ class PaymentInquiry:
             _inquiry.reset(token)
 
         for refund in self._refunds.values():
-            refund.check(refund.day, self._today)
+            refund.check(refund.day, self._today, was_export_old=self.answers.was_export_old)
 
     def is_deposited(self, cheque: ListedCheque) -> bool:
         self._cheques.append(cheque)

@@ -20,8 +20,11 @@ from secretariat.features.member_import.club_columns import (
 from secretariat.features.member_import.column_mapping import MemberColumnMapping
 from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.money_titles import TitleHint, find_title_hint, is_gift_title
+from secretariat.features.member_import.order_columns import OrderColumns
+from secretariat.features.members.fields.cell_parsers import parse_cancelled_status
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words
+from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.cells import SAMPLE_ROW_COUNT, are_mostly
 from secretariat.importing.figure_columns import NOT_IMPORTED, FigureColumn, FigureMeaning
 
@@ -29,6 +32,7 @@ _SAMPLE_COUNT = 3
 _PAYMENT_ROLES = (ColumnRole.PAYMENT, ColumnRole.INSTALMENT)
 _DISCOUNT_ROLES = (ColumnRole.DISCOUNT, ColumnRole.DEDUCTION)
 _SUM_ROLES = {*DUE_ROLES, *PAID_ROLES, *_DISCOUNT_ROLES, *GIFT_ROLES, ColumnRole.SUBTOTAL} - {ColumnRole.PAID_MARK}
+_ORDER_ROLES = {"price": ColumnRole.PRICE, "promo": ColumnRole.DEDUCTION, "gift": ColumnRole.GIFT}
 _MARK_MEANINGS = (
     FigureMeaning(ColumnRole.PAID_MARK, N_("Members who have paid in full"), is_count=True),
     FigureMeaning(ColumnRole.INFORMATION, N_("Members who have not paid yet"), is_count=True),
@@ -144,6 +148,32 @@ def list_figure_columns(
             is_count=is_count,
         )
         columns.append(column)
+    return tuple(columns)
+
+
+def list_order_figures(table: ParsedTable, orders: OrderColumns) -> tuple[FigureColumn, ...]:
+    """Return the columns of sums of a list of orders, with their totals on the orders that stand."""
+    roles = dict.fromkeys(orders.option_price_positions, ColumnRole.ACTIVITY)
+    roles |= {orders.positions[key]: role for key, role in _ORDER_ROLES.items() if key in orders.positions}
+    meanings = {position: FigureMeaning(role, COLUMN_ROLE_LABELS[role]) for position, role in roles.items()}
+    meanings |= dict.fromkeys(orders.unknown_amount_positions, NOT_IMPORTED)
+    lines = [row.cells for row in table.rows if not parse_cancelled_status(orders.get_cell(row.cells, "status"))]
+
+    columns = []
+    for position, meaning in sorted(meanings.items()):
+        cells = [line[position] for line in lines]
+        if meaning.key == ColumnRole.GIFT:  # it is the order's, so several lines may repeat it
+            cells = [cell for _order, cell in {(orders.get_cell(line, "order"), line[position]) for line in lines}]
+        if total := abs(sum(filter(None, map(sum_cell, cells)), Decimal(0))):
+            column = FigureColumn(
+                position=position,
+                header=table.headers[position],
+                total=total,
+                meanings=(meaning,),
+                meaning=str(meaning.key),
+                is_fixed=True,
+            )
+            columns.append(column)
     return tuple(columns)
 
 

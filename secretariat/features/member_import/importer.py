@@ -17,7 +17,11 @@ from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.member_import.apply_import import save_person_lines
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import describe_mapping, list_skipped_columns
-from secretariat.features.member_import.column_questions import list_activity_candidates, list_figure_columns
+from secretariat.features.member_import.column_questions import (
+    list_activity_candidates,
+    list_figure_columns,
+    list_order_figures,
+)
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.hookspecs import (
@@ -90,7 +94,9 @@ class MemberImporter:
         session = unit.session
         self.parsed = ParsedMemberList(command, load_known_members(session, command, today), today)
         self._orders = self.parsed.orders
-        self._dues, self._loader = self._open_payments(session) or (None, None)
+        opened = self._open_payments(session)
+        self._dues = opened.reader if opened else None
+        self._loader = opened.loader if opened else None
         orders = self._dues.orders if self._dues else None
         self.parsed.parse(orders.is_erased if orders else None, self._progress)
         self._drafts = self.parsed.drafts
@@ -265,6 +271,12 @@ class MemberImporter:
             for index in (*self._refs, *self._lines.repeats)
             if not self._drafts[index].is_second
         ]
+        figures = {column.position: column for column in list_figure_columns(headers, lines, self._mapping)}
+        if self._orders.is_order_list:
+            figures = {
+                column.position: column for column in list_order_figures(self._source.table, self._orders)
+            } | figures
+
         former_refs = {ref for index, ref in self._refs.items() if self._drafts[index].values.get("state") in ENDED}
         former_refs |= self._changes.former_ids
         reporter = ImportLineReporter(
@@ -279,7 +291,7 @@ class MemberImporter:
             payments=self._dues.summarize() if self._dues else ListedPaymentsSummary(),
             kind=self._mapping.kind,
             is_kind_open=self._mapping.is_kind_open,
-            figure_columns=list_figure_columns(headers, lines, self._mapping),
+            figure_columns=tuple(figures.values()),
             activity_candidates=list_activity_candidates(headers, lines, self._mapping),
             rate_questions=rate_questions,
             activity_questions=activity_questions,

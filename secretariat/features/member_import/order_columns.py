@@ -48,8 +48,8 @@ class OrderColumns:
 
         money_positions = frozenset(self.positions[key] for key in _MONEY_KEYS if key in self.positions)
         self.money_positions = money_positions.union(*self._options.values())
-        self.unknown_amount_headers = [
-            headers[position]
+        self.unknown_amount_positions = [
+            position
             for position, title in enumerate(titles)
             if title.startswith("montant") and position not in self.money_positions
         ]
@@ -61,6 +61,10 @@ class OrderColumns:
     @property
     def option_names(self) -> list[str]:
         return list(self._options)
+
+    @property
+    def option_price_positions(self) -> list[int]:
+        return [price for _answer, price in self._options.values()]
 
     def get_cell(self, cells: Sequence[str], key: str) -> str:
         """Return a line's cell, or an empty text if the list has no such column."""

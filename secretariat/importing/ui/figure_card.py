@@ -77,6 +77,7 @@ class FigureCard(Panel):
         chooser.blockSignals(True)
         chooser.set_options(options)
         chooser.choose(column.meaning)
+        chooser.setEnabled(not column.is_fixed)
         chooser.blockSignals(False)
 
     @property

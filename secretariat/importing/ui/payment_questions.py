@@ -8,7 +8,7 @@ from decimal import Decimal
 from functools import partial
 
 from PySide6.QtCore import QSignalBlocker, Signal
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext
@@ -58,7 +58,8 @@ class PaymentQuestionsCard(Panel):
 
         self._refund_rows = column(spacing=4)
         heading = label(_("On which day was each refund made?"), "strong", wrap=True)
-        self._refunds = wrap_layout(column(heading, self._refund_rows, spacing=4))
+        self.old_export = QCheckBox(_("The list that I imported before was exported earlier than this refund"))
+        self._refunds = wrap_layout(column(heading, self._refund_rows, self.old_export, spacing=4))
 
         question = _("Can this campaign be paid in instalments?")
         self.instalments = ComboField([(None, _("Choose…")), (False, _("No")), (True, _("Yes"))])
@@ -73,12 +74,14 @@ class PaymentQuestionsCard(Panel):
         self.deposited.currentIndexChanged.connect(self._on_deposit_answered)
         self.deposited_until.value_changed.connect(self._on_deposit_answered)
         self.instalments.currentIndexChanged.connect(self.changed)
+        self.old_export.clicked.connect(self.changed)
         self.hide()
 
     def show_questions(self, questions: PaymentQuestions, currency: str) -> None:
         self._questions = questions
         self._show_cheques(currency)
         self._show_refunds(currency)
+        self._offer_old_export()
         self._instalments.setVisible(questions.asks_instalments)
         self.awaited_text.setVisible(questions.awaited_count > 0)
         self.setVisible(
@@ -92,12 +95,14 @@ class PaymentQuestionsCard(Panel):
             deposited_until=self._read_deposit_date() if self._is_deposit_answered else None,
             refund_dates={key: day for key, day in refund_dates.items() if day},
             has_instalments=self.instalments.value(),
+            was_export_old=self.old_export.isChecked(),
         )
 
     def forget(self) -> None:
         """Forget the answers about the previous file."""
         self._is_deposit_answered = False
         self._typed_refund_dates = {}
+        self.old_export.setChecked(False)
         with QSignalBlocker(self.instalments):
             self.instalments.set_value(None)
         self.show_questions(PaymentQuestions(), "EUR")
@@ -123,7 +128,7 @@ class PaymentQuestionsCard(Panel):
         if day is None:
             return _("Enter the date of each refund.")
         try:
-            refund.check(day, self._today())
+            refund.check(day, self._today(), was_export_old=self.old_export.isChecked())
         except RefundDateError as error:
             return str(error)
         return ""
@@ -189,8 +194,14 @@ class PaymentQuestionsCard(Panel):
 
     def _on_refund_dated(self, refund: RefundQuestion, day: date | None) -> None:
         self._typed_refund_dates[refund.key] = day
+        self._offer_old_export()
         if not self._find_refund_problem(refund):
             self.changed.emit()
+
+    def _offer_old_export(self) -> None:
+        """Ask about the day of an earlier export only while it rules out the date of a refund."""
+        days = ((refund, self.refund_dates[refund.key].value()) for refund in self._questions.refunds)
+        self.old_export.setVisible(any(day and refund.is_contradicted(day, self._today()) for refund, day in days))
 
     def _build_date_edit(self, day: date | None, name: str) -> DateEdit:
         field = DateEdit(DateTense.PAST, day, today=self._today)

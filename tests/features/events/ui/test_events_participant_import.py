@@ -16,6 +16,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
 from secretariat.core.progress import Progress
 from secretariat.core.routes import EventRoute
 from secretariat.db.store import Store
@@ -415,6 +416,12 @@ def test_choosing_an_encoding_reads_the_participants_again(screen: Screen, tmp_p
     dialog.reject()
 
 
+def test_a_listed_payment_is_refused_for_a_date_that_the_form_refuses(app: Application) -> None:
+    text = "Nom\tMontant payé\tDate de paiement\nLuc Roy\t20\t12/03/2007"
+    with pytest.raises(UserError, match="dix ans"):
+        app.tickets.import_participants(ImportParticipants(event_id=1, text=text))
+
+
 def test_column_of_figures_and_a_payment_left_out_wait_for_an_answer(
     screen: Screen, user: SimulatedUser, app: Application, tmp_path: Path
 ) -> None:
@@ -436,7 +443,7 @@ def test_column_of_figures_and_a_payment_left_out_wait_for_an_answer(
 
 
 @pytest.mark.parametrize("size", [(1366, 719), (911, 485)])
-def test_many_questions_leave_room_for_the_list(
+def test_many_questions_take_turns_with_the_list(
     screen: Screen, user: SimulatedUser, tmp_path: Path, size: tuple[int, int]
 ) -> None:
     screen.page.resize(*size)
@@ -444,5 +451,10 @@ def test_many_questions_leave_room_for_the_list(
     dialog = drop(write_ticket_file(tmp_path, *lines), screen.page.panel, user)
     assert dialog.payments.deposited.isVisible()
     assert not dialog.figures.choosers[6].visibleRegion().isEmpty()
-    assert dialog.table.viewport().height() >= dialog.table.rowHeight(0)
+    assert not dialog.payments.deposited.visibleRegion().isEmpty()
+    assert not dialog.table.isVisible()
+
+    user.click(dialog.switch)
+    assert not dialog.figures.isVisible()
+    assert dialog.table.viewport().height() >= 3 * dialog.table.rowHeight(0)
     user.press("Esc")

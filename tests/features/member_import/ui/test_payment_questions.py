@@ -7,9 +7,11 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QWidget
 from pytestqt.qtbot import QtBot
+from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.features.bank.ui.online_payments_dialog import OnlinePaymentsDialog
+from secretariat.features.ledger.models import Transaction
 from secretariat.features.member_import.ui.shared.import_wizard import MemberImportWizard, open_member_import
 from secretariat.ui.context import UiContext, make_context
 from secretariat.ui.theme import Theme
@@ -83,6 +85,43 @@ def test_the_answers_on_cheques_and_refunds_are_checked_and_saved(desk: Desk) ->
     wizard.next.click()
     desk.wait()
     assert desk.club.figures() == {"Chèques à encaisser": 240, "Cotisations": 240}
+
+
+def test_a_refund_may_precede_the_import_of_a_list_that_was_an_old_export(desk: Desk, qtbot: QtBot) -> None:
+    desk.club.import_members(ORDER)
+    desk.club.go_to(2026, 12, 10)
+    wizard = desk.open(build_members_list(REFUNDED))
+    card = wizard.review_step.payments
+    assert not card.old_export.isVisible()
+
+    card.refund_dates["9001"].selectAll()
+    qtbot.keyClicks(card.refund_dates["9001"], "01/11/2026")
+    assert card.old_export.isVisible()
+    card.old_export.click()
+    desk.wait()
+    wizard.next.click()
+    desk.wait()
+
+    with desk.club.app.store.read() as unit:
+        assert unit.session.scalars(select(Transaction.paid_on).where(Transaction.amount < 0)).all() == [
+            date(2026, 11, 1)
+        ]
+
+
+def test_a_list_of_orders_shows_the_total_and_the_meaning_of_each_column_of_sums(desk: Desk) -> None:
+    members = [OrderedMember("Eva Dumas", "Adulte", 120, promo=20), OrderedMember("Luc Dumas", "Adulte", 120)]
+    cancelled = SampleOrder(9002, DAY, "Rose Noel", [OrderedMember("Rose Noel", "Adulte", 120)], status="Annulé")
+    wizard = desk.open(build_members_list(ORDER._replace(members=members, gift=15), cancelled))
+
+    assert [(column.header, column.total, column.meaning) for column in wizard.review_step.report.figure_columns] == [
+        ("Montant tarif", 240, "price"),
+        ("Montant code promo", 20, "deduction"),
+        ("Don supplémentaire", 15, "gift"),
+    ]
+    card = wizard.review_step.figures
+    assert card.isVisible()
+    assert not any(chooser.isEnabled() for chooser in card.choosers.values())
+    wizard.reject()
 
 
 def test_a_campaign_with_instalments_asks_for_the_list_of_payments_without_the_bank(desk: Desk) -> None:

@@ -396,7 +396,7 @@ class OrderListReader(DuesListReader):
         if gifts := [item.amount for order in self._new_orders.values() for item in order.items if item.is_gift]:
             total = format_money(sum(gifts, ZERO), self.context.currency)
             self.notes.append(_("These orders also include {amount} of gifts.", amount=total))
-        if titles := [f"«\u00a0{header}\u00a0»" for header in columns.unknown_amount_headers]:
+        if titles := [f"«\u00a0{self.context.headers[index]}\u00a0»" for index in columns.unknown_amount_positions]:
             self.notes.append(_("The amounts in {columns} are not counted.", columns=format_list(titles)))
 
     def summarize(self) -> ListedPaymentsSummary:

@@ -65,6 +65,8 @@ _NARROW_BELOW = 1040
 
 _SHORT_BELOW = 560
 
+_QUESTIONS_SHARE = 0.3  # of the dialog's height, above which the questions would squeeze the list
+
 _TEXT_WIDTH = 352
 
 _NARROW_TEXT_WIDTH = 256
@@ -107,6 +109,7 @@ class ParticipantImportFrame(ModalDialog):
         super().__init__(parent, _("Register people"), size=_FILE_SIZE if is_of_file else _TEXT_SIZE)
         self.is_of_file = is_of_file
         self.has_pasted_cells = False
+        self._prefers_list = False
         self.detail: ParticipantImportDetail | None = None
         self.plan = ParticipantImportPlan()
 
@@ -143,9 +146,10 @@ class ParticipantImportFrame(ModalDialog):
         self._text_edge = divider_line(vertical=True)
         self._choices_edge = divider_line(vertical=True)
         panes = row(self.pasted, self._text_edge, (self._middle, 1), self._choices_edge, self.choices, spacing=0)
-        self.cards = wrap_layout(column(self.figures, self.questions, self.payments, margins=(26, 8, 26, 8)))
+        self.cards = Panel("surface", margins=(26, 8, 26, 8), spacing=8)
+        self.cards.add(self.figures, self.questions, self.payments, None)
         self._questions_row = ScrollColumn(self.cards)
-        self.pages = make_stack(wrap_layout(column(self._questions_row, (wrap_layout(panes), 1), spacing=0)))
+        self.pages = make_stack(wrap_layout(column((self._questions_row, 1), wrap_layout(panes), spacing=0)))
 
         set_layout_spacing(self.body, spacing=0)
         self.accepts_losses = QCheckBox(_("Import the rest anyway"))
@@ -157,6 +161,7 @@ class ParticipantImportFrame(ModalDialog):
         fill_layout(self.body, divider_line(), self.busy, self._problem, (self.pages, 1))
 
         self._build_footer()
+        self.pages.currentChanged.connect(self.update_layout)
         self.show_problem("")
         self.update_layout()
 
@@ -165,7 +170,8 @@ class ParticipantImportFrame(ModalDialog):
         self.confirm.setChecked(self.is_of_file)
         self.footer_hint = ElidedLabel("", "small")
         self.footer.takeAt(0)
-        fill_layout(self.footer, self.confirm, (self.footer_hint, 1))
+        self.switch = button(_("See the list"), on=self._switch_view)
+        fill_layout(self.footer, self.confirm, (self.footer_hint, 1), self.switch)
         self.record = self.add_form_buttons("")
 
     def show_problem(self, text: str, tone: Tone = "bad") -> None:
@@ -235,7 +241,7 @@ class ParticipantImportFrame(ModalDialog):
 
         hint = "" if is_over else _("you can review it before it is sent")
         if not self.is_answered:
-            hint = _("First answer the questions above the list")
+            hint = _("First answer the questions")
         elif undecided:
             hint = ngettext(
                 "{count} line that needs a choice will be left out",
@@ -273,13 +279,9 @@ class ParticipantImportFrame(ModalDialog):
         px = theme.current().px
         is_narrow = self.width() < px(_NARROW_BELOW)
         is_short = self.height() < px(_SHORT_BELOW)
-        shows_choices = self.is_of_file or self._is_choosing_participant()
+        shows_list = self._share_height()
+        shows_choices = shows_list and (self.is_of_file or self._is_choosing_participant())
         shows_text = not self.is_of_file
-
-        # The questions scroll, so that some lines of the list always show.
-        has_questions = not all(card.isHidden() for card in (self.figures, self.questions, self.payments))
-        self._questions_row.setVisible(has_questions)
-        self._questions_row.setFixedHeight(min(self.cards.sizeHint().height(), self.height() * 3 // 10))
 
         for part in (self.pasted, self._text_edge):
             part.setVisible(shows_text)
@@ -288,17 +290,42 @@ class ParticipantImportFrame(ModalDialog):
         self.pasted.setFixedWidth(px(_NARROW_TEXT_WIDTH if is_narrow else _TEXT_WIDTH))
         self.choices.setFixedWidth(px(_get_candidates_width(is_narrow=is_narrow, shows_text=shows_text)))
 
-        self._bar.setVisible(self.is_of_file or self.has_pasted_cells)
+        self._lines.setVisible(shows_list)
+        self._bar.setVisible(shows_list and (self.is_of_file or self.has_pasted_cells))
         self.chips.setVisible(self.is_of_file)
         self.more.setVisible(self.is_of_file and not is_narrow)
         self.columns.setText("" if is_narrow else _("Columns"))
         with_accessible_name(self.columns, _("Columns")).setToolTip(_("What does each column contain?"))
 
         is_limited = self.detail is not None and self.detail.event.capacity is not None
-        self.capacity_card.setVisible(is_limited and not is_short and self.is_of_file)
+        self.capacity_card.setVisible(is_limited and not is_short and self.is_of_file and shows_list)
         self._update_optional_columns(
             is_narrow=is_narrow, shows_both_panes=shows_text and shows_choices, shows_choices=shows_choices
         )
+
+    def _share_height(self) -> bool:
+        """Show short questions above the list, and long ones in turn with it. Return whether the list shows.
+
+        Beside a pasted text, which must stay within reach, long questions scroll instead.
+        """
+        has_questions = not all(card.isHidden() for card in (self.figures, self.questions, self.payments))
+        needed = self.cards.sizeHint().height()
+        room = int(self.height() * _QUESTIONS_SHARE)
+        takes_turns = self.is_of_file and has_questions and needed > room
+        shows_list = self._prefers_list or not takes_turns
+
+        self._questions_row.setVisible(has_questions and not (takes_turns and shows_list))
+        self._questions_row.setMinimumHeight(min(needed, room))
+        self._questions_row.setMaximumHeight(min(needed, room) if shows_list else self.maximumHeight())
+        self.switch.setVisible(takes_turns and self.pages.currentIndex() == 0)
+        self.switch.setText(_("See the questions") if shows_list else _("See the list"))
+        return shows_list
+
+    def _switch_view(self) -> None:
+        self._prefers_list = not self._prefers_list
+        self.update_layout()
+        if self._prefers_list:
+            self.table.setFocus()
 
     def _is_choosing_participant(self) -> bool:
         """Return whether the current line has several candidates, and is undecided or has the focus."""
