@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from decimal import Decimal
 
 from secretariat.core.errors import UserError
@@ -10,9 +10,6 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_number
 from secretariat.core.structs import Struct
 from secretariat.importing.headers import normalize_header
-
-FigureAnswers = Mapping[int, str]
-"""The keys of the meanings that the user chose, by the position of the column. Saved with the file's layout."""
 
 
 class FigureMeaning(Struct, frozen=True):
