@@ -50,6 +50,7 @@ ALLOWED = {
         "dues/service/enrolment_saving.py",
         "dues/service/later_seasons.py",
         "dues/service/letters.py",  # who would be called on a rate with brackets
+        "dues/importing/known_dues.py",
         "dues/importing/list_repricing.py",
         "dues/importing/member_list_family_discount.py",
         "dues/service/rate_saving.py",
