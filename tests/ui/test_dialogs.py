@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from decimal import Decimal
 from typing import Any
 
 import pytest
@@ -16,10 +17,13 @@ from secretariat.core.routes import HandoverRoute, MembersImportRoute, StatutesR
 from secretariat.db.journal_actions import JournalAction
 from secretariat.db.sharing.missing_actions import MissingActionsReport
 from secretariat.features.bank.reading.fields import STATEMENT_FIELDS
+from secretariat.features.classes.service import ClassService
+from secretariat.features.classes.ui.waiting_dialog import WaitingListDialog, open_waiting_dialog
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute
 from secretariat.features.dues.rows.deposits import PaymentBatchLine
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.ui.activity_prices_dialog import ActivityPricesDialog, open_activities_dialog
 from secretariat.features.dues.ui.calls_sent_dialog import CallsSentDialog
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
@@ -122,6 +126,14 @@ def make_missing_actions_dialog(window: MainWindow) -> MissingActionsDialog:
         actions=(action,) * 30, duplicate_numbers=(), reusable_numbers=(), version_file=window.context.opened.store.file
     )
     return MissingActionsDialog(window, [report])
+
+
+def open_waiting_list(window: MainWindow) -> None:
+    app = window.context.opened
+    app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    (piano_id,) = app.members.class_names()
+    app.dues.add_to_waiting_list(app.dues.enrolled_dues()[0].party_id, piano_id)
+    open_waiting_dialog(window.page("members"), app.service(ClassService).classes().rows[0])
 
 
 def on_members(do: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
@@ -297,6 +309,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     ),
     NewSeasonDialog: lambda window: open_new_season_dialog(window, window.context),
     ActivityPricesDialog: lambda window: open_activities_dialog(window, window.context, window.context.today().year),
+    WaitingListDialog: open_waiting_list,
     NewRateDialog: opened_by(lambda window: NewRateDialog(window, window.context, "EUR", None)),
     CallsSentDialog: lambda window: CallsSentDialog(
         window, window.context, window.context.opened.dues.campaign_detail().campaign

@@ -6,10 +6,11 @@ from datetime import date
 
 from secretariat.cli.arguments import check_document_path, parse_positive_int, parse_year_argument
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
-from secretariat.cli.console import echo, echo_json, echo_table
+from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, find_weekday, parse_date, parse_time
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import normalize
 from secretariat.features.classes.commands import SaveSchedule
 from secretariat.features.classes.rows import ClassRow, SeasonClasses
@@ -18,6 +19,7 @@ from secretariat.features.classes.service import ClassService
 from secretariat.features.classes.text import format_class_dates, format_places_taken
 from secretariat.features.dues.rules.classes import Slot
 from secretariat.features.dues.text.class_phrases import format_slots
+from secretariat.features.members.cli import find_member_id
 from secretariat.hookspecs.cli import Subparsers
 
 
@@ -43,7 +45,13 @@ def add_commands(commands: Subparsers) -> None:
     lists.add_argument("names", nargs="*", metavar=_("CLASS"))
     lists.add_argument("--field", metavar=_("NAME"), help=_("add a column with “Notes” or a custom field"))
 
-    for parser in (listing, schedule, lists, timetable):
+    waiting = add_command(classes, "waiting", edit_waiting_lists, _("show or change the waiting lists"), has_json=True)
+    waiting.add_argument("name", nargs="?", metavar=_("CLASS"))
+    change = waiting.add_mutually_exclusive_group()
+    change.add_argument("--add", metavar=_("MEMBER"), help=_("put a member on the list of this class"))
+    change.add_argument("--remove", metavar=_("MEMBER"), help=_("take a member off the list of this class"))
+
+    for parser in (listing, schedule, lists, timetable, waiting):
         parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
 
@@ -135,6 +143,32 @@ def _parse_slot(text: str) -> Slot:
         return Slot(weekday=weekday, place=rest)
     starts, _dash, ends = hours.partition("-")
     return Slot(weekday=weekday, starts=parse_time(starts), ends=parse_time(ends) if ends else None, place=place)
+
+
+def edit_waiting_lists(context: CommandContext, arguments: Namespace) -> None:
+    """Add or remove a member if asked, then print the waiting list of a class, or all lists. Raises ``UserError``."""
+    app = context.app
+    row = find_class(app.service(ClassService).classes(arguments.year), arguments.name) if arguments.name else None
+    if number := arguments.add or arguments.remove:
+        if row is None:
+            raise UserError(N_("Give the name of the class."))
+        party_id = find_member_id(app, number)
+        wait_ids = {wait.party_id: wait.id for wait in row.waiting}
+        if arguments.add:
+            app.dues.add_to_waiting_list(party_id, row.id, row.season.year)
+        elif party_id in wait_ids:
+            app.dues.remove_from_waiting_list(wait_ids[party_id])
+        else:
+            raise NotFoundError(N_("{name} is not on this waiting list."), name=number)
+
+    waits = [wait for wait in app.dues.waiting_pupils(arguments.year) if row is None or wait.activity_id == row.id]
+    if arguments.json:
+        echo_json_rows(waits, "class=class_name rank name since")
+    elif waits:
+        lines = [(wait.class_name, str(wait.rank), wait.name, format_short_date(wait.since)) for wait in waits]
+        echo_table((_("Class"), _("No."), _("Name"), _("Waiting since")), lines)
+    else:
+        echo(_("Nobody is waiting."))
 
 
 def write_lists(context: CommandContext, arguments: Namespace) -> None:

@@ -10,9 +10,10 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _, document_language
-from secretariat.core.locale_formatting import format_phone
+from secretariat.core.locale_formatting import format_phone, join_details
 from secretariat.features.classes.rows import ClassRow, ListedPupil, SeasonClasses, TeacherList
 from secretariat.features.classes.rules import list_coming_weeks
+from secretariat.features.dues.queries.class_places import load_waiting_rows
 from secretariat.features.dues.queries.class_pupils import load_season_pupils
 from secretariat.features.dues.queries.classes import load_schedules
 from secretariat.features.dues.queries.listed_season import load_listed_day, load_season_labels
@@ -47,6 +48,7 @@ def load_classes(session: Session, today: date, year: int | None = None) -> Seas
     def name_in_order(ids: Collection[int]) -> dict[int, str]:
         return {id_: names[ranks[id_]].name for id_ in sorted(ids, key=ranks.__getitem__)}
 
+    waiting = load_waiting_rows(session, season.year)
     rows = []
     for activity_id, name in class_names.items():
         pupils = pupils_by_class.get(activity_id, NO_PUPILS)
@@ -58,6 +60,7 @@ def load_classes(session: Session, today: date, year: int | None = None) -> Seas
                 schedule=schedules.get(activity_id, NO_SCHEDULE),
                 pupils=name_in_order(pupils.enrolled_ids),
                 to_renew=name_in_order(pupils.to_renew_ids),
+                waiting=tuple(wait for wait in waiting if wait.activity_id == activity_id),
             )
             rows.append(row)
     return SeasonClasses(season=season, rows=tuple(rows), season_labels=dict(sorted(labels.items(), reverse=True)))
@@ -97,6 +100,12 @@ def load_teacher_lists(
         )
         for row in rows
     ]
+
+
+def load_phones(session: Session, today: date, party_ids: Collection[int]) -> dict[int, str]:
+    """Load by party id the telephone of each person, or else the name and telephone of her parent."""
+    pupils = _load_listed_pupils(session, load_period(session, today).year, today, party_ids, "", "")
+    return {party_id: join_details(pupil.parent, pupil.phone) for party_id, pupil in pupils.items()}
 
 
 def _load_listed_pupils(

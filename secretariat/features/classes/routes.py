@@ -10,6 +10,12 @@ class ClassesRoute(Route, frozen=True):
     year: int | None = None
 
 
+class EnrolWaitingPupilRoute(ClassesRoute, frozen=True, kw_only=True):
+    """Show a class, and open the form that enrols somebody who waits for it."""
+
+    party_id: int
+
+
 class PrintClassListsRoute(WindowRoute, frozen=True):
     """Preview the teacher's list of a class, or else of all classes."""
 

@@ -5,6 +5,7 @@ from datetime import date
 
 from secretariat.core.structs import Struct
 from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.rows.class_places import WaitingRow
 from secretariat.features.dues.rules.classes import Schedule
 
 
@@ -23,6 +24,7 @@ class ClassRow(Struct, frozen=True, kw_only=True):
     schedule: Schedule
     pupils: Mapping[int, str]
     to_renew: Mapping[int, str]
+    waiting: tuple[WaitingRow, ...] = ()
 
 
 class SeasonClasses(Struct, frozen=True, kw_only=True):

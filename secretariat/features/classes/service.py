@@ -22,6 +22,7 @@ class ClassService(BaseService):
 
     classes = today_query_method(queries.load_classes)
     teacher_lists = today_query_method(queries.load_teacher_lists)
+    phones = today_query_method(queries.load_phones)
     detail_titles = query_method(queries.load_detail_titles)
 
     def save_schedule(self, command: SaveSchedule) -> int:

@@ -3,7 +3,13 @@
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.classes.rows import ClassRow
+from secretariat.features.dues.rows.class_places import WaitingRow
 from secretariat.features.dues.rules.classes import Schedule
+
+
+def format_waiting_pupil(wait: WaitingRow) -> str:
+    """Format a name after its rank on a waiting list."""
+    return f"{wait.rank}. {wait.name}"
 
 
 def format_places_taken(row: ClassRow) -> str:

@@ -13,8 +13,7 @@ from secretariat.features.dues.campaign_todos import iter_newcomer_call_todos, l
 from secretariat.features.dues.cheque_todos import iter_cheque_todos
 from secretariat.features.dues.debt_todos import iter_debt_todos, iter_other_debt_todos
 from secretariat.features.dues.queries.deposits import find_unmatched_deposit_date
-from secretariat.features.dues.routes import EnrolWaitingPupilRoute, StrandedAdvanceRoute
-from secretariat.features.dues.text.place_phrases import format_former_pupils, format_waiting_count
+from secretariat.features.dues.routes import StrandedAdvanceRoute
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
     TodoItem,
@@ -39,24 +38,6 @@ def _load_campaign_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
 @TODO_ITEMS.implement(FEATURE, order=21)
 def _load_newcomer_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
     return iter_newcomer_call_todos(app)
-
-
-@TODO_ITEMS.implement(FEATURE, order=21)
-def _load_waiting_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
-    for places in app.dues.awaited_places():
-        first = places.waiting[0]
-        yield TodoItem(
-            key=f"waiting:{first.id}",
-            urgency=Urgency.TODAY,
-            icon="usercheck",
-            tone="info",
-            title=_("A place is free in “{activity}” for {name}", activity=places.name, name=first.name),
-            detail=join_details(
-                format_waiting_count(len(places.waiting)), format_former_pupils(len(places.to_renew_ids))
-            ),
-            verb=_("Enrol"),
-            route=EnrolWaitingPupilRoute(first.party_id, first.activity_id, first.year),
-        )
 
 
 @TODO_ITEMS.implement(FEATURE, order=23)

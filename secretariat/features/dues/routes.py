@@ -39,14 +39,6 @@ class CallMissingDuesRoute(DuesRoute, frozen=True):
     permission = Permission.MONEY
 
 
-class EnrolWaitingPupilRoute(DuesRoute, frozen=True):
-    """Open the form that enrols somebody in the class for which she waits, in the season that starts in ``year``."""
-
-    party_id: int
-    activity_id: int
-    year: int
-
-
 class DuesScalesRoute(DuesRoute, frozen=True):
     """Show the dues scales."""
 

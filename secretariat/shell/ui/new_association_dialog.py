@@ -35,7 +35,7 @@ from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
-_SIZE = QSize(800, 620)
+_SIZE = QSize(880, 620)
 _LABEL_HEIGHT = 32  # that of a field, so that a label stays beside the first line of its control
 
 

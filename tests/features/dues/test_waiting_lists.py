@@ -9,8 +9,9 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.features.classes.routes import EnrolWaitingPupilRoute
+from secretariat.features.classes.service import ClassService
 from secretariat.features.dues.commands import SaveEnrolment
-from secretariat.features.dues.routes import EnrolWaitingPupilRoute
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -108,7 +109,7 @@ def test_home_names_the_first_who_waits_until_she_is_enrolled(app: Application, 
     app.members.change_state(ChangeState(party_id=club.bea, state=State.RESIGNED, since=app.today))
     (todo,) = list_place_todos(app)
     assert "Zoé Vial" in todo.title
-    assert todo.route == EnrolWaitingPupilRoute(zoe, club.jazz, 2026)
+    assert todo.route == EnrolWaitingPupilRoute(club.jazz, 2026, party_id=zoe)
 
     app.dues.save_enrolment(SaveEnrolment(party_ids=(zoe,), year=2026))
     assert club.list_waiting() == ["Anne Abel"]
@@ -148,6 +149,7 @@ def test_a_former_pupil_who_waits_is_left_out_of_renewals_and_their_letters(app:
     letters = app.dues_letters.prepare_renewals(2027)
 
     assert [addressee.party_id for addressee in letters.addressees if not addressee.exclusion_reason] == [eve]
+    assert app.service(ClassService).classes(2027).rows[1].to_renew.keys() == {eve}
     assert app.dues.enrol(year=2027).party_ids == {eve}
 
 
@@ -268,8 +270,8 @@ def test_the_command_lists_adds_and_removes(run: Run, tmp_path: Path) -> None:
 
     number = run_json(run, file, "members", "list")[0]["number"]
 
-    (row,) = run_json(run, file, "dues", "waiting", "judo", "--add", number)
+    (row,) = run_json(run, file, "classes", "waiting", "judo", "--add", number)
     assert (row["class"], row["rank"], row["name"]) == ("Judo", 1, "Léo Roux")
-    assert "Léo Roux" in run("--db", file, "dues", "waiting").out
-    assert run_json(run, file, "dues", "waiting", "Judo", "--remove", number) == []
-    assert run("--db", file, "dues", "waiting", "Judo", "--remove", number).code == 1
+    assert "Léo Roux" in run("--db", file, "classes", "waiting").out
+    assert run_json(run, file, "classes", "waiting", "Judo", "--remove", number) == []
+    assert run("--db", file, "classes", "waiting", "Judo", "--remove", number).code == 1

@@ -14,14 +14,26 @@ from secretariat.core.locale_formatting import NOTHING, join_details, join_texts
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.classes.routes import ClassesRoute, PrintClassListsRoute, PrintTimetableRoute
+from secretariat.features.classes.routes import (
+    ClassesRoute,
+    EnrolWaitingPupilRoute,
+    PrintClassListsRoute,
+    PrintTimetableRoute,
+)
 from secretariat.features.classes.rows import ClassRow, SeasonClasses
 from secretariat.features.classes.service import ClassService
-from secretariat.features.classes.text import format_class_dates, format_places_taken, format_pupil_count
+from secretariat.features.classes.text import (
+    format_class_dates,
+    format_places_taken,
+    format_pupil_count,
+    format_waiting_pupil,
+)
 from secretariat.features.classes.ui.pupil_dialog import NewPupilDialog
 from secretariat.features.classes.ui.schedule_dialog import open_schedule_dialog
+from secretariat.features.classes.ui.waiting_dialog import open_waiting_dialog
 from secretariat.features.dues.routes import DuesScalesRoute
 from secretariat.features.dues.text.class_phrases import format_slot, format_slots
+from secretariat.features.dues.ui.shared.enrolment_dialog import open_enrolment_dialog
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.ui.actions import act
@@ -80,6 +92,10 @@ class ClassesPage(ListPage[ClassRow]):
             self.show_season(route.year)
             if route.activity_id is not None:
                 self.live.call_when_loaded(partial(self.select_row, route.activity_id))
+        if isinstance(route, EnrolWaitingPupilRoute) and route.activity_id and route.year:
+            open_enrolment_dialog(
+                self, [route.party_id], route.year, is_year_chosen=True, added_ids=[route.activity_id]
+            )
 
     def build_empty_actions(self) -> list[QPushButton]:
         return [self._build_add_button()]
@@ -96,6 +112,7 @@ class ClassesPage(ListPage[ClassRow]):
             "pupils", _("Pupils"), lambda row: len(row.pupils), format_places_taken, width=100, is_brief=True
         )
         columns.add_number("to_renew", pgettext("pupils", "To renew"), lambda row: len(row.to_renew), width=112)
+        columns.add_number("waiting", pgettext("pupils", "Waiting"), lambda row: len(row.waiting), width=100)
 
     def format_footer(self, rows: Sequence[ClassRow]) -> str:
         pupil_ids = {party_id for row in rows for party_id in row.pupils}
@@ -108,6 +125,7 @@ class ClassesPage(ListPage[ClassRow]):
             [row.schedule.teacher],
             {
                 _("Schedule"): join_texts(*lessons, format_class_dates(row.schedule), separator="\n"),
+                _("Waiting list"): "\n".join(map(format_waiting_pupil, row.waiting)),
                 format_pupil_count(len(row.pupils)): "\n".join(row.pupils.values()),
                 _("{count} to renew", count=len(row.to_renew)): "\n".join(row.to_renew.values()),
             },
@@ -120,6 +138,7 @@ class ClassesPage(ListPage[ClassRow]):
         return [
             (_("Print the list"), partial(go_to, PrintClassListsRoute(row.id, year)), True),
             (_("Enrol a pupil"), partial(self._enrol_pupil, row), Permission.COMMON),
+            *([(_("See the waiting list"), partial(open_waiting_dialog, self, row), True)] if row.waiting else ()),
             (_("Edit the schedule and places"), partial(self.edit, row), Permission.COMMON),
             (_("Write to the pupils"), partial(self._write_to, row.pupils), bool(row.pupils) and Permission.COMMON),
             (_("See the pupils’ records"), partial(go_to, ActivityMembersRoute(row.id, year)), True),

@@ -25,7 +25,6 @@ from secretariat.features.dues.cli.dues_pay import add_pay_command
 from secretariat.features.dues.cli.enrolment_sheets import add_sheet_command
 from secretariat.features.dues.cli.enrolments import add_enrolment_commands
 from secretariat.features.dues.cli.never_reduced import add_never_reduced_options, format_price_name, read_never_reduced
-from secretariat.features.dues.cli.waiting_lists import add_waiting_command
 from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, StartSeason
 from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
@@ -79,7 +78,6 @@ def add_commands(commands: Subparsers) -> None:
     rates_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
     add_enrolment_commands(dues)
-    add_waiting_command(dues)
 
     call_parser = add_command(dues, "call", call_dues, _("request a year’s dues from all active members"))
     call_parser.add_argument("--year", type=parse_year_argument, metavar="Y")

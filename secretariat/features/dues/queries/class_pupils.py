@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from dataclasses import replace
 from datetime import date
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.features.dues.models import WaitingPupil
 from secretariat.features.dues.queries.listed_season import load_listed_day
 from secretariat.features.dues.rules.classes import Pupils
 from secretariat.features.members.queries.season_members import load_members_on
@@ -44,6 +47,11 @@ def load_pupils_on(session: Session, day: date, *, with_coming: bool = False) ->
 def load_season_pupils(session: Session, today: date, year: int) -> dict[int, Pupils]:
     """Load by activity id those who hold a place in the season that starts in ``year``.
 
-    They are today's pupils, those with whom a later season opens, or those with whom a past one ended.
+    They are today's pupils, those with whom a later season opens, or those with whom a past one ended. A former pupil
+    who is on a class's waiting list is not counted among those to renew.
     """
-    return load_pupils_on(session, load_listed_day(session, today, year), with_coming=True)
+    pupils = load_pupils_on(session, load_listed_day(session, today, year), with_coming=True)
+    for party_id, id_ in session.execute(select(WaitingPupil.party_id, WaitingPupil.activity_id).filter_by(year=year)):
+        if id_ in pupils:
+            pupils[id_] = replace(pupils[id_], to_renew_ids=pupils[id_].to_renew_ids - {party_id})
+    return pupils
