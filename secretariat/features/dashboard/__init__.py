@@ -2,4 +2,6 @@
 
 from secretariat.core.registry import Feature
 
-FEATURE = Feature(package=__name__, depends_on=("association", "committees", "ledger", "meetings", "members", "tasks"))
+FEATURE = Feature(
+    package=__name__, depends_on=("association", "committees", "dues", "ledger", "meetings", "members", "tasks")
+)
