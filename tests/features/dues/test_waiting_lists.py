@@ -261,6 +261,18 @@ def test_deleting_or_erasing_somebody_takes_her_off_the_list(app: Application, c
     assert not club.list_waiting()
 
 
+def test_somebody_who_waits_again_keeps_her_turn(app: Application, club: FullClub) -> None:
+    lea = club.add("Léa Roy")
+    club.add("Eve Sol")
+    club.go_to(date(2027, 2, 1))
+
+    with choosing(waits=True):
+        app.dues.save_enrolment(SaveEnrolment(party_ids=(lea,), year=2026))
+
+    assert club.list_waiting() == ["Léa Roy", "Eve Sol"]
+    assert not club.asked(lea)
+
+
 def test_the_command_lists_adds_and_removes(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     members = tmp_path / "liste.csv"
