@@ -11,6 +11,7 @@ from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.errors import LoweredDuesError
 from secretariat.features.member_import.rows import ImportAnswers
+from tests.helpers.document_text import english_screens
 from tests.helpers.services.online_club import Club
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
 
@@ -107,6 +108,17 @@ def test_class_that_a_paid_member_keeps_is_announced_for_the_next_season(club):
 
     assert club.dues() == {"Karim": (170, 170)}
     assert [change for change in line.changes if "Judo" in change and "saison prochaine" in change]
+
+
+def test_kept_class_is_announced_for_the_next_season_with_english_screens(club):
+    club.app.dues.save_activities(
+        [PricedActivity(name="Karaté", amount=Decimal(50)), PricedActivity(name="Judo", amount=Decimal(80))]
+    )
+    import_lines(club, "Nom;Prénom;Tarif;Activité;Payé", "Said;Karim;Adulte;Karaté;170")
+
+    with english_screens():
+        (line,) = import_lines(club, "Nom;Prénom;Tarif;Activité", "Said;Karim;Adulte;Judo").lines
+        assert "Activities: Karaté → Judo, from next season on" in line.changes
 
 
 def test_preview_gathers_a_forms_question_and_shows_the_effect_of_its_answer(club):

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, for_screen
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.member_import.rows import Difference, ImportLine, LineStatus, MemberImportAction
 from secretariat.features.member_import.understanding.match_evidence import iter_match_evidence
@@ -95,7 +95,8 @@ class ImportLineReporter:
             differences = self._changes.describe_new(index)
         elif index in self._changes.changed_values:
             differences = self._changes.updates[index].differences
-        differences = [*differences, *self._describe_others(index)]
+        # Those that were worked out while the list was being saved are in the language of the documents.
+        differences = for_screen([*differences, *self._describe_others(index)])
 
         if self._matched.parsed.command.source.member_kind is MemberKind.PERSONS:
             rate = (BY_KEY["category"].label, self._drafts[index].values.get("category"))
