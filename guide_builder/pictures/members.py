@@ -126,6 +126,20 @@ def cards(scene: Scene) -> Subject:
     return scene.dialog
 
 
+@picture("cartes-apparence")
+def card_look(scene: Scene) -> Subject:
+    scene.go_to(PrintCardsRoute())
+    scene.click("Logo, couleur, textes")
+    scene.fill("Texte du verso", "Départ des sorties le dimanche à 9 h.\nCette carte est personnelle.")
+    return scene.dialog
+
+
+@picture("couleur")
+def colour(scene: Scene) -> Subject:
+    scene.open_settings("signatories")
+    return scene.dialog
+
+
 @picture("etiquettes")
 def labels(scene: Scene) -> Subject:
     scene.go_to(PrintLabelsRoute())

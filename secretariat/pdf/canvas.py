@@ -310,6 +310,15 @@ class PdfCanvas:
             self._begin_artifact()
         self._ops.append(f"q {wide * MM:.2f} 0 0 {high * MM:.2f} {x * MM:.2f} {bottom * MM:.2f} cm /{name} Do Q")
 
+    def draw_cropped_image(self, name: str, ratio: float, x: float, y: float, wide: float, high: float) -> None:
+        """Fill a box with the middle of a decorative image whose width is ``ratio`` times its height."""
+        full_width = max(wide, high * ratio)
+        full_height = full_width / ratio
+        bottom = self.height - y - high
+        self.add_operators(f"q {x * MM:.2f} {bottom * MM:.2f} {wide * MM:.2f} {high * MM:.2f} re W n")
+        self.draw_image(name, x - (full_width - wide) / 2, y - (full_height - high) / 2, full_width, full_height)
+        self.add_operators("Q")
+
 
 class PlacedDrawing:
     """Hold a shared drawing at one position, with its marked content numbered for the page."""

@@ -59,6 +59,12 @@ def darken(colour: str, contrast: float) -> str:
     return colour
 
 
+def choose_dark_colour(colour: str) -> str:
+    """Return what stands out against white for a colour: itself, or black for a pale one, whose shades are muddy."""
+    fill, ink = choose_fill_colours(colour)
+    return fill if ink == WHITE else INK
+
+
 @cache
 def choose_fill_colours(colour: str) -> FillColours:
     """Return the shade in which to fill an area that carries text, and whether that text is black or white."""

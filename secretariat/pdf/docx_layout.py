@@ -38,7 +38,7 @@ from secretariat.core.rich_text import (
     join_run_texts,
     parse_markdown,
 )
-from secretariat.pdf.colours import TEXT_CONTRAST, choose_fill_colours, darken
+from secretariat.pdf.colours import choose_dark_colour, choose_fill_colours
 from secretariat.pdf.image_reduction import LOGO_LIMITS, SIGNATURE_LIMITS, reduce_stored_image
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.logo import MAX_LOGO_ASPECT_RATIO, build_logo_initials
@@ -440,7 +440,7 @@ def _add_letterhead(header: _Header, head: Letterhead) -> None:
         logo = reduce_stored_image(head.logo, LOGO_LIMITS)
         width = _add_picture(paragraph, logo, _EMBLEM_SIDE * MAX_LOGO_ASPECT_RATIO, _EMBLEM_SIDE, alternative)
         if is_pale_logo(head.logo):
-            _shade(emblem, darken(head.accent, TEXT_CONTRAST))
+            _shade(emblem, choose_dark_colour(head.accent))
     else:
         fill, ink = choose_fill_colours(head.accent)
         _shade(emblem, fill)

@@ -12,6 +12,7 @@ from bisect import bisect_right
 from collections.abc import Iterable, Sequence
 
 _KEY = b"/SecretariatFrontPages"
+_TWO_SIDED = b"/Duplex/DuplexFlipLongEdge"
 _PAGE_ARRAY = re.compile(rb"\s*\[(?P<numbers>[\d\s]*)\]")
 _PAGE_NUMBER = re.compile(rb"\b[1-9]\d{0,6}\b")
 
@@ -21,9 +22,16 @@ def prefers_one_sided(front_pages: Sequence[int], page_count: int) -> bool:
     return len(front_pages) > 1 or page_count == 1
 
 
-def format_viewer_preferences(front_pages: Sequence[int], page_count: int) -> bytes:
+def asks_for_two_sides(content: bytes) -> bool:
+    """Return whether a PDF of this program is made for a two-sided printer, like cards with their backs."""
+    return _TWO_SIDED + _KEY in content
+
+
+def format_viewer_preferences(front_pages: Sequence[int], page_count: int, *, is_two_sided: bool = False) -> bytes:
     """Return the PDF catalog entry that holds the front pages, with the standard print settings for other programs."""
     duplex = b"/Duplex/Simplex" if prefers_one_sided(front_pages, page_count) else b""
+    if is_two_sided:
+        duplex = _TWO_SIDED
     numbers = b" ".join([b"%d" % page for page in front_pages])
     return b"/ViewerPreferences<</DisplayDocTitle true/PrintScaling/None%b%b[%b]>>" % (duplex, _KEY, numbers)
 

@@ -7,7 +7,7 @@ import re
 from secretariat.core.i18n import _
 from secretariat.pdf.accessibility_tags import PARAGRAPH
 from secretariat.pdf.canvas import ARTIFACT, PdfCanvas
-from secretariat.pdf.colours import TEXT_CONTRAST, choose_fill_colours, darken
+from secretariat.pdf.colours import choose_dark_colour, choose_fill_colours
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.image_reduction import LOGO_LIMITS, reduce_stored_image
 from secretariat.pdf.logo_colours import is_pale_logo
@@ -45,7 +45,7 @@ def draw_emblem(
 
     A logo that might not show on its background, which is white paper unless ``is_on_accent``, is laid on a plate.
     """
-    dark_accent = darken(accent, TEXT_CONTRAST)
+    dark_accent = choose_dark_colour(accent)
     if logo:
         picture, wide_px, high_px = pdf.add_image(reduce_stored_image(logo, LOGO_LIMITS))
         plate = WHITE if is_on_accent else ""

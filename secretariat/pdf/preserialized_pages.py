@@ -51,6 +51,8 @@ def _build_packed_entries(first: int, count: int) -> bytes:
 class PagesDocument(PDFDocument):
     """Serialise a PDF whose pages share one size and one set of resources, without outline or encryption."""
 
+    is_two_sided = False
+
     def __init__(self, *, lang: str, invariant: bool) -> None:
         super().__init__(compression=1, invariant=int(invariant))
         self._lang = lang
@@ -220,7 +222,7 @@ class PagesDocument(PDFDocument):
             profile, b"<</N 3/Length %d>>stream\n%b\nendstream" % (len(read_srgb_profile()), read_srgb_profile())
         )
 
-        entries = format_viewer_preferences(front_pages, len(self._pages))
+        entries = format_viewer_preferences(front_pages, len(self._pages), is_two_sided=self.is_two_sided)
         entries += (
             b"/OutputIntents[<</Type/OutputIntent/S/GTS_PDFA1/OutputConditionIdentifier(sRGB)/Info(sRGB)"
             b"/DestOutputProfile %d 0 R>>]" % profile

@@ -137,6 +137,10 @@ class PdfWriter:
         self._pages.append(PageShape(tuple(numbers), marks))
         self.page_count += 1
 
+    def ask_for_two_sides(self) -> None:
+        """Propose two-sided printing, turned on the long edge, even though the document is a batch."""
+        self._document.is_two_sided = True
+
     def end_section(self) -> None:
         """End a section, such as one letter. Sections with the same structure reuse one template, for speed."""
         if not self._pages:

@@ -19,7 +19,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import make_temp_folder
 from secretariat.core.untrusted_files import write_untrusted_file
-from secretariat.pdf.front_pages import arrange_two_sided, prefers_one_sided, read_front_pages
+from secretariat.pdf.front_pages import arrange_two_sided, asks_for_two_sides, prefers_one_sided, read_front_pages
 from secretariat.pdf.page_rasterizer import RenderedPdfPage, render_pdf_page
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
@@ -184,9 +184,7 @@ def send_to_printer(
 
     ``title`` names the job in the printer's queue.
     """
-    # A preview that is still loading has not counted its pages yet.
-    is_one_sided = not page_count or prefers_one_sided(read_front_pages(content, page_count), page_count)
-    printer = choose_printer(context, parent, page_count, is_one_sided)
+    printer = choose_printer(context, parent, page_count, _propose_duplex(content, page_count))
     if printer is None:
         return None
     printer.setDocName(title)
@@ -210,18 +208,29 @@ def send_to_printer(
     return act(context, work, lane="files", title=_("Printing"), on_done=done, owner=parent)
 
 
-def choose_printer(context: UiContext, parent: QWidget, page_count: int, is_one_sided: bool) -> QPrinter | None:
+def _propose_duplex(content: bytes, page_count: int) -> QPrinter.DuplexMode | None:
+    """Return the sides on which a document is meant to be printed, or None if the printer's default suits it."""
+    if asks_for_two_sides(content):
+        return QPrinter.DuplexMode.DuplexLongSide
+    # A preview that is still loading has not counted its pages yet.
+    is_one_sided = not page_count or prefers_one_sided(read_front_pages(content, page_count), page_count)
+    return QPrinter.DuplexMode.DuplexNone if is_one_sided else None
+
+
+def choose_printer(
+    context: UiContext, parent: QWidget, page_count: int, duplex: QPrinter.DuplexMode | None
+) -> QPrinter | None:
     """Run the system print dialog, preselecting the last printer; return None if cancelled.
 
-    With ``is_one_sided``, the dialog proposes one-sided printing instead of the printer's default.
+    The dialog proposes ``duplex``, if given, instead of the printer's default.
     """
     printer = QPrinter(QPrinter.PrinterMode.HighResolution)
     printer.setResolution(_DPI)
     last = context.settings.last_printer if context.settings is not None else ""
     if last and last in QPrinterInfo.availablePrinterNames():
         printer.setPrinterName(last)
-    if is_one_sided:
-        printer.setDuplex(QPrinter.DuplexMode.DuplexNone)
+    if duplex is not None:
+        printer.setDuplex(duplex)
 
     dialog = QPrintDialog(printer, parent)
     dialog.setMinMax(1, max(1, page_count))

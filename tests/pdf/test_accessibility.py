@@ -15,7 +15,8 @@ from secretariat.features.committees.documents import OfficersList, OfficersSect
 from secretariat.features.meetings.pdf.convocation import write_convocations
 from secretariat.features.meetings.pdf.printed_ballots import PrintedBallot, write_ballots_pdf
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
-from secretariat.features.members.membership_card_pdf import CardIssuer, write_cards
+from secretariat.features.members.card_content import CardIssuer
+from secretariat.features.members.membership_card_pdf import write_cards
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from tests.helpers.pdf.other_documents import build_listing_pdf, build_sample_attendance_sheet, build_sample_minutes_pdf

@@ -14,7 +14,8 @@ from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.annual_report.documents import AnnualReportDocument, write_report_pdf
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes_docx
-from secretariat.features.members.membership_card_pdf import CardIssuer, write_card
+from secretariat.features.members.card_content import CardIssuer
+from secretariat.features.members.membership_card_pdf import write_card
 from secretariat.features.projects.certificate import LabelCertificate, write_label_certificate
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
 from tests.helpers.pdf.batches import (

@@ -37,6 +37,8 @@ def _export_identity(archive: ExportArchive) -> None:
     # The pictures of signatures stay out: they would let anybody sign for the association.
     logo_digest = archive.session.scalar(select(Association.logo_digest))
     archive.add_attachment((folder, _("Logo")), logo_digest, adds_extension=True)
+    card_picture_digest = archive.session.scalar(select(Association.card_picture_digest))
+    archive.add_attachment((folder, _("Background picture")), card_picture_digest, adds_extension=True)
 
     for statutes in archive.session.scalars(select(StatuteText).order_by(StatuteText.effective_on)):
         name = _("Statutes")

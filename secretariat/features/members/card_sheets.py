@@ -17,6 +17,8 @@ from secretariat.pdf.writer import MAX_FULLY_TAGGED, NothingToPrintError, PdfWri
 
 T = TypeVar("T")
 
+CARD_PADDING = 5.0
+QR_SIDE = 16.0
 CORNER_RADIUS = 3.18
 LINE_WEIGHT = 0.4
 _MARK_LENGTH = 6.0
@@ -35,6 +37,7 @@ def fill_card_sheets(
     offset_mm: tuple[float, float],
     outlines: bool,
     progress: Progress | None,
+    add_sheet: Callable[[PdfCanvas, int], None] | None = None,
 ) -> int:
     """Draw each card in its cell, add cut marks, and return the page count.
 
@@ -43,6 +46,7 @@ def fill_card_sheets(
     Args:
         make_painter: Returns a function that draws a card from its top left corner (mm). Called again when the PDF
             switches to brief tagging.
+        add_sheet: Adds a finished sheet to the PDF instead, given its number from 1, for cards that have a back.
     """
     total = len(cards) if isinstance(cards, Sized) else 0  # ``Progress`` takes 0 for an unknown total
     offset_x, offset_y = offset_mm
@@ -55,14 +59,20 @@ def fill_card_sheets(
         draw_outlines(marks_canvas, label_sheet, offset_mm)
     marks = pdf.share(marks_canvas)
 
+    def finish_sheet(canvas: PdfCanvas, number: int) -> None:
+        canvas.draw_shared(marks, is_under=True)
+        if add_sheet is None:
+            pdf.add_page(canvas)
+        else:
+            add_sheet(canvas, number)
+
     canvas = pdf.new_canvas()
     current_page = 1
     count = 0
     for count, card in enumerate(cards, start=1):
         page, x, y = locate_cell(label_sheet, count, start_cell)
         if page != current_page:
-            canvas.draw_shared(marks, is_under=True)
-            pdf.add_page(canvas)
+            finish_sheet(canvas, current_page)
             pdf.end_section()
             if page == MAX_FULLY_TAGGED:  # a file this long is meant for printing, and brief tagging is faster
                 pdf.is_brief = True
@@ -76,8 +86,7 @@ def fill_card_sheets(
 
     if not count:
         raise NothingToPrintError
-    canvas.draw_shared(marks, is_under=True)
-    pdf.add_page(canvas)
+    finish_sheet(canvas, current_page)
     return pdf.page_count
 
 

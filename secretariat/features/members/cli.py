@@ -24,13 +24,23 @@ def add_commands(commands: Subparsers) -> None:
     cards.add_argument("--sheet", default="C32011", metavar=_("REFERENCE"))
     first_cell = _("first free cell of the first sheet")
     cards.add_argument("--start", type=parse_positive_int, default=1, metavar="N", help=first_cell)
+    sides_help = _("for cards with a back: both sides, or only one for sheets turned by hand")
+    cards.add_argument("--sides", choices=("both", "fronts", "backs"), default="both", help=sides_help)
 
 
 def print_cards(context: CommandContext, arguments: Namespace) -> None:
     """Write a season's membership cards as a PDF."""
+    from secretariat.features.members.card_content import CardSides
+
     target = check_document_path(arguments.target, ending=".pdf")
-    printed = context.app.print_cards(
-        target, year=arguments.year, sheet=arguments.sheet, start_cell=arguments.start, progress=ConsoleProgress()
+    cards = context.app.cards
+    printed = cards.print_cards(
+        cards.draft(year=arguments.year),
+        target,
+        sheet=arguments.sheet,
+        start_cell=arguments.start,
+        sides=CardSides(arguments.sides),
+        progress=ConsoleProgress(),
     )
     echo(
         _(

@@ -20,7 +20,9 @@ from secretariat.core.phone_validation import check_phone
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.structs import Struct, set_frozen_field
 from secretariat.core.text_normalization import collapse_spaces, normalize
+from secretariat.features.association.rows import CardDesign
 from secretariat.features.association.rules import Territory
+from secretariat.features.members.card_content import MAX_BACK_LENGTH, MAX_LINE_LENGTH
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import PAPER_KINDS, ExtraKind, PaperAudience, PaperValidity
 from secretariat.features.members.rules.field_definitions import AddressFacts, MemberFacts, PersonFacts
@@ -550,4 +552,25 @@ class BulkChange(Struct, frozen=True, kw_only=True):
         lists = (self.add_domains, self.remove_domains, self.add_activity_ids, self.remove_activity_ids)
         if all(value is UNCHANGED for value in changes) and not any(lists) and not self.custom_field:
             check.add_error("category_id", N_("Choose at least one field to change."))
+        check.finish()
+
+
+class ChangeCardStyle(Struct, frozen=True, kw_only=True):
+    """A request to change the choices that all cards share; None keeps one. Raises ``ValidationError``."""
+
+    design: CardDesign | None = None
+    line: str | None = None
+    back_text: str | None = None
+    has_code: bool | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        if self.line is not None:
+            check.collapse_spaces("line")
+        if self.back_text is not None:
+            set_frozen_field(self, "back_text", self.back_text.strip())
+
+        for key, limit in (("line", MAX_LINE_LENGTH), ("back_text", MAX_BACK_LENGTH)):
+            if len(getattr(self, key) or "") > limit:
+                check.add_error(key, N_("This text is too long for a card. Shorten it."))
         check.finish()

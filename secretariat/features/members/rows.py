@@ -13,6 +13,7 @@ from secretariat.core.i18n import Reason, _
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.structs import Struct
 from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.members.card_content import CardStyle
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import ExtraField, format_extra_value
 from secretariat.features.members.rules.family_mail import FamilyMail
@@ -343,7 +344,10 @@ class BulkSummary(Struct, frozen=True, kw_only=True):
 
 
 class CardRow(Struct, frozen=True, kw_only=True):
-    """Hold one membership card. ``number`` is as printed: ``0042``, or ``0042-02`` for a contact."""
+    """Hold one membership card. ``number`` is as printed: ``0042``, or ``0042-02`` for a contact.
+
+    ``category`` is empty if the association has only one.
+    """
 
     party_id: int
     number: str
@@ -363,6 +367,7 @@ class CardsDraft:
 
     association: AssociationDetail
     logo: bytes | None
+    style: CardStyle
     year_label: str
     cards: tuple[CardRow, ...]
     field_titles: dict[str, str]  # of all the fields that a card can show, by key

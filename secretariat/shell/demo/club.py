@@ -27,6 +27,7 @@ from secretariat.demo.schedule import compute_next_assembly_date
 from secretariat.features.annual_report.demo import DemoChapter, write_demo_report
 from secretariat.features.annual_report.rules import PRESIDENT_CHAPTER
 from secretariat.features.association.commands import CreateAssociation, SetStatute
+from secretariat.features.association.rows import CardDesign
 from secretariat.features.association.rules import MeetingKind, MembershipPeriod, MembershipYearKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.classes.commands import SaveSchedule
@@ -53,6 +54,7 @@ from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.members.commands import (
     AddConsent,
     BulkChange,
+    ChangeCardStyle,
     ChangeState,
     EditMember,
     NewGuardian,
@@ -286,6 +288,7 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
         )
     )
     app.association.set_colour("#2E7D32")
+    app.cards.change_style(ChangeCardStyle(design=CardDesign.BAND, line="05 36 49 00 01 · marcheurs-du-marais.example"))
 
     season = app.association.period()
     club = _ClubBuilder(app, random, app.today, season, app.association.period(season.starts_on - timedelta(days=1)))

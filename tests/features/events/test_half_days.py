@@ -34,7 +34,8 @@ from secretariat.features.events.service.attendance import (
     HalfDayNotStartedError,
 )
 from secretariat.features.events.service.registrations import ParticipantAlreadyPresentError, ParticipantNotPresentError
-from secretariat.features.members.membership_card_pdf import CARD_PADDING, CardIssuer
+from secretariat.features.members.card_content import CardIssuer
+from secretariat.features.members.card_sheets import CARD_PADDING
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS, locate_cell
 from tests.helpers.document_text import english_screens, read_document_lines
 from tests.helpers.pdf.pdf_samples import find_printed_bounds, render_grey_page, texts

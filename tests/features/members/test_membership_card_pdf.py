@@ -13,7 +13,8 @@ from hypothesis import strategies as st
 
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
-from secretariat.features.members.membership_card_pdf import CardIssuer, write_cards
+from secretariat.features.members.card_content import CardIssuer
+from secretariat.features.members.membership_card_pdf import write_cards
 from secretariat.pdf.logo import build_logo_initials
 from secretariat.pdf.qr import qr_code
 from secretariat.pdf.writer import NothingToPrintError, UnreadableImageError

@@ -26,7 +26,8 @@ from secretariat.features.mail.templates import build_template_sample, list_lett
 from secretariat.features.meetings.documents.convocation_letters import ConvocationLetters
 from secretariat.features.meetings.pdf.printed_ballots import PrintedBallot, write_ballots_pdf
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
-from secretariat.features.members.membership_card_pdf import CardIssuer, write_cards
+from secretariat.features.members.card_content import CardIssuer
+from secretariat.features.members.membership_card_pdf import write_cards
 from secretariat.features.members.rules.members import Channel
 from secretariat.pdf.styles import MM
 from secretariat.pdf.table_layout import PdfColumn

@@ -11,7 +11,7 @@ import pypdfium2
 from PIL import Image
 
 from secretariat.features.meetings.pdf.convocation_content import Convocation, ConvocationRecipient, LetterListItem
-from secretariat.features.members.membership_card_pdf import MembershipCard
+from secretariat.features.members.card_content import MembershipCard
 from secretariat.pdf.convocation_reply_options import ParticipationOption, ReplyChoice, ReplyPageContent
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory

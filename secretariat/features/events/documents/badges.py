@@ -13,8 +13,8 @@ from secretariat.core.structs import Struct
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow, last_name_sort_key
 from secretariat.features.events.rules.events import OCCUPYING_STATES
-from secretariat.features.members.card_sheets import fill_card_sheets
-from secretariat.features.members.membership_card_pdf import CARD_PADDING, QR_SIDE, CardIssuer
+from secretariat.features.members.card_content import CardIssuer
+from secretariat.features.members.card_sheets import CARD_PADDING, QR_SIDE, fill_card_sheets
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.pdf.accessibility_tags import PARAGRAPH, picture_mark
 from secretariat.pdf.atomic_file_output import Target
@@ -75,7 +75,7 @@ def build_badges(
     ]
     blank_badges = [Badge()] * blank
     return EventBadges(
-        issuer=copy_fields(CardIssuer, association, logo=logo, accent=association.colour),
+        issuer=copy_fields(CardIssuer, association, logo=logo, accent=association.colour, defaulted=("style",)),
         title=detail.row.title,
         day=format_date(detail.row.starts_on),
         badges=(*named_badges, *blank_badges),

@@ -11,14 +11,17 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
+from secretariat.db.attachments import load_attachment_content
 from secretariat.features.association.queries import (
     has_rolling_seasons,
+    load_association,
     load_association_detail,
     load_code_reader,
     load_logo,
 )
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MembershipPeriod, compute_membership_period
+from secretariat.features.members.card_content import CardStyle
 from secretariat.features.members.models import College, ContactRole, Membership, Party
 from secretariat.features.members.queries.card_fields import (
     load_card_details,
@@ -137,10 +140,23 @@ def load_cards_draft(
     return CardsDraft(
         association=association,
         logo=load_logo(session),
+        style=_load_card_style(session),
         year_label=year,
         cards=cards,
         field_titles=load_card_field_titles(session),
         field_keys=tuple(load_chosen_card_fields(session)),
+    )
+
+
+def _load_card_style(session: Session) -> CardStyle:
+    association = load_association(session)
+    digest = association.card_picture_digest
+    return CardStyle(
+        design=association.card_design,
+        picture=load_attachment_content(session, digest) if digest else None,
+        line=association.card_line,
+        back_text=association.card_back_text,
+        has_code=association.card_has_code,
     )
 
 
@@ -181,7 +197,7 @@ def _load_card_rows(
                 number=number,
                 name=name,
                 holder=holder,
-                category=rates[members[membership.party_id].category_id],
+                category=rates[members[membership.party_id].category_id] if len(rates) > 1 else "",
                 college=college or "",
                 year_label=period.label,
                 valid_until=min(period.ends_on, membership.left_on or date.max),

@@ -17,6 +17,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.errors import UserError
+from secretariat.features.association.rows import CardDesign
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
 from secretariat.features.members.commands import SaveCustomField
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
@@ -26,6 +27,8 @@ from secretariat.features.members_tab.ui.address_labels_dialog import AddressLab
 from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
+from tests.helpers.pdf.logos import BURGUNDY, draw_logo
+from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 
 DIALOG_OPENERS: dict[str, Callable[[MembersPage], LabelSheetDialog]] = {
@@ -182,3 +185,48 @@ def test_cards_already_printed_for_the_season_can_be_left_out(
     settle(page, qtbot)
     assert [card.party_id for card in dialog.draft.cards] == party_ids
     dialog.reject()
+
+
+def test_the_cards_dialog_saves_the_look_in_the_file(
+    page: MembersPage, qtbot: Any, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    (tmp_path / "logo.png").write_bytes(draw_logo(BURGUNDY))
+    monkeypatch.setattr(page.context, "ask_open", lambda *_given: tmp_path / "logo.png")
+    dialog = MembershipCardsDialog(page, page.context, [page.view.shown_rows()[0].id]).begin()
+    settle(page, qtbot)
+
+    dialog.tabs.choose("look")
+    picture_tile = dialog.designs.tiles[CardDesign.PICTURE]
+    for control in (dialog.look.logo.choose_button, picture_tile, dialog.look.form.fields["has_code"].control):
+        control.click()
+        settle(page, qtbot)
+    assert picture_tile.isChecked()
+    assert not picture_tile.image.isNull()
+
+    QTest.keyClicks(dialog.look.line, "05 36 49 00 01")
+    dialog.reject()
+    settle(page, qtbot)
+    draft = page.app.cards.draft()
+    assert (draft.style.design, draft.style.has_code, draft.style.line) == (CardDesign.PICTURE, False, "05 36 49 00 01")
+    assert draft.association.colour == BURGUNDY
+
+
+def test_the_backs_follow_the_fronts_on_the_same_cells(
+    page: MembersPage, qtbot: Any, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    files = [tmp_path / "fronts.pdf", tmp_path / "backs.pdf"]
+    targets = iter(files)
+    monkeypatch.setattr(page.context, "ask_save", lambda *_given: next(targets))
+    dialog = MembershipCardsDialog(page, page.context, [card.party_id for card in page.app.cards.draft().cards[:3]])
+    dialog.begin()
+    settle(page, qtbot)
+    QTest.keyClicks(dialog.look.back_text, "Personnelle")
+
+    dialog.save.click()
+    settle(page, qtbot)
+    assert (dialog.turning_hint.isVisible(), dialog.form.value("start_cell")) == (True, 1)
+    dialog.save.click()
+    settle(page, qtbot)
+
+    counts = [[text.count("Personnelle") for text in texts(file.read_bytes())] for file in files]
+    assert counts == [[0], [3]]

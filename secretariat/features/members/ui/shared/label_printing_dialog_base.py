@@ -28,7 +28,7 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.pdf_output import PrintResult, send_to_printer
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved
-from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
+from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.pdf_preview import PdfPreview
@@ -79,6 +79,7 @@ class LabelSheetDialog(ModalDialog):
     """
 
     file_name = "{date}"
+    dialog_size = QSize(940, 640)
     settings_key = ""  # set to remember the format separately from cards and labels
 
     def __init__(
@@ -91,7 +92,7 @@ class LabelSheetDialog(ModalDialog):
         is_cards: bool,
         subtitle: str = "",
     ) -> None:
-        super().__init__(window, title, subtitle, size=QSize(940, 640))
+        super().__init__(window, title, subtitle, size=self.dialog_size)
         self.context = context
         self._today = ""
         self._count = 0
@@ -168,12 +169,9 @@ class LabelSheetDialog(ModalDialog):
         holder.add(
             self.form, self.summary_label, self.page_count_label, self.left_out, row(self.align_button, None), None
         )
-        scroller = ScrollColumn(holder)
-        scroller.setFixedWidth(_FORM_WIDTH)
-
-        columns = QHBoxLayout()
-        fill_layout(columns, scroller, (self.preview, 1))
-        self.body.addLayout(columns, 1)
+        options = ScrollColumn(holder)
+        options.setFixedWidth(_FORM_WIDTH)
+        self.body.addLayout(self.arrange_columns(options), 1)
 
     def _list_alignment_fields(self) -> list[QWidget]:
         return [self.form.fields[key] for key in _ALIGNMENT_KEYS]
@@ -188,6 +186,18 @@ class LabelSheetDialog(ModalDialog):
 
     def add_options(self, form: FormWidget) -> None:
         """Add the subclass's own fields to the options form."""
+
+    def arrange_columns(self, options: QWidget) -> QHBoxLayout:
+        """Lay out the options beside the preview."""
+        return row(options, (self.preview, 1))
+
+    def count_pages_per_sheet(self) -> int:
+        """Return how many pages of the PDF go on one sheet."""
+        return 1
+
+    def start_next_pass(self) -> bool:
+        """Prepare to print the other side of the sheets just printed or saved, and return whether there is one."""
+        return False
 
     @abstractmethod
     def load(self) -> None:
@@ -288,7 +298,7 @@ class LabelSheetDialog(ModalDialog):
             self.context,
             work,
             lane="files",
-            on_done=lambda pdf: self.preview.show_pdf(pdf, total_pages=pages),
+            on_done=lambda pdf: self.preview.show_pdf(pdf, total_pages=pages * self.count_pages_per_sheet()),
             owner=self,
         )
 
@@ -314,7 +324,8 @@ class LabelSheetDialog(ModalDialog):
     def _on_saved(self, target: Path, placement: LabelPlacement) -> None:
         self._save_settings(placement, is_complete=True)
         notify_file_saved(self.context, self, _("File saved: {file}", file=target.name), target)
-        self.accept()
+        if not self.start_next_pass():
+            self.accept()
 
     def print_sheets(self) -> None:
         """Render all sheets, then open the print dialog. This dialog stays open, to reprint a jammed sheet."""
@@ -333,6 +344,8 @@ class LabelSheetDialog(ModalDialog):
 
         def on_printed(result: PrintResult) -> None:
             self._save_settings(placement, is_complete=result.is_complete)
+            if result.is_complete:
+                self.start_next_pass()
 
         act(self.context, work, lane="files", title=_("Preparing the sheets"), on_done=send, owner=self)
 
