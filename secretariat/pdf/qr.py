@@ -11,6 +11,7 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.pdf.styles import MM
 
 QUIET_MODULES = 4
+_BINARY_DIGITS = bytes.maketrans(b"\0\1", b"01")
 
 
 class SepaTransfer(NamedTuple):
@@ -66,5 +67,5 @@ def encode_transfer(transfer: SepaTransfer) -> QrCode | None:
 
 def _pack_matrix(matrix: Sequence[Sequence[int]]) -> QrCode:
     row_bytes = (len(matrix) + 7) // 8
-    rows = ("".join(map(str, row)).ljust(8 * row_bytes, "0") for row in matrix)
+    rows = (bytes(row).translate(_BINARY_DIGITS).ljust(8 * row_bytes, b"0") for row in matrix)
     return QrCode(len(matrix), b"".join(int(bits, 2).to_bytes(row_bytes) for bits in rows))
