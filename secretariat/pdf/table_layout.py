@@ -128,10 +128,10 @@ class PdfTableLayout:
         return (*heading_lines, *(break_lines(text, self._size, width) if text else ()))
 
     def add_grid(self, strip: Strip) -> Strip:
-        """Return a copy of a row with a rule on each side of every cell, and one below."""
+        """Return a copy of a row with rules around every cell."""
         edges = (*self._lefts, self._left + self._wide - _RULE)
         rules = [PlacedBox(left, 0.0, _RULE, strip.height, fill=BORDER) for left in edges]
-        rules.append(PlacedBox(self._left, strip.height - _RULE, self._wide, _RULE, fill=BORDER))
+        rules += [PlacedBox(self._left, top - _RULE, self._wide, _RULE, fill=BORDER) for top in (0.0, strip.height)]
         return strip._replace(boxes=(*strip.boxes, *rules))
 
     def _build_strip(

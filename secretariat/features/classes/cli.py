@@ -195,4 +195,5 @@ def write_week(context: CommandContext, arguments: Namespace) -> None:
 
 
 def _report(file: str, page_count: int) -> None:
-    echo(f"{file} ({ngettext('{count} page', '{count} pages', page_count)})")
+    pages = ngettext("{count} page", "{count} pages", page_count)
+    echo(f"{file} ({pages})")

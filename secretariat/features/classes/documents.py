@@ -111,4 +111,4 @@ def write_timetable(
 def _build_lesson_cell(slot: Slot, row: ClassRow, *, with_dates: bool) -> GridCell:
     hours = format_time_range(slot.starts, slot.ends) if slot.starts else ""
     dates = format_class_dates(row.schedule) if with_dates else ""
-    return GridCell(join_texts(hours, join_details(slot.place, row.schedule.teacher), dates, separator="\n"), row.name)
+    return GridCell(join_texts(hours, slot.place, row.schedule.teacher, dates, separator="\n"), row.name)

@@ -97,5 +97,5 @@ def preview_timetable(window: QWidget, context: UiContext, route: PrintTimetable
             target, app.association.letterhead(), app.service(ClassService).classes(route.year), progress
         ),
         title=_("Timetable"),
-        file_name=f"{_('Timetable')}.pdf",
+        file_name=_("Timetable") + ".pdf",
     )

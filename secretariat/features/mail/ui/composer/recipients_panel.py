@@ -216,8 +216,8 @@ class RecipientsPanel(QFrame):
         self.groups: Sequence[RecipientGroup] = ()
         self.add_class = button(_("A class"), "link", icon="plus", on=lambda: self.offer_groups(self.add_class))
         self.add_class.hide()
-        title = label(_("Recipients"), "sub")
-        self._head = wrap_layout(row(title, None, self.add_class, self.add, spacing=4, margins=(16, 10, 12, 0)))
+        self._title = label(_("Recipients"), "sub")
+        self._head = wrap_layout(row(self._title, None, self.add_class, self.add, spacing=4, margins=(16, 10, 12, 0)))
         self.chips = ChipBar()
         for key, text in (("all", _("Everybody")), ("email", _("E-mail")), ("paper", _("Paper"))):
             self.chips.add_state(key, text)
@@ -301,6 +301,7 @@ class RecipientsPanel(QFrame):
         self._fit_width()
 
     def _fit_width(self) -> None:
+        self._title.setHidden(self._is_narrow and bool(self.groups))  # both buttons need its room
         narrow, wide = _WIDTHS_WITH_DETAIL if self._detail_title else _WIDTHS
         self.setFixedWidth(narrow if self._is_narrow else wide + self._detail_width - _MIN_DETAIL_WIDTH)
 
@@ -367,6 +368,7 @@ class RecipientsPanel(QFrame):
     def show_groups(self, groups: Sequence[RecipientGroup]) -> None:
         self.groups = groups
         self.add_class.setVisible(bool(groups))
+        self._fit_width()
 
     def offer_groups(self, under: QWidget) -> None:
         """Open the menu of the classes that can be added."""
