@@ -111,6 +111,6 @@ def test_the_timetable_shows_the_days_that_have_lessons_and_names_no_pupil(club:
 
     text = " ".join(" ".join(extract_lines(target.getvalue())).split())
     assert "Lundi Mercredi" in text
-    assert "Studio · Ana Roy" in text
+    assert "Jazz 14 h – 15 h 30 Studio Ana Roy" in text
     assert "Autres cours : Éveil, Licence" in text
     assert "Bea" not in text

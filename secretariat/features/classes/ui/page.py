@@ -71,7 +71,8 @@ class ClassesPage(ListPage[ClassRow]):
         self.print_lists = button(
             _("Print all the lists"), icon="printer", on=lambda: context.go_to(PrintClassListsRoute(year=self.year))
         )
-        self.header.add_actions(self._build_add_button(), self.print_timetable, self.print_lists)
+        self.header.add_actions(self.print_timetable, self.print_lists)
+        self.list.bar.insertWidget(self.list.bar.indexOf(self.list.columns), self._build_add_button())
         self.show_season(None)
 
     def show_season(self, year: int | None) -> None:
