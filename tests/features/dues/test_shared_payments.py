@@ -376,6 +376,18 @@ def test_a_bounced_cheque_can_be_given_its_right_amount_and_member(club: Sibling
     assert not any(account.closing for account in club.app.ledger.report(SEASON).accounts)
 
 
+def test_a_family_cheque_that_bounced_later_follows_a_corrected_rate_until_then(club: Siblings) -> None:
+    cheque_id = club.pay(club.leo, 166, 142, method=PaymentMethod.CHEQUE)
+    club.app.dues.create_deposit_slip([cheque_id])
+    club.go_to(MARCH)
+    cancel(club, cheque_id, PaymentReversal.BOUNCED)
+
+    club.set_rate(club.leo, "Enfant")
+
+    assert not club.app.dues.debts(date(2026, 12, 31))
+    assert club.read_balances() == (142, 166, 0)
+
+
 def test_a_sale_lowered_below_its_payment_frees_an_advance_on_request(club: Siblings) -> None:
     sale_id = club.app.ledger.save_receivable(build_sale(club, 80))
     club.app.dues.record_payment(

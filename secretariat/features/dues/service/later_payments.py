@@ -301,11 +301,12 @@ class _Resplit:
         """Load as they stood before the payment the other debts that it was for: relatives' dues, places, sales."""
         payment = self._payment
         ids = [debt_id for debt_id in self._named_ids if debt_id not in own_ids]
-        if not ids or payment.sharing is PaymentSharing.TYPED or payment.cancelled_on is not None:
+        if not ids or payment.sharing is PaymentSharing.TYPED:
             return []
 
         lock_debts(self._unit, None, ids=ids)
-        debts = self._load_other_debts(Receivable.id.in_(ids))
+        # Only on dues does the replay of advances let a reversal follow new shares.
+        debts = self._load_other_debts(Receivable.id.in_(ids)) if payment.cancelled_on is None else []
         query = select(Due).where(Due.id.in_(self._history.dues.keys() & ids), Due.cancelled_on.is_(None))
         entered_first = load_shares_entered_first(self._unit.session, payment, ids)
         for due in self._unit.session.scalars(query):
