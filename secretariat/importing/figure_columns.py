@@ -13,7 +13,7 @@ from secretariat.importing.headers import normalize_header
 
 
 class FigureMeaning(Struct, frozen=True):
-    """One thing that a column can be: a stable key and an ``N_`` title. Its cells are money unless ``is_count``."""
+    """One thing that a column can be: a stable key, and an ``N_`` or translated title. Money unless ``is_count``."""
 
     key: str
     title: str

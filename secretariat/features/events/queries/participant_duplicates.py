@@ -47,7 +47,7 @@ def flag_repeated_payments(
     entries = [_build_money(context, payment) for payment in payments]
     duplicates = find_duplicates(session, entries, excluded_ids=excluded_ids)
     repeated = [payment for payment, duplicate in zip(payments, duplicates, strict=True) if duplicate]
-    line_ids = {step.id for payment in repeated for step in payment.steps}
+    line_ids = {step.id for payment in repeated for step in payment.row_steps}
     lines = [
         match._replace(line=replace(match.line, repeats_payment=True)) if match.line.id in line_ids else match
         for match in context.lines
@@ -57,12 +57,12 @@ def flag_repeated_payments(
 
 def _build_money(context: ParticipantImportContext, payment: RowPayment) -> NewMoney:
     participant = payment.payer
-    line = payment.steps[0].line
+    line = payment.row_steps[0].line
     transaction = Transaction(
         party_id=participant.organisation_id or participant.person_id,
         payer=participant.name,
         paid_on=context.get_payment_date(line),
-        amount=sum(step.money for step in payment.steps),
-        method=line.method,
+        amount=sum(share for _step, share in payment.shares),
+        method=payment.method,
     )
     return NewMoney(transaction)

@@ -458,3 +458,11 @@ def test_many_questions_take_turns_with_the_list(
     assert not dialog.figures.isVisible()
     assert dialog.table.viewport().height() >= 3 * dialog.table.rowHeight(0)
     user.press("Esc")
+
+
+def test_line_of_the_file_shows_what_the_whole_line_paid(screen: Screen, user: SimulatedUser, tmp_path: Path) -> None:
+    lines = ("Nom;Nombre de places;Chèque;Espèces", "Luc Roy;3;130;95")
+    dialog = drop(write_ticket_file(tmp_path, *lines), screen.page.panel, user)
+    texts = [" ".join(text.text().split()) for text in dialog.choices.findChildren(QLabel)]
+    assert any(text.startswith("130,00 €") and "+ 95,00 €" in text for text in texts), texts
+    user.press("Esc")

@@ -10,7 +10,11 @@ from secretariat.core.errors import UserError
 from secretariat.core.text_normalization import split_words
 from secretariat.features.events.rules.participant_import.count_values import find_count
 from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
+from secretariat.features.events.rules.participant_import.payment_values import find_titled_method
+from secretariat.features.events.rules.participant_import.place_columns import is_group_title
 from secretariat.features.events.rules.tickets import EventPrices
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.member_import.money_titles import has_other_subject, is_instalment_title, mentions_dues
 from secretariat.formats.cell_readers import read_amount
 from secretariat.importing.cells import is_phone
 from secretariat.importing.headers import normalize_header
@@ -25,8 +29,7 @@ _MONEY_TITLE = re.compile(
 )
 _SUM_WITH_WORDS = re.compile(r"\d{1,4}(?:[.,]\d\d?)? ?(?:€|[^\W\d])\D*")
 _CODE = re.compile(r"0\d+|\d{7,}")
-_COUNT_WORDS = frozenset({"nombre", "nbre", "nbr", "nb", "de", "d", "place", "repa"})
-_AGE_GROUPS = (frozenset({"adulte"}), frozenset({"enfant"}))
+_MAX_PLACES_PER_PAYMENT = 20
 _CLEAR_TITLES = {
     ParticipantColumn.TOTAL: re.compile(r"(?:prix|montant|total|somme)?(?:apayer|aregler|due?)|pricetopay|amountdue"),
     ParticipantColumn.QUANTITY: re.compile(r"(?:nombre|nbre?|nb)?(?:de?)?(?:personnes|pers|places|participants)"),
@@ -72,14 +75,20 @@ def are_ticks(cells: Iterable[str]) -> bool:
     return {"1"} <= set(cells) <= {"", "0", "1"}
 
 
-def find_counted_ticket_type(header: str, prices: EventPrices) -> str:
-    """Return the event's ticket type that a title such as « Nb enfants » counts, or an empty string."""
-    names = (choice.name for choice in prices.ticket_types)
-    return next((name for name in names if _find_subject(name) == _find_subject(header)), "")
+def is_means_column(header: str, cells: Sequence[str], prices: EventPrices) -> bool:
+    """Return whether a column holds what was received by one means, as « Chèque » does in a list of members.
 
+    Figures that are far from the event's prices may count cheques, or be their numbers.
+    """
+    is_for_something_else = has_other_subject(" ".join(split_words(header))) or mentions_dues(header)
+    if is_for_something_else or not is_instalment_title(header):
+        return False
+    if find_titled_method(header) in (None, PaymentMethod.DEBIT):  # a deposit or a debit may be still to come
+        return False
 
-def _find_subject(title: str) -> frozenset[str]:
-    return frozenset(word.removesuffix("s") for word in split_words(title)) - _COUNT_WORDS
+    rates = list(filter(None, (prices.member, prices.guest, *(choice.price for choice in prices.ticket_types))))
+    highest = max((find_figure(cell) or 0 for cell in set(cells)), default=0)
+    return bool(rates) and min(rates) <= highest <= max(rates) * _MAX_PLACES_PER_PAYMENT
 
 
 def find_titled_roles(headers: Mapping[int, str], prices: EventPrices) -> dict[int, ParticipantColumn]:
@@ -91,9 +100,7 @@ def find_titled_roles(headers: Mapping[int, str], prices: EventPrices) -> dict[i
             roles[positions[0]] = role
 
     # « Enfants » alone may come on top of the person named.
-    subjects = {position: _find_subject(header) for position, header in headers.items()}
-    groups = {*_AGE_GROUPS, *(_find_subject(choice.name) for choice in prices.ticket_types)}
-    counted = [position for position, subject in subjects.items() if subject in groups]
+    counted = [position for position, header in headers.items() if is_group_title(header, prices)]
     if len(counted) > 1 and ParticipantColumn.QUANTITY not in roles.values():
         roles |= dict.fromkeys(counted, ParticipantColumn.QUANTITY)
     return roles

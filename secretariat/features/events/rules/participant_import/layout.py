@@ -21,9 +21,18 @@ from secretariat.features.events.rules.participant_import.figure_titles import (
     find_figure,
     find_titled_roles,
     has_sums,
+    is_means_column,
     is_price_title,
 )
 from secretariat.features.events.rules.participant_import.participant_line import is_summary_label
+from secretariat.features.events.rules.participant_import.place_columns import (
+    PRICE_SEPARATOR,
+    build_count_key,
+    find_answered_prices,
+    find_titled_prices,
+    is_group_title,
+    iter_count_meanings,
+)
 from secretariat.features.events.rules.tickets import ZERO, EventPrices
 from secretariat.formats.cell_readers import detect_decimal_mark
 from secretariat.formats.list_limits import check_name_lengths
@@ -32,19 +41,21 @@ from secretariat.importing.fields import ColumnMatch
 from secretariat.importing.figure_columns import NOT_IMPORTED, FigureColumn, FigureMeaning
 
 ColumnAnswers = Mapping[int, str]
-"""What the user says that columns are, by position: the value of a ``ParticipantColumn``, or ``NOT_IMPORTED.key``."""
+"""What the user says that columns are, by position: the value of a ``ParticipantColumn``, or ``NOT_IMPORTED.key``.
+
+The answer for a column of places may go on with ``PRICE_SEPARATOR`` and a ticket type.
+"""
 
 _REOPENED = "?"  # in place of an answer, for a column of figures that is to be asked about
 
-_MEANINGS = (
-    *(FigureMeaning(role.value, role.label, is_count=True) for role in COUNT_COLUMNS),
+_MONEY_MEANINGS = (
     FigureMeaning(ParticipantColumn.PAID.value, N_("Amount received")),
     *(
         FigureMeaning(role.value, role.label)
         for role in map(ParticipantColumn, ("total", "amount", "balance", "option_amount", "discount", "fees"))
     ),
 )
-_FIGURE_ROLES = frozenset(ParticipantColumn(meaning.key) for meaning in _MEANINGS)
+_FIGURE_ROLES = frozenset((*COUNT_COLUMNS, *(ParticipantColumn(meaning.key) for meaning in _MONEY_MEANINGS)))
 # These take a title such as « Participants » or « Tarif » even above numbers.
 _TEXT_ROLES = frozenset(
     (
@@ -68,6 +79,7 @@ class ParticipantLayout(Struct, frozen=True, kw_only=True):
     Attributes:
         rows: The rows of the table, without its totals.
         roles: A column of figures that waits for an answer has ``NOTHING``.
+        ticket_types: That of each column of places whose price is known, by position; empty for the usual price.
         doubtful: The positions of the other columns that decide something and that the user should check.
         has_known_headers: Titles, or the user, have said which columns identify the people.
     """
@@ -75,6 +87,7 @@ class ParticipantLayout(Struct, frozen=True, kw_only=True):
     table: ParsedTable
     rows: Sequence[Row]
     roles: tuple[ParticipantColumn, ...]
+    ticket_types: Mapping[int, str]
     figures: tuple[FigureColumn, ...]
     doubtful: tuple[int, ...]
     has_known_headers: bool
@@ -108,11 +121,7 @@ class ParticipantLayout(Struct, frozen=True, kw_only=True):
 def read_layout(table: ParsedTable, answers: ColumnAnswers, prices: EventPrices) -> ParticipantLayout:
     """Give each column its role. A column of sums or counts has none unless its title or the user makes it sure."""
     detected = detect_participant_columns(table)
-    chosen = {
-        position: ParticipantColumn.NOTHING if key == NOT_IMPORTED.key else ParticipantColumn(key)
-        for position, key in answers.items()
-        if key != _REOPENED
-    }
+    chosen = {position: _read_role(key) for position, key in answers.items() if key != _REOPENED}
     roles = dict(enumerate(detected.roles)) | chosen
     name_positions = [position for position, role in roles.items() if role in _NAME_ROLES]
     check_name_lengths(table, name_positions)
@@ -127,16 +136,32 @@ def read_layout(table: ParsedTable, answers: ColumnAnswers, prices: EventPrices)
     sure = _find_sure_roles(table, detected, chosen, positions, cells, prices)
     sure = {position: role for position, role in sure.items() if answers.get(position) != _REOPENED}
 
+    counted = {position: table.headers[position] for position, role in sure.items() if role in COUNT_COLUMNS}
+    ticket_types = find_titled_prices(counted, prices) | find_answered_prices(answers, prices)
+    do_rows_name_price = len(counted) == 1 and ParticipantColumn.TARIFF in sure.values()
+    if prices.ticket_types and not do_rows_name_price:
+        for position in (counted.keys() & positions) - ticket_types.keys():
+            del sure[position]
+
     return ParticipantLayout(
         table=table,
         rows=rows,
         roles=tuple(sure.get(position, ParticipantColumn.NOTHING) for position in roles),
+        ticket_types=ticket_types,
         figures=tuple(
-            _describe_figures(table, position, cells[position], sure.get(position)) for position in positions
+            _describe_figures(
+                table, position, cells[position], sure.get(position), ticket_types.get(position, ""), prices
+            )
+            for position in positions
         ),
         doubtful=tuple(position for position in detected.doubtful if position not in (*chosen, *positions)),
         has_known_headers=detected.has_known_headers or not IDENTIFYING_COLUMNS.isdisjoint(chosen.values()),
     )
+
+
+def _read_role(answer: str) -> ParticipantColumn:
+    key, _separator, _ticket_type = answer.partition(PRICE_SEPARATOR)
+    return ParticipantColumn.NOTHING if key == NOT_IMPORTED.key else ParticipantColumn(key)
 
 
 def _remove_totals(rows: Sequence[Row], name_positions: Sequence[int]) -> list[Row]:
@@ -198,7 +223,12 @@ def _find_sure_roles(
     }
 
     # A second column with the same role may repeat or include the first.
-    taken = {role for position, role in sure.items() if position in positions}
+    taken = {
+        role
+        for position, role in sure.items()
+        if position in positions
+        and not (role is ParticipantColumn.QUANTITY and is_group_title(headers[position], prices))
+    }
     sure |= {position: role for position, role in find_titled_roles(headers, prices).items() if role not in taken}
     sure |= chosen
 
@@ -223,20 +253,37 @@ def _find_sure_roles(
             sure[priced[0]] = ParticipantColumn.TOTAL
         elif not has_counts:
             sure[priced[0]] = ParticipantColumn.AMOUNT
+
+    # These come last, since a « Montant » beside them may be their sum and not the price.
+    means = [position for position in positions if is_means_column(headers[position], cells[position], prices)]
+    if not any(sure.get(position) is ParticipantColumn.PAID for position in positions if position not in means):
+        sure = dict.fromkeys(means, ParticipantColumn.PAID) | sure
     return sure
 
 
 def _describe_figures(
-    table: ParsedTable, position: int, cells: Sequence[str], role: ParticipantColumn | None
+    table: ParsedTable,
+    position: int,
+    cells: Sequence[str],
+    role: ParticipantColumn | None,
+    ticket_type: str,
+    prices: EventPrices,
 ) -> FigureColumn:
     decimal_mark = detect_decimal_mark(cells)
     is_count = all(find_count(cell) is not None or find_figure(cell) is None for cell in set(cells))
     question = ParticipantColumn.QUESTION
+    meaning = "" if role is None else role.value or NOT_IMPORTED.key
+    if role in COUNT_COLUMNS:
+        meaning = build_count_key(role, ticket_type, prices)
     return FigureColumn(
         position=position,
         header=get_column_title(table, position),
         total=sum((find_figure(cell, decimal_mark) or ZERO for cell in cells), ZERO),
-        meanings=(*_MEANINGS, FigureMeaning(question.value, question.label, is_count=is_count)),
-        meaning="" if role is None else role.value or NOT_IMPORTED.key,
+        meanings=(
+            *iter_count_meanings(prices),
+            *_MONEY_MEANINGS,
+            FigureMeaning(question.value, question.label, is_count=is_count),
+        ),
+        meaning=meaning,
         is_count=is_count,
     )

@@ -7,6 +7,7 @@ import re
 from collections.abc import Collection, Mapping
 from datetime import date, datetime
 from decimal import Decimal
+from typing import NamedTuple
 
 import msgspec
 
@@ -49,6 +50,13 @@ class TicketOrderState(enum.Enum):
     UNCLEAR = enum.auto()
 
 
+class ListedSum(NamedTuple):
+    """One of the payments of a row."""
+
+    amount: Decimal
+    method: PaymentMethod
+
+
 class ParticipantLine(Struct, frozen=True, kw_only=True):
     """Hold one participant read from a list."""
 
@@ -84,6 +92,7 @@ class ParticipantLine(Struct, frozen=True, kw_only=True):
 
     # The price and its payment.
     ticket_type: str = ""
+    unpriced_column: int | None = None  # the column that counts the place, if the event has no price for its title
     amount: Decimal | None = None  # the ticket price, before ``discount``
     extras: Mapping[str, Decimal] = msgspec.field(
         default_factory=dict
@@ -94,6 +103,7 @@ class ParticipantLine(Struct, frozen=True, kw_only=True):
     total: Decimal | None = None  # the price that the list asks, options included
     received: Decimal | None = None  # what the list says was paid, whatever the price
     balance: Decimal | None = None  # what it says is left to pay, instead
+    row_payments: tuple[ListedSum, ...] = ()  # those of the whole row; before ``share_row``, only if there are several
     is_paid: bool = False  # ``amount`` is paid in full
     is_settled: bool = False  # marked as paid without an amount
     is_given_back: bool = False  # the amount was negative

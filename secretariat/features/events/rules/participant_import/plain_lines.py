@@ -112,7 +112,7 @@ def _build_contact(step: ParticipantImportStep, place: PlannedRegistration) -> L
 
 
 def _build_payment(context: ParticipantImportContext, payment: RowPayment) -> ListedTicketPayment:
-    step, *others = payment.steps
+    (step, amount), *others = payment.shares
     place = step.registration
     assert place is not None
     line = step.line
@@ -124,12 +124,12 @@ def _build_payment(context: ParticipantImportContext, payment: RowPayment) -> Li
     return ListedTicketPayment(
         place_key=place.key,
         name=step.name,
-        amount=step.money,
-        other_shares=[(other.registration.key, other.money) for other in others if other.registration],
+        amount=amount,
+        other_shares=[(other.registration.key, share) for other, share in others if other.registration],
         payer=None if payment.payer == place.participant else payment.payer,
         paid_on=day,
         is_dated=is_dated,
-        method=line.method,
+        method=payment.method,
         is_online=line.is_online,
         ticket=line.ticket,
         reference=line.reference,

@@ -3,43 +3,98 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from typing import NamedTuple
 
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.participant_import.match_types import ParticipantCandidate
+from secretariat.features.events.rules.participant_import.participant_line import ListedSum
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportStep,
     PlannedRegistration,
 )
-from secretariat.features.events.rules.tickets import ZERO
+from secretariat.features.events.rules.tickets import ZERO, TicketPaymentEntry
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 
 class RowPayment(NamedTuple):
-    """One payment, with the steps of the places that share it."""
+    """One payment, with what it brings to the place of each step. ``row_steps`` are all that its row pays."""
 
     payer: ParticipantCandidate
-    steps: Sequence[ParticipantImportStep]
+    method: PaymentMethod
+    shares: Sequence[tuple[ParticipantImportStep, Decimal]]
+    row_steps: Sequence[ParticipantImportStep]
 
 
-def group_payments(paying: Iterable[ParticipantImportStep], steps: Iterable[ParticipantImportStep]) -> list[RowPayment]:
-    """Return the payments of the ``paying`` ones of a plan's steps. The money of a row is one, from its person."""
+def group_payments(paying: Iterable[ParticipantImportStep], steps: Sequence[ParticipantImportStep]) -> list[RowPayment]:
+    """Return the payments of the ``paying`` ones of a plan's steps. Each sum of a row is one, from its person."""
     hosts = {step.line.row: step.participant for step in steps if not step.line.is_companion}
+    recorded: defaultdict[int, list[TicketPaymentEntry]] = defaultdict(list)
+    for step in steps:
+        recorded[step.line.row] += step.before.by_hand if step.before else ()
     groups: defaultdict[int | str, list[ParticipantImportStep]] = defaultdict(list)
     for step in paying:
         groups[step.line.row if _is_share_of_row(step) else step.id].append(step)
 
-    payments = []
+    payments: list[RowPayment] = []
     for group in groups.values():
         first = group[0]
+        line = first.line
         assert first.registration is not None
-        host = hosts.get(first.line.row) if first.line.is_companion and _is_share_of_row(first) else None
-        payments.append(RowPayment(host or first.registration.participant, group))
+        host = hosts.get(line.row) if line.is_companion and _is_share_of_row(first) else None
+        payer = host or first.registration.participant
+        if len(line.row_payments) > 1 and _is_share_of_row(first):
+            money = sum((step.money for step in group), ZERO)
+            payments += _fill_places(payer, _find_new_sums(line.row_payments, recorded[line.row], money), group)
+        else:
+            payments.append(RowPayment(payer, line.method, [(step, step.money) for step in group], group))
     return payments
+
+
+def _find_new_sums(
+    listed: Sequence[ListedSum], recorded: Sequence[TicketPaymentEntry], money: Decimal
+) -> list[ListedSum]:
+    """Return the payments of a row that make up its new ``money``, given those that its places have received."""
+    by_method: defaultdict[PaymentMethod, Decimal] = defaultdict(Decimal)
+    for payment in recorded:
+        by_method[payment.method] += max(ZERO, payment.amount)
+
+    amounts = []
+    for amount, method in listed:
+        known = min(amount, by_method[method])
+        by_method[method] -= known
+        amounts.append(amount - known)
+    if sum(amounts) < money:  # what is recorded is that of another row
+        amounts = [amount for amount, _method in listed]
+
+    # The rest was recorded with another means, or is for a place that is left out. A cheque is the last to be cut.
+    excess = sum(amounts) - money
+    ranks = [
+        (amount != excess, part.method is PaymentMethod.CHEQUE) for amount, part in zip(amounts, listed, strict=True)
+    ]
+    for index in sorted(range(len(listed)), key=ranks.__getitem__):
+        cut = min(excess, amounts[index])
+        amounts[index] -= cut
+        excess -= cut
+    return [ListedSum(amount, part.method) for amount, part in zip(amounts, listed, strict=True) if amount]
+
+
+def _fill_places(
+    payer: ParticipantCandidate, sums: Sequence[ListedSum], steps: Sequence[ParticipantImportStep]
+) -> Iterator[RowPayment]:
+    """Yield a payment for each sum, which goes to the places in their order."""
+    unfilled = [step.money for step in steps]
+    for amount, method in sums:
+        shares = []
+        for index, step in enumerate(steps):
+            if share := min(amount, unfilled[index]):
+                shares.append((step, share))
+                unfilled[index] -= share
+                amount -= share
+        yield RowPayment(payer, method, shares, steps)
 
 
 def _is_share_of_row(step: ParticipantImportStep) -> bool:

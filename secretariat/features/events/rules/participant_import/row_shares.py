@@ -8,7 +8,7 @@ from dataclasses import replace
 from decimal import ROUND_DOWN, Decimal
 from typing import NamedTuple
 
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
+from secretariat.features.events.rules.participant_import.participant_line import ListedSum, ParticipantLine
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportContext,
     PlannedRegistration,
@@ -59,7 +59,7 @@ def share_row(
     if total is None:
         prices = [place.known.price if place.known else rate for place, rate in zip(places, rates, strict=True)]
     else:
-        prices = _share_total(total, places, rates, context.decimals)
+        prices = _share_total(context, total, places, rates)
         lines = [replace(line, total=price) for line, price in zip(lines, prices, strict=True)]
 
     received = host.received if host.balance is None else max(ZERO, sum(prices) - host.balance)
@@ -68,7 +68,8 @@ def share_row(
     shares = [received]
     if len(places) > 1 or former:
         shares = _share_payment(received, prices, places, former, unclaimed)
-    return [replace(line, received=share) for line, share in zip(lines, shares, strict=True)]
+    payments = host.row_payments or (ListedSum(received, host.method),)
+    return [replace(line, received=share, row_payments=payments) for line, share in zip(lines, shares, strict=True)]
 
 
 def _keep_ticket_types(places: Sequence[RowPlace]) -> Sequence[RowPlace]:
@@ -85,15 +86,41 @@ def _keep_ticket_types(places: Sequence[RowPlace]) -> Sequence[RowPlace]:
     ]
 
 
-def _share_total(total: Decimal, places: Sequence[RowPlace], rates: Sequence[Decimal], decimals: int) -> list[Decimal]:
-    """Return the price of each place, in proportion to its rate. Registered places keep theirs if the total allows."""
+def _share_total(
+    context: ParticipantImportContext, total: Decimal, places: Sequence[RowPlace], rates: Sequence[Decimal]
+) -> list[Decimal]:
+    """Return the price of each place. Registered places keep theirs if the total allows."""
     rest = total - sum(place.known.price for place in places if place.known)
-    new_rates = [rate for place, rate in zip(places, rates, strict=True) if not place.known]
-    if rest < 0 or (rest and not new_rates):
-        return split_amount(total, rates, decimals)
+    new = [index for index, place in enumerate(places) if not place.known]
+    if rest < 0 or (rest and not new):
+        return _fit_rates(context, total, [place.line for place in places], rates)
 
-    new_prices = iter(split_amount(rest, new_rates, decimals))
+    new_prices = iter(_fit_rates(context, rest, [places[index].line for index in new], [rates[index] for index in new]))
     return [place.known.price if place.known else next(new_prices) for place in places]
+
+
+def _fit_rates(
+    context: ParticipantImportContext, total: Decimal, lines: Sequence[ParticipantLine], rates: Sequence[Decimal]
+) -> list[Decimal]:
+    """Return prices that come to a total.
+
+    If only one kind of place has no known price, it takes what the others leave. Otherwise all are in proportion to
+    their rates.
+    """
+    prices = context.prices
+    has_usual_price = bool(prices.member or prices.guest)
+    unpriced = [
+        index
+        for index, line in enumerate(lines)
+        if not prices.find_ticket_type(line.ticket_type) and (line.unpriced_column is not None or not has_usual_price)
+    ]
+    rest = total - sum(rate for index, rate in enumerate(rates) if index not in unpriced)
+    if rest < 0 or len({lines[index].unpriced_column for index in unpriced}) != 1:
+        return split_amount(total, rates, context.decimals)
+
+    weights = [rates[index] if has_usual_price else ZERO for index in unpriced]
+    shares = dict(zip(unpriced, split_amount(rest, weights, context.decimals), strict=True))
+    return [shares.get(index, rate) for index, rate in enumerate(rates)]
 
 
 def _share_payment(

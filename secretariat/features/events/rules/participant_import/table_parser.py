@@ -31,10 +31,11 @@ from secretariat.features.events.rules.participant_import.deciding_values import
     is_waiting_list,
 )
 from secretariat.features.events.rules.participant_import.fields import COUNT_COLUMNS, ParticipantColumn
-from secretariat.features.events.rules.participant_import.figure_titles import are_ticks, find_counted_ticket_type
+from secretariat.features.events.rules.participant_import.figure_titles import are_ticks
 from secretariat.features.events.rules.participant_import.layout import ParticipantLayout
 from secretariat.features.events.rules.participant_import.participant_line import (
     TICKET_RANK_SEPARATOR,
+    ListedSum,
     ParticipantLine,
     TicketOrderState,
     clean_participant_name,
@@ -43,17 +44,19 @@ from secretariat.features.events.rules.participant_import.participant_line impor
 )
 from secretariat.features.events.rules.participant_import.payment_values import (
     BALANCE_CHOICES,
-    METHODS_BY_WORD,
     PAID,
     PAYMENT_CHOICES,
+    find_methods,
+    find_titled_method,
 )
+from secretariat.features.events.rules.participant_import.place_columns import is_group_title
 from secretariat.features.events.rules.participant_import.row_shares import split_amount
 from secretariat.features.events.rules.participant_import.ticket_lines import (
     ORDER_MARK,
     apply_refund_lines,
     disambiguate_lines,
 )
-from secretariat.features.events.rules.tickets import ZERO, EventPrices
+from secretariat.features.events.rules.tickets import ZERO, EventPrices, ParticipantPriceCategory
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.name_parsing import detect_name_order, split_full_name
 from secretariat.formats.cell_readers import detect_decimal_mark, read_amount, read_date
@@ -104,6 +107,11 @@ class ParticipantTableContext(NamedTuple):
     answers: ValueAnswers
 
 
+class _ListedPlace(NamedTuple):
+    ticket_type: str
+    unpriced_column: int | None = None
+
+
 def parse_participant_table(
     layout: ParticipantLayout, context: ParticipantTableContext
 ) -> tuple[list[ParticipantLine], list[ValueQuestion]]:
@@ -146,10 +154,22 @@ class _ParticipantTableReader:
             for index in self._indexes[ParticipantColumn.PAID]
             if not are_ticks(row.cells[index] for row in layout.rows)
         ]
-        self._counted_types = {
-            index: find_counted_ticket_type(headers[index], context.prices)
-            for role in COUNT_COLUMNS
-            for index in self._indexes[role]
+        self._titled_methods = {
+            index: find_titled_method(headers[index]) for index in self._indexes[ParticipantColumn.PAID]
+        }
+        self._ticket_types = layout.ticket_types
+
+        # The person named takes the first place, which is not a child's if the row has another.
+        def rank_count(index: int) -> tuple[bool, bool, Decimal]:
+            name = layout.ticket_types.get(index)
+            return name is None, bool(name), -context.prices.get_base_price(ParticipantPriceCategory.GUEST, name or "")
+
+        self._count_indexes = [index for role in COUNT_COLUMNS for index in sorted(self._indexes[role], key=rank_count)]
+        self._unpriced_indexes = {
+            index
+            for index in self._count_indexes
+            if index not in layout.ticket_types
+            if len(self._count_indexes) > 1 or is_group_title(headers[index], context.prices)
         }
 
         # The column « Montant Déjeuner » holds the price of the option « Déjeuner ».
@@ -219,7 +239,7 @@ class _ParticipantTableReader:
         cells = {}
         for index in self._deciding_indexes:
             cell = _read_cell(row, index)
-            is_count = index in self._counted_types and (cell == "-" or find_count(cell) is not None)
+            is_count = index in self._count_indexes and (cell == "-" or find_count(cell) is not None)
             is_amount = index in self._paid_amount_indexes and self._find_amount(cell) is not None
             is_named = self._roles[index] is ParticipantColumn.COMPANIONS and bool(split_companions(cell))
             is_day = self._roles[index] is ParticipantColumn.PAID_ON and self._find_payment_day(cell) is not None
@@ -260,51 +280,57 @@ class _ParticipantTableReader:
     def parse_row(self, row: Row) -> Iterator[ParticipantLine]:
         """Yield the participant of a row, then a companion for each extra place."""
         choices = self._read_choices(row)
-        ticket_types = self._list_places(row, choices)
-        line = self._parse_line(row, choices, ticket_types)
+        places = self._list_places(row, choices)
+        line = self._parse_line(row, choices, places)
         if name_key(line.name) in (_UNNAMED, _UNNAMED * 2):  # in one name column, or in both
             line = self._build_companion(line, self._buyers.get(line.reference, line.reference))
         self._buyers.setdefault(line.reference, line.name)
         if not self._has_orders:  # a second answer names the same companions as the first
             self._companions.pop(line.name or line.email, None)
 
-        if len(ticket_types) < 2 or (line.is_given_back and not line.ticket):
+        if len(places) < 2 or (line.is_given_back and not line.ticket):
             yield line
             return
 
-        amounts = [line.amount] * len(ticket_types)
+        amounts = [line.amount] * len(places)
         if line.amount is not None and not self.get_cell(row, ParticipantColumn.AMOUNT):  # it covers all the tickets
-            amounts = [*split_amount(line.amount, [ZERO] * len(ticket_types), self._currency.decimals)]
+            amounts = [*split_amount(line.amount, [ZERO] * len(places), self._currency.decimals)]
         yield replace(line, amount=amounts[0])
 
         shared = replace(line, total=None, received=None, balance=None, extras={}, options={}, discount=ZERO)
         names = iter(self._list_companion_names(row, choices))
-        for rank in range(1, len(ticket_types)):
+        for rank in range(1, len(places)):
             ticket = f"{line.ticket}{TICKET_RANK_SEPARATOR}{rank}" if line.ticket else ""
             place = replace(
-                shared, id=f"{line.id}+{rank}", ticket=ticket, amount=amounts[rank], ticket_type=ticket_types[rank]
+                shared,
+                id=f"{line.id}+{rank}",
+                ticket=ticket,
+                amount=amounts[rank],
+                ticket_type=places[rank].ticket_type,
+                unpriced_column=places[rank].unpriced_column,
             )
             place = replace(place, note=join_details(next(names, ""), line.note))
             yield self._build_companion(place, line.name or line.email) if line.name or line.email else place
 
-    def _list_places(self, row: Row, choices: Mapping[int, str | None]) -> list[str]:
-        """Return the ticket type of each place of a row."""
+    def _list_places(self, row: Row, choices: Mapping[int, str | None]) -> list[_ListedPlace]:
+        """Return the places of a row, first that of the person named."""
         own_type = self.get_cell(row, ParticipantColumn.TARIFF)
         # If each ticket of an order has its own row, the quantity is that of the whole order.
         order_size = self._rows_per_order[self.get_cell(row, ParticipantColumn.ORDER)]
         if ParticipantColumn.TICKET in self._roles and order_size > 1:
-            return [own_type]
+            return [_ListedPlace(own_type)]
 
         places = []
         is_counted = False
-        for index, ticket_type in self._counted_types.items():
+        for index in self._count_indexes:
             count = find_count(choices.get(index) or _read_cell(row, index))
             if count is None and self._roles[index] is ParticipantColumn.COMPANIONS:
                 count = len(self._find_companions(_read_cell(row, index)))
             if count is not None:
-                places += [ticket_type or own_type] * count
+                unpriced_column = index if index in self._unpriced_indexes else None
+                places += [_ListedPlace(self._ticket_types.get(index) or own_type, unpriced_column)] * count
                 is_counted = is_counted or self._roles[index] is ParticipantColumn.QUANTITY
-        return places if is_counted else [own_type, *places]
+        return places if is_counted else [_ListedPlace(own_type), *places]
 
     def _find_companions(self, cell: str) -> list[str]:
         """Return the people named in a cell who have no row of their own."""
@@ -331,7 +357,9 @@ class _ParticipantTableReader:
             line, name=placeholder_name, last_name="", member_number="", is_companion=True, is_payers_email=True
         )
 
-    def _parse_line(self, row: Row, choices: Mapping[int, str | None], ticket_types: Sequence[str]) -> ParticipantLine:
+    def _parse_line(
+        self, row: Row, choices: Mapping[int, str | None], places: Sequence[_ListedPlace]
+    ) -> ParticipantLine:
         def cell(role: ParticipantColumn) -> str:
             return self.get_cell(row, role)
 
@@ -349,7 +377,7 @@ class _ParticipantTableReader:
             order = TicketOrderState.UNCLEAR
         elif is_refund:
             order = TicketOrderState.REFUNDED
-        elif not (meanings or self._has_orders or ticket_types):  # an answer of « 0 places »
+        elif not (meanings or self._has_orders or places):  # an answer of « 0 places »
             order = TicketOrderState.DECLINED
         else:
             order = _ORDER_STATES.get(meaning, TicketOrderState.STANDS)
@@ -365,14 +393,15 @@ class _ParticipantTableReader:
             payer_email=cell(ParticipantColumn.PAYER_EMAIL) or email,
             payer_name=payer,
             member_number=cell(ParticipantColumn.MEMBER_NUMBER),
-            counts_places=bool(self._counted_types),
+            counts_places=bool(self._count_indexes),
             is_payers_email=not own_email and bool(payer) and not is_same_name(payer, name),
             note=self._read_note(row, unusable, is_disputed=Participation.DISPUTED in meanings),
             ticket=self._read_ticket(row),
             reference=cell(ParticipantColumn.ORDER),
             ordered_at=self._parse_time(cell(ParticipantColumn.DAY)),
             status=join_details(*map(cell, _ANSWER_COLUMNS)),
-            ticket_type=ticket_types[0] if ticket_types else cell(ParticipantColumn.TARIFF),
+            ticket_type=places[0].ticket_type if places else cell(ParticipantColumn.TARIFF),
+            unpriced_column=places[0].unpriced_column if places else None,
             is_final_price=self._has_orders and self._is_final_price(row),
             order=order,
             is_waiting=meaning is Participation.WAITING,
@@ -385,7 +414,7 @@ class _ParticipantTableReader:
             options=self._read_options(row),
             came=Participation.CAME in meanings if self._has_attendance else None,
         )
-        return self._add_money(line, row, choices, meanings, len(ticket_types))
+        return self._add_money(line, row, choices, meanings, len(places))
 
     def _add_money(
         self,
@@ -427,10 +456,22 @@ class _ParticipantTableReader:
             amount=price,
             total=total,
             received=paid,
+            row_payments=() if line.is_online else self._list_payments(row, paid),
             balance=balance,
             is_paid=is_paid_in_full and price is not None,
             is_settled=is_paid_in_full and price is None and bool(mark),
         )
+
+    def _list_payments(self, row: Row, paid: Decimal | None) -> tuple[ListedSum, ...]:
+        """Return a payment for each column of amounts received, if several of them make up what a row ``paid``."""
+        amounts = {index: self._find_amount(row.cells[index]) or ZERO for index in self._paid_amount_indexes}
+        amounts = {index: amount for index, amount in amounts.items() if amount > 0}
+        if len(amounts) < 2 or sum(amounts.values()) != paid:
+            return ()
+
+        named = find_methods(self.get_cell(row, ParticipantColumn.METHOD))
+        default = named.pop() if len(named) == 1 else PaymentMethod.UNKNOWN
+        return tuple(ListedSum(amount, self._titled_methods[index] or default) for index, amount in amounts.items())
 
     def _read_payment_mark(self, row: Row, choices: Mapping[int, str | None]) -> bool | None:
         """Return whether a row says in words that it is paid, or that it is not; None if it says neither."""
@@ -507,15 +548,18 @@ class _ParticipantTableReader:
     def _read_payment_method(self, row: Row) -> tuple[PaymentMethod, bool]:
         """Return the payment method, and whether the payment was made online."""
         texts = [self.get_cell(row, ParticipantColumn.METHOD)]
+        titled = set()
         for index in self._indexes[ParticipantColumn.PAID]:
-            # A list may have a column of amounts for each means.
-            texts.append(self._headers[index] if self._find_amount(row.cells[index]) else row.cells[index])
+            if not self._find_amount(row.cells[index]):
+                texts.append(row.cells[index])
+            elif means := self._titled_methods[index]:  # a list may have a column of amounts for each means
+                titled.add(means)
         texts += (row.cells[index] for index in self._indexes[ParticipantColumn.PAID_ON])
-        methods = {METHODS_BY_WORD[word] for word in split_words(" ".join(texts)) if word in METHODS_BY_WORD}
+        methods = titled | find_methods(" ".join(texts))
         method = methods.pop() if len(methods) == 1 else None
 
         status = self.get_cell(row, ParticipantColumn.STATUS)
-        is_offline = "hors" in split_words(status)  # « Hors ligne »
+        is_offline = len(titled) > 1 or "hors" in split_words(status)  # « Hors ligne »
         is_online = self._has_orders and method in (None, PaymentMethod.CARD) and not is_offline
         if method is None:
             method = PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN

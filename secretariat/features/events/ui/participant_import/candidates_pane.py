@@ -20,7 +20,7 @@ from secretariat.features.events.rules.participant_import.match_types import (
     ParticipantCandidateKind,
     ParticipantMatchReason,
 )
-from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
+from secretariat.features.events.rules.participant_import.participant_line import ListedSum, ParticipantLine
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportStep,
 )
@@ -197,11 +197,13 @@ def _build_source_box(line: ParticipantLine, currency: str) -> QWidget:
     number_text = _("no. {number}", number=number) if number else ""
     ticket = ", ".join(filter(None, (line.ticket_type, number_text)))
 
-    paid = ""
-    if line.paid:
-        paid = f"{format_money(line.paid, currency)} {format_payment_method(line.method, '')}".strip()
-        if line.ordered_on:
-            paid = _("{paid}, on {day}", paid=paid, day=format_day_month(line.ordered_on))
+    paid = " + ".join(
+        f"{format_money(amount, currency)} {format_payment_method(method, '')}".strip()
+        for amount, method in line.row_payments or [ListedSum(line.paid, line.method)]
+        if amount
+    )
+    if paid and line.ordered_on:
+        paid = _("{paid}, on {day}", paid=paid, day=format_day_month(line.ordered_on))
 
     facts = (
         (_("Ticket"), ticket),
