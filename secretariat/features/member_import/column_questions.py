@@ -1,7 +1,7 @@
 """Build the questions about what a list is and what its columns mean, and apply the answers to its mapping."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
@@ -33,6 +33,7 @@ _PAYMENT_ROLES = (ColumnRole.PAYMENT, ColumnRole.INSTALMENT)
 _DISCOUNT_ROLES = (ColumnRole.DISCOUNT, ColumnRole.DEDUCTION)
 _SUM_ROLES = {*DUE_ROLES, *PAID_ROLES, *_DISCOUNT_ROLES, *GIFT_ROLES, ColumnRole.SUBTOTAL} - {ColumnRole.PAID_MARK}
 _ORDER_ROLES = {"price": ColumnRole.PRICE, "promo": ColumnRole.DEDUCTION, "gift": ColumnRole.GIFT}
+_OTHER_SEASON_PRICE = N_("Amount for another season")
 _MARK_MEANINGS = (
     FigureMeaning(ColumnRole.PAID_MARK, N_("Members who have paid in full"), is_count=True),
     FigureMeaning(ColumnRole.INFORMATION, N_("Members who have not paid yet"), is_count=True),
@@ -64,6 +65,10 @@ def settle_mapping(mapping: MemberColumnMapping, *, names_season: bool) -> Membe
         unread_roles = _SUM_ROLES - {*_PAYMENT_ROLES, *GIFT_ROLES}
         unread = [position for position, role in roles.items() if role in unread_roles]
         roles |= dict.fromkeys(unread, ColumnRole.INFORMATION)
+        # A bank or the rank of an instalment describes the payment, and is no field of the member.
+        used = roles.keys() | mapping.custom_columns.keys() | waiting
+        keys = ("" if key == KEPT_AS_EXTRA and index not in used else key for index, key in enumerate(mapping.keys))
+        mapping = replace(mapping, keys=tuple(keys))
     elif kind is ListKind.ENROLMENTS:
         waiting |= amounts
         # How or when somebody pays does not prove that she has.
@@ -121,9 +126,14 @@ def _remove_rank(header: str) -> list[str]:
 
 
 def list_figure_columns(
-    headers: Sequence[str], lines: Sequence[Sequence[str]], mapping: MemberColumnMapping
+    headers: Sequence[str], lines: Sequence[Sequence[str]], mapping: MemberColumnMapping, other_season: Collection[int]
 ) -> tuple[FigureColumn, ...]:
-    """Return the columns of sums of a settled mapping, with their totals on the members' ``lines``."""
+    """Return the columns of sums of a settled mapping, with their totals on the members' ``lines``.
+
+    ``other_season`` holds the positions of those whose titles name another season than the list's.
+    """
+    priced = {position for position, role in mapping.roles.items() if role in (*DUE_ROLES, *_DISCOUNT_ROLES)}
+    priced = priced.difference(other_season)
     summed = {position for position, role in mapping.roles.items() if role in _SUM_ROLES}
     columns = []
     for position in sorted(mapping.figures | mapping.asked | summed):
@@ -138,7 +148,12 @@ def list_figure_columns(
         is_count = role not in _SUM_ROLES and not are_mostly(sum_cell, cells[:SAMPLE_ROW_COUNT])
         roles = _list_roles(lines[:SAMPLE_ROW_COUNT], mapping, position)
         roles = _add_gift_roles(roles, headers[position], mapping)
-        meanings = tuple(FigureMeaning(role, COLUMN_ROLE_LABELS[role]) for role in roles)
+        labels = {offered: COLUMN_ROLE_LABELS[offered] for offered in roles}
+        if role in DUE_ROLES and position in other_season:
+            labels[role] = _OTHER_SEASON_PRICE
+        elif role is ColumnRole.PRICE and priced == {position} and ColumnRole.AMOUNT_DUE in roles:
+            meaning = str(ColumnRole.AMOUNT_DUE)  # the only part is the whole
+        meanings = tuple(FigureMeaning(offered, text) for offered, text in labels.items())
         column = FigureColumn(
             position=position,
             header=headers[position],

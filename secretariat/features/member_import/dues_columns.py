@@ -89,7 +89,7 @@ class DuesColumnDetector:
         """Return the mapping of a list that names no activities, with the roles of its columns about money."""
         positions = [position for position in self._list_free_positions() if self._mapping.keys[position] in _NO_FIELD]
         money = MoneyRoles(self._headers, self._lines, self._mapping, positions, self._totals, custom_titles, this_year)
-        return self._rule_out_payments(money.detect({}, takes_activities=False))
+        return self._rule_out_payments(money.detect({}, takes_activities=False, has_rates=bool(self._rate_keys)))
 
     def detect(self, custom_titles: Collection[str], this_year: int) -> MemberColumnMapping:
         """Return the mapping of a list of persons with the roles that the cells show, and the columns to ask about."""
@@ -99,7 +99,9 @@ class DuesColumnDetector:
         positions = self._list_free_positions()
         named = {position: role for position in positions if (role := self._find_named_role(self._headers[position]))}
         money = MoneyRoles(self._headers, self._lines, self._mapping, positions, self._totals, custom_titles, this_year)
-        self._mapping = self._rule_out_payments(money.detect(named, takes_activities=True))
+        self._mapping = self._rule_out_payments(
+            money.detect(named, takes_activities=True, has_rates=bool(self._rate_keys))
+        )
 
         candidates = self._assign_likely_activities(money.price_position)
         for position in sorted(money.summed_positions & candidates.keys()):

@@ -212,6 +212,10 @@ class ListedPayments(Protocol):
         """Return the amount of each rate of the list's season, by name, in display order."""
 
     @property
+    def needs_prices(self) -> bool:
+        """Return whether dues are called, and each category on the list needs a price for want of a scale."""
+
+    @property
     def activity_amounts(self) -> Mapping[str, Decimal]:
         """Return the price of each activity that the list's season offers, by name, in display order."""
 

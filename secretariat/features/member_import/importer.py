@@ -123,6 +123,7 @@ class MemberImporter:
             dues=self._dues,
             orders=self._orders,
             options=self._options,
+            record_rates={party_id: record.values["category"] for party_id, record in records.items()},
         )
         self._changes.earlier_joining = self.prices.earlier_joining
         self._links = self._plan_links(session)
@@ -271,7 +272,9 @@ class MemberImporter:
             for index in (*self._refs, *self._lines.repeats)
             if not self._drafts[index].is_second
         ]
-        figures = {column.position: column for column in list_figure_columns(headers, lines, self._mapping)}
+        season = self._summarize_season()
+        columns = list_figure_columns(headers, lines, self._mapping, season.other_season_columns)
+        figures = {column.position: column for column in columns}
         if self._orders.is_order_list:
             figures = {
                 column.position: column for column in list_order_figures(self._source.table, self._orders)
@@ -280,7 +283,10 @@ class MemberImporter:
         former_refs = {ref for index, ref in self._refs.items() if self._drafts[index].values.get("state") in ENDED}
         former_refs |= self._changes.former_ids
         reporter = ImportLineReporter(
-            self._changes, self._describe_others, lambda index: self._line_dues.get_preview(index).keeps_enrolment
+            self._changes,
+            self._describe_others,
+            lambda index: self._line_dues.get_preview(index).keeps_enrolment,
+            lambda index: self._line_dues.get_preview(index).payments,
         )
 
         return ImportReport(
@@ -296,7 +302,7 @@ class MemberImporter:
             rate_questions=rate_questions,
             activity_questions=activity_questions,
             activity_names=tuple(self.prices.activities.names),
-            season=self._summarize_season(),
+            season=season,
             value_questions=(*self.parsed.deciding.list_unknown_values(), *payment_questions),
             proposals=tuple(sorted(proposals, key=lambda proposal: proposal.line)),
             new_fields=tuple(map(format_new_field, self._changes.new_fields)),

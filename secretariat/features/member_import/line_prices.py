@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -63,6 +64,7 @@ class LinePriceReader:
         dues: ListedPayments | None,
         orders: OrderColumns,
         options: ListedOptions,
+        record_rates: Mapping[int, str],
     ) -> None:
         self._lines = lines
         self._table = lines.table
@@ -73,6 +75,8 @@ class LinePriceReader:
         self._dues = dues
         self._orders = orders
         self._options = options
+        self._record_rates = record_rates  # by party id
+        self._needs_prices = dues is not None and dues.needs_prices
 
         self._may_set_amounts = command.may_set_amounts
         self._has_rate_column = "category" in lines.mapping.keys
@@ -89,7 +93,7 @@ class LinePriceReader:
         self._exported = load_exported_cells(session, lines.table.headers, known_lines, command.answers.year)
         self._drop_exported_rates()
 
-        rate_names = list(load_rate_names(session).values())
+        rate_names = [] if self._needs_prices else list(load_rate_names(session).values())
         self.rates = RateMatcher(session, rate_names, command.answers.rates, RATE_NAMES_KEY)
         activity_names = tuple(dues.activity_amounts) if dues else ()
         self.activities = RateMatcher(session, activity_names, command.answers.activities, ACTIVITY_NAMES_KEY)
@@ -317,11 +321,14 @@ class LinePriceReader:
             price = self._read_rate_price(index)
             if not values.get("category") and is_unsaved_ref(ref) and self._club_dues:
                 values["category"] = find_rate_by_price(self._club_dues.rate_amounts, price)
+            if not values.get("category") and self._needs_prices:
+                values["category"] = self._record_rates.get(ref) or self.default_rate
             if not values.get("category"):
                 if is_unsaved_ref(ref):
                     defaulted_count += 1
             else:
-                values["category"] = self.rates.resolve(values["category"], asks=self._has_only_persons, price=price)
+                asks = self._has_only_persons or self._needs_prices
+                values["category"] = self.rates.resolve(values["category"], asks=asks, price=price)
 
         if defaulted_count and len(self.rates.names) > 1:
             self.warnings.append(self._format_default_rate_note(defaulted_count))

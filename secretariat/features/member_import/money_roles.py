@@ -23,6 +23,7 @@ from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.importing.cells import DITTO_MARKS, are_mostly
 
 _YEAR = re.compile(r" ?\b(?:20)?(?P<start>[23]\d)(?P<end> ?[-/–] ?(?:20)?[23]\d)?\b(?! ?(?:€|ans|h))")
+_FIRST_PART = re.compile(r"acompte|arrhes|\d")
 _MAX_UNPAID_SHARE = 0.1
 _NO_FIELD = ("", KEPT_AS_EXTRA)
 _MEMBER_ID_KEYS = ("number", "email")
@@ -60,8 +61,13 @@ class MoneyRoles:
         self.price_position: int | None = None
         self.summed_positions: set[int] = set()
 
-    def detect(self, named_roles: Mapping[int, ColumnRole], *, takes_activities: bool) -> MemberColumnMapping:
-        """Return the completed mapping. ``named_roles`` are those of the columns titled with a rate or an activity."""
+    def detect(
+        self, named_roles: Mapping[int, ColumnRole], *, takes_activities: bool, has_rates: bool
+    ) -> MemberColumnMapping:
+        """Return the completed mapping. ``named_roles`` are those of the columns titled with a rate or an activity.
+
+        ``has_rates`` says that the association has rates of its own, with which a balance can be compared.
+        """
         discounts = {position: role for position, role in self._mapping.roles.items() if role is ColumnRole.DISCOUNT}
         for position in sorted((*self._positions, *discounts)):
             self._add_column(position, named_roles.get(position))
@@ -78,7 +84,8 @@ class MoneyRoles:
         for column in self._amounts:
             if column.role in (ColumnRole.ACTIVITY, ColumnRole.FEE) and not takes_activities:
                 column.role = ColumnRole.PRICE
-            if column.role is ColumnRole.BALANCE and not self._has_prices:
+            is_owed = has_rates and column.title.startswith("rest")  # a lone « Solde » may be a last payment
+            if column.role is ColumnRole.BALANCE and not (self._has_prices or is_owed):
                 column.role = None
 
         self._read_dates()
@@ -181,7 +188,9 @@ class MoneyRoles:
             return False
         if column.role is ColumnRole.PAYMENT:
             return bool(self._find_worded(*DETAIL_ROLES))
-        return bool(self._get_lone_amount() and self._find_worded(ColumnRole.PAYMENT_DATE))
+        is_received = column.role is ColumnRole.INSTALMENT and column.hint is TitleHint.PART
+        is_whole = is_received and not _FIRST_PART.search(column.title)
+        return bool((is_whole or self._get_lone_amount()) and self._find_worded(ColumnRole.PAYMENT_DATE))
 
     def _read_details(self, *, is_payment_list: bool) -> None:
         """Keep the details that have a payment to describe, and find who made it."""

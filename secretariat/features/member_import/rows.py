@@ -123,6 +123,7 @@ class ListedSeasonSummary(Struct, frozen=True, kw_only=True):
     Attributes:
         choices: The labels of the seasons that the list may be for, by starting year; empty if there is no doubt.
         recent_seasons: Likewise, a club's last and running seasons; empty for online orders, which are dated.
+        other_season_columns: The positions of the columns whose titles name another season.
         family_discount: In words, the family discount that explains the list, if the season has none.
         protected_changes: One sentence for each called, invoiced or paid due that differs from the list.
         lowered_dues: The other dues that the list lowers.
@@ -133,6 +134,7 @@ class ListedSeasonSummary(Struct, frozen=True, kw_only=True):
     choices: Dictionary[int, str] = msgspec.field(default_factory=dict)
     recent_seasons: Dictionary[int, str] = msgspec.field(default_factory=dict)
     amount_column: int | None = None
+    other_season_columns: frozenset[int] = frozenset()
     family_discount: str = ""
     protected_changes: tuple[str, ...] = ()
     lowered_dues: tuple[LoweredDue, ...] = ()
@@ -254,6 +256,10 @@ class ImportLine(Struct, frozen=True, kw_only=True):
     """Whether the line is rejected but creates a member if ``CREATE`` is chosen."""
     is_second: bool = False
     """Whether this is the second person of a line that was split."""
+    is_payment: bool = False
+    """Whether this line of a list of payments brings new money."""
+    is_further: bool = False
+    """Whether it belongs to the member of an earlier line, and follows what is chosen for that one."""
 
     @property
     def key(self) -> int:

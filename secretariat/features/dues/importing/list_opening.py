@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.dues.importing.known_dues import load_known_dues
 from secretariat.features.dues.importing.known_orders import load_known_orders, load_late_seasons
 from secretariat.features.dues.importing.list_loading import DuesLoader
+from secretariat.features.dues.importing.member_list_ledger import load_listed_ledger
 from secretariat.features.dues.importing.understanding.exported_list_reader import (
     ExportedDuesReader,
     ExportedListReader,
@@ -32,12 +33,23 @@ def open_dues_import(session: Session, source: ListedDuesSource) -> DuesImport:
     elif set(get_season_headers()) <= set(source.table.headers):
         reader = ExportedListReader(_load_context(session, source))
     else:
-        reader = DuesListReader(_load_context(session, source))
+        reader = DuesListReader(_open_unpriced_season(session, _load_context(session, source)))
     return DuesImport(reader, DuesLoader(reader))
 
 
 def _load_context(session: Session, source: ListedDuesSource) -> ListImportContext:
     return ListImportContext(source, load_known_dues(session, source.today, source.answers.year))
+
+
+def _open_unpriced_season(session: Session, context: ListImportContext) -> ListImportContext:
+    """Return the context in which a season without a scale takes the list's amounts due, if it gives any."""
+    if context.year in context.years or context.is_season_over or not context.may_request_dues:
+        return context
+
+    years = {**context.years, context.year: context.period}
+    known = replace(context.known, years=years, ledger=load_listed_ledger(session, years), is_priced_by_list=True)
+    priced = ListImportContext(context.source, known)
+    return priced if priced.amount_column is not None else context
 
 
 def _open_order_reader(session: Session, source: ListedDuesSource, columns: OrderColumns) -> OrderListReader:

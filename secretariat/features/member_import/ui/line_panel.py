@@ -67,7 +67,7 @@ def iter_line_options(line: ImportLine) -> Iterator[ImportLineOption]:
         yield ImportLineOption(MemberImportAction.CREATE, _("Keep the current record"))
         yield ImportLineOption(MemberImportAction.MERGE, _("Use the values from the file"))
         yield skip
-    elif line.is_written or line.choice is MemberImportAction.SKIP:
+    elif (line.is_written or line.choice is MemberImportAction.SKIP) and not line.is_further:
         yield ImportLineOption(MemberImportAction.CREATE, _("Import this line"))
         yield skip
 

@@ -12,6 +12,8 @@ from secretariat.ui.widgets.layout_containers import Panel
 
 _COLUMN_COUNT = 4
 _MAX_NAMED_COUNT = 3
+_PAID_ELSEWHERE = "elsewhere"
+_ALL_PAID = "all paid"
 
 
 def _format_question(report: ImportReport) -> str:
@@ -40,7 +42,13 @@ class ImportOwingQuestion(Panel):
         self._currency = ""
         self._ticked_keys: set[int] = set()
 
-        options = [(None, _("Choose…")), (True, _("Yes, everybody")), (False, _("No, some have already paid"))]
+        options: list[tuple[bool | str | None, str]] = [
+            (None, _("Choose…")),
+            (True, _("Yes, everybody")),
+            (_PAID_ELSEWHERE, _("Payments in another file")),
+            (False, _("No, some have already paid")),
+            (_ALL_PAID, _("No, everybody has paid")),
+        ]
         self.everybody = ImportChoiceRow(_("Still to pay"), options)
         self.everybody.answer.currentIndexChanged.connect(self._on_answered)
 
@@ -69,7 +77,7 @@ class ImportOwingQuestion(Panel):
         self.changed.emit()
 
     def _show_boxes(self) -> None:
-        debts = () if self.answer() is None else self._debts
+        debts = self._debts if self.everybody.answer.value() is False else ()
         self._list.setVisible(bool(debts))
         if debts == tuple(self.boxes):
             return
@@ -104,6 +112,8 @@ class ImportOwingQuestion(Panel):
 
     def answer(self) -> frozenset[int] | None:
         """Return the keys of the lines that still owe, or None unless the user said that some have paid."""
+        if self.everybody.answer.value() == _ALL_PAID:
+            return frozenset()
         return frozenset(self._ticked_keys) if self.everybody.answer.value() is False else None
 
     def restore(self, line_keys: frozenset[int] | None) -> None:
@@ -116,6 +126,9 @@ class ImportOwingQuestion(Panel):
 
     def focus_problem(self) -> str:
         """Focus the question if it is asked and not answered, and return what to do; empty otherwise."""
+        if self.boxes and not any(box.isChecked() for box in self.boxes.values()):
+            next(iter(self.boxes.values())).setFocus()
+            return _("Tick those who still owe, or answer “No, everybody has paid”.")
         if not self._debts or self.everybody.answer.value() is not None:
             return ""
         self.everybody.answer.setFocus()

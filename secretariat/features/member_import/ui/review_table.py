@@ -104,12 +104,12 @@ def get_group_heading(row: ImportReviewRow) -> tuple[int, str]:
     if is_named or line.is_held or (line.warnings and not line.handling):
         return 2, _("To check")
     if line.status is LineStatus.CHANGED:
-        return 3, _("Changed")
+        return (3, _("Payments")) if line.is_payment else (4, _("Changed"))
     if get_chip_key(line) == NON_MEMBER_CHIP:
-        return 6, _("Other lines")
+        return 7, _("Other lines")
     if line.status is LineStatus.NEW:
-        return 4, _("New")
-    return 5, _("Nothing to do")
+        return 5, _("New")
+    return 6, _("Nothing to do")
 
 
 def format_line_outcome(line: ImportLine) -> str:
@@ -120,6 +120,8 @@ def format_line_outcome(line: ImportLine) -> str:
         return line.handling or _("Line skipped")
     if line.status is LineStatus.DOUBTFUL:
         return _("To be created") if line.choice is MemberImportAction.CREATE else _("To be merged")
+    if line.is_payment and line.status is LineStatus.CHANGED:
+        return _("Payment")
     return {
         LineStatus.NEW: _("To be created"),
         LineStatus.CHANGED: _("To be changed"),

@@ -9,6 +9,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.features.member_import.imported_lines import ImportedLines
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.member_refs import build_unsaved_ref
 from secretariat.features.member_import.rows import MemberImportAction
 from secretariat.features.member_import.understanding.duplicate_detection import match_drafts
@@ -96,6 +97,11 @@ class MatchedMemberList:
         flag_deleted_members(self._known, self._drafts, matches, was_imported=source.was_imported)
         self._clear_doubts(matches, lambda draft, _doubt: draft.is_second and draft.line in whole_names)
         warn_about_existing_contacts(self._known.contacts, self._drafts, matches)
+        if self._command.mapping.kind is ListKind.PAYMENTS:
+            # A name that comes again is a further payment, and no possible duplicate.
+            for index in matches.repeated:
+                matches.doubts.pop(index, None)
+                matches.folded.add(index)
         return matches
 
     def _clear_doubts(

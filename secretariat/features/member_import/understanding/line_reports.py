@@ -9,6 +9,7 @@ from functools import partial
 
 from secretariat.core.i18n import _, for_screen
 from secretariat.core.member_kind import MemberKind
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.rows import Difference, ImportLine, LineStatus, MemberImportAction
 from secretariat.features.member_import.understanding.match_evidence import iter_match_evidence
 from secretariat.features.member_import.understanding.matches import format_postcode_and_city
@@ -20,7 +21,7 @@ class ImportLineReporter:
     """Describe drafts by their index.
 
     ``describe_others`` gives the differences that ``changes`` does not hold. ``keeps_enrolment`` tells whether a line's
-    rate, activities and discount only hold from the next season.
+    rate, activities and discount only hold from the next season. ``get_payments`` gives a line's own changes of money.
     """
 
     def __init__(
@@ -28,6 +29,7 @@ class ImportLineReporter:
         changes: MemberChanges,
         describe_others: Callable[[int], Sequence[Difference]],
         keeps_enrolment: Callable[[int], bool],
+        get_payments: Callable[[int], Sequence[Difference]],
     ) -> None:
         self._keeps_enrolment = keeps_enrolment
         self._changes = changes
@@ -36,6 +38,13 @@ class ImportLineReporter:
         self._matches = changes.matched.matches
         self._lines = changes.matched.lines
         self._drafts = self._lines.drafts
+        self._get_payments = get_payments
+
+        self._lists_payments = self._lines.mapping.kind is ListKind.PAYMENTS
+        self._further = self._lines.repeats if self._lists_payments else {}
+        self._further_counts: Counter[int] = Counter()  # of their differences, by the member's first line
+        for index, first in self._further.items():
+            self._further_counts[first] += len(get_payments(index))
 
         candidate_ids = {doubt.candidate.party_id for doubt in self._matches.doubts.values()}
         self._candidates = {row.id: row for row in self._matched.parsed.known.identities if row.id in candidate_ids}
@@ -53,6 +62,8 @@ class ImportLineReporter:
             return LineStatus.REFUSED
         if index in self._matches.doubts:
             return LineStatus.DOUBTFUL
+        if index in self._further:
+            return LineStatus.CHANGED if self._get_payments(index) else LineStatus.UNCHANGED
         if index not in self._matches.party_ids and index not in self._matches.folded:
             return LineStatus.NEW
         return LineStatus.CHANGED if index in self._changes.changed_values else LineStatus.UNCHANGED
@@ -87,16 +98,24 @@ class ImportLineReporter:
             is_held=prefers_file or bool(change and change.is_held and doubt is None),
             may_be_member=draft.may_be_member,
             is_second=draft.is_second,
+            is_payment=self._lists_payments and bool(self._get_payments(index)),
+            is_further=index in self._further,
         )
 
     def _list_differences(self, index: int) -> Sequence[Difference]:
+        if index in self._further:
+            return for_screen(list(self._get_payments(index)))
+
         differences = []
         if index not in self._lines.party_ids:
             differences = self._changes.describe_new(index)
         elif index in self._changes.changed_values:
             differences = self._changes.updates[index].differences
+        differences = [*differences, *self._describe_others(index)]
+        if count := self._further_counts[index]:  # the member's payments come last, in the order of her lines
+            differences = differences[:-count]
         # Those that were worked out while the list was being saved are in the language of the documents.
-        differences = for_screen([*differences, *self._describe_others(index)])
+        differences = for_screen(differences)
 
         if self._matched.parsed.command.source.member_kind is MemberKind.PERSONS:
             rate = (BY_KEY["category"].label, self._drafts[index].values.get("category"))

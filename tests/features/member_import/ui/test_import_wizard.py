@@ -957,6 +957,18 @@ def _read_totals(wizard: MemberImportWizard) -> str:
     return " ".join(wizard.review_step.totals.text().split())
 
 
+def test_a_list_of_instalments_counts_and_shows_payments(qtbot, window, club_context, tmp_path) -> None:
+    rows = [
+        ("Date", "Nom", "Prénom", "Montant payé"),
+        *((f"02/{month}/2026", "Roy", "Anne", "40") for month in (10, 11)),
+    ]
+    wizard = _open_wizard(qtbot, window, club_context, csv_file(tmp_path / "paiements.csv", rows))
+
+    assert wizard.next.text() == "Importer 2 paiements"
+    assert [format_line_outcome(row.line) for row in wizard.review_step.model.rows] == ["À créer", "Paiement"]
+    wizard.reject()
+
+
 def test_a_list_without_payments_asks_who_still_owes(qtbot: QtBot, window: QWidget, club_context: UiContext) -> None:
     wizard = _open_wizard(qtbot, window, club_context, PAHEKO_MEMBERS)
     review = wizard.review_step

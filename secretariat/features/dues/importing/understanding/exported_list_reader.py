@@ -36,6 +36,10 @@ class ExportedListReader(DuesListReader):
     def _may_renew_everybody(self) -> bool:
         return False  # each line says whether its member is enrolled
 
+    @property
+    def _may_precede_call(self) -> bool:
+        return False
+
     def _is_unenrolled(self, line: ListedMember) -> bool:
         has_payment = any(line.cells[index] for index in self.columns)
         return self._is_of_season(line) and normalize(line.cells[self._enrolled_column]) == "non" and not has_payment

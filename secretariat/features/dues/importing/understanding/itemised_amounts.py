@@ -61,6 +61,7 @@ class ItemisedAmounts:
             for index, role in sorted(source.roles.items())
             if self._years[index] == year or role in PART_PAYMENT_ROLES
         }
+        self.other_season_columns = frozenset(source.roles.keys() - self._roles.keys())
         self._details = {index: role for index, role in sorted(source.roles.items()) if role in DETAIL_ROLES}
 
         self.payment_columns = self.find(ColumnRole.PAYMENT, ColumnRole.BALANCE, *PART_PAYMENT_ROLES)

@@ -65,6 +65,7 @@ class KnownDues(Struct, frozen=True, kw_only=True):
         years: The seasons that can take a payment.
         campaigns: Whether each campaign is open.
         has_scale: Whether the list's season has prices.
+        is_priced_by_list: Whether dues are called, and the list's amounts give its season a first scale.
         has_season_cheques: Whether a cheque was received since that season began.
         has_later_member_list: Whether the members were all entered during the running season.
         find_category: Gives the (id, name) of the rate that a cell names; the id is 0 for an unknown one.
@@ -98,6 +99,7 @@ class KnownDues(Struct, frozen=True, kw_only=True):
     ledger: ListedLedger
     get_season: Callable[[int], KnownSeason]
     find_similar: Callable[[Sequence[ListedMoney], Collection[int]], Sequence[SimilarPayment | None]]
+    is_priced_by_list: bool = False
 
 
 class KnownOrders(Struct, frozen=True, kw_only=True):

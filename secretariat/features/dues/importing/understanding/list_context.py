@@ -6,12 +6,18 @@ from datetime import date
 
 from secretariat.core.date_arithmetic import add_months
 from secretariat.features.association.rules import MembershipPeriod, compute_membership_period
+from secretariat.features.dues.importing.understanding.column_years import (
+    DATE_PATTERN,
+    YEAR_PATTERN,
+    expand_short_years,
+)
 from secretariat.features.dues.importing.understanding.itemised_amounts import ItemisedAmounts
 from secretariat.features.dues.importing.understanding.known_dues import KnownDues
 from secretariat.features.dues.importing.understanding.payment_columns import DuesColumns
 from secretariat.features.dues.importing.understanding.planned_dates import PlannedDates
 from secretariat.features.dues.importing.understanding.returned_payments import ReturnedPayments
 from secretariat.features.member_import.hookspecs import ListedDuesSource
+from secretariat.features.member_import.list_kinds import ListKind
 
 _RENEWAL_MONTHS = 3
 
@@ -49,6 +55,19 @@ class ListImportContext:
     @property
     def is_season_over(self) -> bool:
         return self.period.ends_on < self.today
+
+    @property
+    def may_request_dues(self) -> bool:
+        """Return whether this is a list of enrolments whose money the user may import, and has not refused."""
+        source = self.source
+        return source.kind is ListKind.ENROLMENTS and source.may_set_amounts and source.records_payments is not False
+
+    @property
+    def is_season_in_title(self) -> bool:
+        """Return whether the title above the list names its season in full, and no other year."""
+        written = YEAR_PATTERN.findall(expand_short_years(DATE_PATTERN.sub("", self.source.table.title)))
+        last_year = self.period.ends_on.year
+        return written == [(str(self.year), "" if last_year == self.year else str(last_year % 100))]
 
     def find_period(self, day: date) -> MembershipPeriod:
         """Return the season that contains a day."""

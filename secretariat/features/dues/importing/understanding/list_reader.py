@@ -33,6 +33,7 @@ from secretariat.features.dues.importing.understanding.list_plan import DuesPlan
 from secretariat.features.dues.importing.understanding.list_summary import (
     format_payment_headers,
     list_caught_up_seasons,
+    list_open_past_seasons,
     list_paid_past_seasons,
     list_recent_seasons,
     summarize_payments,
@@ -93,6 +94,7 @@ class DuesListReader:
         self._seasons: dict[int, ListedSeason] = {}  # by starting year
         self._enrolments: ListedEnrolments | None = None
         self._unknown_cells: dict[int, list[str]] = defaultdict(list)  # by column
+        self._has_undated_amounts = False  # whether amounts due wait for the user to name their season
 
     @cached_property
     def columns(self) -> frozenset[int]:
@@ -105,6 +107,10 @@ class DuesListReader:
     @property
     def rate_amounts(self) -> Mapping[str, Decimal]:
         return self.context.known.rate_amounts
+
+    @property
+    def needs_prices(self) -> bool:
+        return self.context.known.is_priced_by_list
 
     @property
     def activity_amounts(self) -> Mapping[str, Decimal]:
@@ -224,7 +230,12 @@ class DuesListReader:
             asked_refs = ()
         elif is_season_named or self._is_for_running_season():
             asked_refs = self._list_renewing_refs()
-        enrolments.choose_members(asked_refs, enrolled_refs, is_season_named=is_season_named and not self.orders)
+
+        requests_dues = is_season_named and not self.orders
+        if priced_refs and not requests_dues and self._may_precede_call:
+            requests_dues = self._are_amounts_for_running_season()
+            self._has_undated_amounts = not requests_dues and enrolments.season.terms.last_day_to_pay is None
+        enrolments.choose_members(asked_refs, enrolled_refs, requests_dues=requests_dues)
         for position, difference in enrolments.describe().items():
             self.findings.differences[position].insert(0, difference)
 
@@ -235,9 +246,23 @@ class DuesListReader:
     @property
     def _may_renew_everybody(self) -> bool:
         """Return whether this is a new list of enrolments, for which the user has named no season."""
-        source = self.context.source
-        is_new = source.kind is ListKind.ENROLMENTS and not source.was_imported
-        return is_new and source.may_set_amounts and source.records_payments is not False
+        return self.context.may_request_dues and not self.context.source.was_imported
+
+    @property
+    def _may_precede_call(self) -> bool:
+        """Return whether dues are called, and the list's amounts may be requested without waiting for the call."""
+        return self.context.may_request_dues and not (self.context.is_club or self.orders)
+
+    def _are_amounts_for_running_season(self) -> bool:
+        """Return whether the list's payments, or else its titles, put its amounts due in the running season."""
+        if paid_years := self.findings.paid_years:
+            keeps_history = len(self.context.dues_columns.groups) > 1
+            count = paid_years[self.context.year]
+            return count > 0 and (keeps_history or count * 2 >= paid_years.total())
+
+        column = self.context.amount_column
+        title = "" if column is None else self.context.headers[column]
+        return self.context.dues_columns.find_year(title) == self.context.year
 
     def _is_for_running_season(self) -> bool:
         """Return whether a list of enrolments is that of the running season, which its payments may rule out."""
@@ -496,8 +521,13 @@ class DuesListReader:
 
     def _is_history(self, entry: ParsedDuesEntry) -> bool:
         """Return whether an entry's column only stays on the records, being for an earlier season or for no dues."""
-        is_only_year = len(self.context.dues_columns.groups) == 1 and self.context.years
+        is_only_year = len(self.context.dues_columns.groups) == 1 and (self.context.years or self._lacks_only_scale)
         return entry.year == NO_SEASON and not is_only_year
+
+    @property
+    def _lacks_only_scale(self) -> bool:
+        """Return whether the user wants payments recorded whose titles name no year, so that they are no history."""
+        return bool(self.context.source.records_payments) and "" in self.context.dues_columns.groups
 
     def list_left_out(self, skipped: Iterable[ListedMember]) -> list[LeftOutAmount]:
         """Return the money of the list that is neither recorded nor known, with that of its ``skipped`` lines."""
@@ -803,11 +833,17 @@ class DuesListReader:
             choices=self.context.list_season_choices(),
             recent_seasons=list_recent_seasons(self.context),
             amount_column=self.context.amount_column,
+            other_season_columns=self.context.itemised.other_season_columns,
         )
 
-        if past := list_caught_up_seasons(self.context) | list_paid_past_seasons(self.context, self.findings):
+        past = list_caught_up_seasons(self.context) | list_paid_past_seasons(self.context, self.findings)
+        if self._has_undated_amounts:
+            past |= list_open_past_seasons(self.context)
+        if past or self._has_undated_amounts:
             running = self.context.known.running
             summary = replace(summary, choices={**past, running.year: running.label, **summary.choices})
+        if self.context.is_season_in_title and self.context.answers.year is None and not self.orders:
+            summary = replace(summary, choices={}, recent_seasons={})
 
         if self._enrolments is None:
             return summary

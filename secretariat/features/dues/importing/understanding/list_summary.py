@@ -117,6 +117,12 @@ def list_caught_up_seasons(context: ListImportContext) -> dict[int, str]:
     return past if context.known.has_later_member_list else {}
 
 
+def list_open_past_seasons(context: ListImportContext) -> dict[int, str]:
+    """Return by starting year the labels of the earlier seasons whose campaigns are not closed."""
+    years = [year for year, is_open in context.known.campaigns.items() if is_open and year < context.year]
+    return {year: context.years[year].label for year in sorted(years)}
+
+
 def list_paid_past_seasons(context: ListImportContext, findings: ListFindings) -> dict[int, str]:
     """Return by starting year the label of the past season that a club's list seems to be for, from its payments.
 

@@ -162,16 +162,14 @@ class ListedEnrolments:
             )
         )
 
-    def choose_members(
-        self, asked_refs: Collection[int], payer_refs: Collection[int], *, is_season_named: bool
-    ) -> None:
+    def choose_members(self, asked_refs: Collection[int], payer_refs: Collection[int], *, requests_dues: bool) -> None:
         """Enrol the payers and, once the season's dues are asked for, the new members and those of ``asked_refs``.
 
-        The user who names the season asks for its dues, even before they are called.
+        With ``requests_dues``, the list itself asks for them, even before they are called.
         """
         season = self.season
         refs = {*season.enrolled, *payer_refs}
-        if is_season_named or season.terms.last_day_to_pay is not None:
+        if requests_dues or season.terms.last_day_to_pay is not None:
             self.renewed_refs = {ref for ref in asked_refs if ref in season.dues and ref not in season.enrolled}
             refs |= self.renewed_refs | {ref for ref in season.lines if is_unsaved_ref(ref)}
             self._asked_refs = refs

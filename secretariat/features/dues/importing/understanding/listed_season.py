@@ -96,6 +96,7 @@ class ListedSeason:
         self.enrolled = season.enrolled
         self._states = season.states
         self._find_category = known.find_category
+        self._is_priced_by_list = known.is_priced_by_list
         self.new_rate_ids: dict[str, int] = {}
         self.activity_ids = {name: id_ for id_, name in known.activity_names.items()}
         self._assume_prices(new_prices)
@@ -123,6 +124,9 @@ class ListedSeason:
     def _assume_prices(self, new_prices: NewPrices) -> None:
         """Add to ``prices`` the rates and activities that the import will create, under provisional ids."""
         for rate in new_prices.rates:
+            category_id, _name = self._find_category(rate.name)
+            if category_id and self._is_priced_by_list:  # known members already have this category
+                self.new_rate_ids[rate.name] = category_id
             self._assume_rate(rate)
         for index, activity in enumerate(new_prices.activities):
             activity_id = self.activity_ids.setdefault(activity.name, _build_provisional_id(index))

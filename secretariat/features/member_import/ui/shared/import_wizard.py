@@ -19,6 +19,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.routes import BankLinesRoute, MembersRoute, Route
 from secretariat.features.member_import.commands import ImportMembers, MemberImportSource
 from secretariat.features.member_import.errors import NotMemberListError, OnlinePaymentsListError, TicketListError
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.rows import ImportReport, MemberImportAction
 from secretariat.features.member_import.ui.choices_draft import ImportChoicesDraft
 from secretariat.features.member_import.ui.import_columns_step import ImportColumnsStep, ListReadOptions
@@ -555,6 +556,9 @@ class MemberImportWizard(ModalDialog):
         member_count = self.review_step.count_members_to_import()
         self.next.setText(ngettext("Import {count} member", "Import {count} members", member_count))
         report = self.review_step.report
+        payment_count = report.payments.count if report is not None and report.kind is ListKind.PAYMENTS else 0
+        if payment_count and self.columns_step.mapping().records_dues:
+            self.next.setText(ngettext("Import {count} payment", "Import {count} payments", payment_count))
         has_orders = report is not None and report.payments.has_order_changes
         if has_orders and not member_count:
             self.next.setText(_("Import the orders"))
