@@ -9,8 +9,21 @@ from collections.abc import Iterable
 from functools import cache
 from typing import NamedTuple
 
-from secretariat.pdf.styles import INK, WHITE
+from secretariat.core.i18n import N_
+from secretariat.pdf.styles import ACCENT, INK, WHITE
 
+# The colours that are offered for papers, with their names.
+USUAL_COLOURS = {
+    ACCENT: N_("Blue"),
+    "#0E7C86": N_("Turquoise"),
+    "#2E7D32": N_("Green"),
+    "#F5C400": N_("Yellow"),
+    "#F28C00": N_("Orange"),
+    "#C62828": N_("Red"),
+    "#7B1E3A": N_("Burgundy"),
+    "#6A3D9A": N_("Purple"),
+    "#222222": N_("Black"),
+}
 TEXT_CONTRAST = 4.5
 ICON_CONTRAST = 3.0
 LINE_CONTRAST = 1.4  # a decoration only has to show on white paper

@@ -28,7 +28,7 @@ _NOTE_SIZE = 8.0
 _TICK = "X"
 
 
-class Blank(NamedTuple):
+class WritingBox(NamedTuple):
     """A box to write in, below its ``caption``. ``weight`` is its share of the row's width."""
 
     caption: str
@@ -39,7 +39,7 @@ class Blank(NamedTuple):
 class BlankRow(Struct, frozen=True):
     """Boxes side by side. One that ``is_for_signature`` is taller."""
 
-    blanks: tuple[Blank, ...]
+    blanks: tuple[WritingBox, ...]
     is_for_signature: bool = False
 
 

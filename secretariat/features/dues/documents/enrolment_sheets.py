@@ -30,7 +30,6 @@ from secretariat.features.members.rules.extra_fields import (
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.document_series import write_series
 from secretariat.pdf.handwritten_form import (
-    Blank,
     BlankRow,
     FormPart,
     HandwrittenForm,
@@ -39,6 +38,7 @@ from secretariat.pdf.handwritten_form import (
     TickLine,
     TickList,
     TickQuestion,
+    WritingBox,
     count_form_pages,
     write_form,
 )
@@ -133,20 +133,20 @@ def _build_form(offer: SheetOffer, member: SheetMember) -> HandwrittenForm:
     )
 
 
-def _build_row(*blanks: Blank) -> BlankRow:
+def _build_row(*blanks: WritingBox) -> BlankRow:
     return BlankRow(blanks)
 
 
 def _build_address_row(contact: SheetContact, caption: str) -> BlankRow:
     return _build_row(
-        Blank(caption, contact.street, 5),
-        Blank(_("Postcode"), contact.postcode, 1.4),
-        Blank(_("Town"), contact.city, 3.2),
+        WritingBox(caption, contact.street, 5),
+        WritingBox(_("Postcode"), contact.postcode, 1.4),
+        WritingBox(_("Town"), contact.city, 3.2),
     )
 
 
-def _build_phone_blank(contact: SheetContact, weight: float) -> Blank:
-    return Blank(_("Phone"), join_details(*contact.phones), weight)
+def _build_phone_blank(contact: SheetContact, weight: float) -> WritingBox:
+    return WritingBox(_("Phone"), join_details(*contact.phones), weight)
 
 
 def _format_member_heading(member: SheetMember) -> str:
@@ -164,12 +164,12 @@ def _list_person_sections(offer: SheetOffer, member: SheetMember) -> Iterator[Ha
     born_on = format_short_date(member.born_on) if member.born_on else ""
     identity = (
         _build_row(
-            Blank(_("Last name"), own.last_name, 3.8),
-            Blank(_("First name"), own.first_name, 3.6),
-            Blank(_("Date of birth"), born_on, 2.2),
+            WritingBox(_("Last name"), own.last_name, 3.8),
+            WritingBox(_("First name"), own.first_name, 3.6),
+            WritingBox(_("Date of birth"), born_on, 2.2),
         ),
         _build_address_row(own, _("Address")),
-        _build_row(_build_phone_blank(own, 3.75), Blank(_("E-mail"), own.email, 5.85)),
+        _build_row(_build_phone_blank(own, 3.75), WritingBox(_("E-mail"), own.email, 5.85)),
     )
     yield HandwrittenSection(_format_member_heading(member), identity)
     if not _may_be_minor(offer, member):
@@ -178,8 +178,8 @@ def _list_person_sections(offer: SheetOffer, member: SheetMember) -> Iterator[Ha
     # The second guardian is never prefilled: the parents may be separated.
     rows: list[FormPart] = []
     for rank, guardian in enumerate((member.reader or SheetContact(), SheetContact()), start=1):
-        name = Blank(_("Guardian {rank}: last name and first name", rank=rank), guardian.name, 3.5)
-        rows.append(_build_row(name, _build_phone_blank(guardian, 2.2), Blank(_("E-mail"), guardian.email, 3.9)))
+        name = WritingBox(_("Guardian {rank}: last name and first name", rank=rank), guardian.name, 3.5)
+        rows.append(_build_row(name, _build_phone_blank(guardian, 2.2), WritingBox(_("E-mail"), guardian.email, 3.9)))
         rows.append(_build_address_row(guardian, _("Address, if it is not the child’s")))
     title = _("Legal guardians") if member.has_guardians else _("Legal guardians, for a minor")
     yield HandwrittenSection(title, tuple(rows))
@@ -190,21 +190,21 @@ def _list_organisation_sections(offer: SheetOffer, member: SheetMember) -> Itera
     registry = "RIDET" if offer.association.territory is Territory.CALEDONIE else "SIRET"
     headcount = "" if member.headcount is None else str(member.headcount)
     identity = (
-        _build_row(Blank(_("Legal name"), own.name, 6.4), Blank(_("Legal form"), member.legal_form, 3.1)),
+        _build_row(WritingBox(_("Legal name"), own.name, 6.4), WritingBox(_("Legal form"), member.legal_form, 3.1)),
         _build_row(
-            Blank(registry, member.registry_number, 3),
-            Blank(_("Headcount"), headcount, 1.9),
-            Blank(_("Website"), member.website, 4.7),
+            WritingBox(registry, member.registry_number, 3),
+            WritingBox(_("Headcount"), headcount, 1.9),
+            WritingBox(_("Website"), member.website, 4.7),
         ),
         _build_address_row(own, _("Address")),
-        _build_row(_build_phone_blank(own, 3.75), Blank(_("E-mail"), own.email, 5.85)),
+        _build_row(_build_phone_blank(own, 3.75), WritingBox(_("E-mail"), own.email, 5.85)),
     )
     yield HandwrittenSection(_format_member_heading(member), identity)
 
     contact = member.reader or SheetContact()
     rows = (
-        _build_row(Blank(_("Surname and first name"), contact.name), Blank(_("Job title"), contact.function)),
-        _build_row(_build_phone_blank(contact, 3.75), Blank(_("E-mail"), contact.email, 5.85)),
+        _build_row(WritingBox(_("Surname and first name"), contact.name), WritingBox(_("Job title"), contact.function)),
+        _build_row(_build_phone_blank(contact, 3.75), WritingBox(_("E-mail"), contact.email, 5.85)),
     )
     yield HandwrittenSection(_("Person to contact"), rows)
 
@@ -224,7 +224,7 @@ def _list_custom_parts(offer: SheetOffer, member: SheetMember) -> tuple[FormPart
         if answers and text in ("", *answers):
             questions.append(TickQuestion(definition.name, answers, text))
         else:
-            blanks.append(Blank(definition.name, text))
+            blanks.append(WritingBox(definition.name, text))
     return (*(BlankRow(tuple(blanks[start : start + 2])) for start in range(0, len(blanks), 2)), *questions)
 
 
@@ -326,7 +326,7 @@ def _list_payment_parts(offer: SheetOffer, member: SheetMember) -> tuple[FormPar
             ways.append(TickLine(pgettext("means", "Other"), ", ".join(offer.means)))
 
     notes = list_price_notes(offer)
-    total = _build_row(Blank(_("Total to pay"), "", 2.8), Blank(_("Remarks on the payment"), "", 6.8))
+    total = _build_row(WritingBox(_("Total to pay"), "", 2.8), WritingBox(_("Remarks on the payment"), "", 6.8))
     return (TickList(tuple(ways)), total, *([SmallPrint(" ".join(notes))] if notes else []))
 
 
@@ -340,7 +340,7 @@ def _list_signature_parts(offer: SheetOffer, member: SheetMember) -> tuple[FormP
     elif _may_be_minor(offer, member):
         signer = _("Signature of the member, or of a minor’s legal guardian")
 
-    blanks = (Blank(_("Done at"), "", 2.8), Blank(_("Date"), "", 2), Blank(signer, "", 4.8))
+    blanks = (WritingBox(_("Done at"), "", 2.8), WritingBox(_("Date"), "", 2), WritingBox(signer, "", 4.8))
     address = join_texts(association.name, format_registered_address(association), separator=", ")
     privacy = _(
         "The association uses this information to manage your membership. To see it, correct it, have it erased or "

@@ -8,23 +8,12 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QColor, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QColorDialog, QWidget
 
-from secretariat.core.i18n import N_, _
-from secretariat.pdf.colours import choose_fill_colours
+from secretariat.core.i18n import _
+from secretariat.pdf.colours import USUAL_COLOURS, choose_fill_colours
 from secretariat.pdf.styles import ACCENT
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import button, column, label, row
 
-_USUAL_COLOURS = {
-    ACCENT: N_("Blue"),
-    "#0E7C86": N_("Turquoise"),
-    "#2E7D32": N_("Green"),
-    "#F5C400": N_("Yellow"),
-    "#F28C00": N_("Orange"),
-    "#C62828": N_("Red"),
-    "#7B1E3A": N_("Burgundy"),
-    "#6A3D9A": N_("Purple"),
-    "#222222": N_("Black"),
-}
 _LOGO_SWATCH_COUNT = 3
 _SWATCH_SIDE = 30
 
@@ -72,7 +61,7 @@ class ColourField(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self.colour = ACCENT
-        self.usual_swatches = [ColourSwatch(colour, _(name)) for colour, name in _USUAL_COLOURS.items()]
+        self.usual_swatches = [ColourSwatch(colour, _(name)) for colour, name in USUAL_COLOURS.items()]
         self.logo_swatches = [ColourSwatch(ACCENT, _("Colour of the logo")) for _rank in range(_LOGO_SWATCH_COUNT)]
         self.own_swatch = ColourSwatch(ACCENT, _("Your colour"))
         for swatch in self._list_swatches():
@@ -102,7 +91,7 @@ class ColourField(QWidget):
             swatch.colour = logo_colour
 
         self.own_swatch.colour = colour
-        self.own_swatch.setVisible(colour not in (*_USUAL_COLOURS, *logo_colours))
+        self.own_swatch.setVisible(colour not in (*USUAL_COLOURS, *logo_colours))
         for swatch in self._list_swatches():
             swatch.setChecked(swatch.colour == colour)
             swatch.update()
