@@ -10,6 +10,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import StartSeason
+from secretariat.features.dues.documents.enrolment_sheets import write_sheets
 from secretariat.features.dues.models import ClassSchedule, ClassSlot
 from secretariat.features.dues.rows.enrolment_sheets import SheetAudience
 from secretariat.features.dues.rules.rates import PricedActivity
@@ -20,7 +21,7 @@ from secretariat.features.members.commands import AddConsent, ChangeState, NewGu
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.extra_fields import SheetUse
 from secretariat.features.members.rules.members import Channel, Purpose, State
-from secretariat.pdf.front_pages import arrange_two_sided, read_front_pages
+from secretariat.pdf.front_pages import arrange_two_sided, asks_for_two_sides, read_front_pages
 from tests.helpers.cli.runner import Run
 from tests.helpers.club import CHOIR_RATES, create_club
 from tests.helpers.enrolment_sheets import create_school, print_sheets, read_pdf
@@ -253,6 +254,51 @@ def test_group_draft_drops_who_has_renewed_and_is_withdrawn_after_a_price_change
 
     app.dues.start_season(StartSeason(year=2027, rates=CHOIR_RATES))
     assert app.outbox.withdraw_stale_recipients(rest) is None
+
+
+@pytest.mark.parametrize("change", ["other class", "dropped class", "other rate"])
+def test_queued_letter_is_withdrawn_when_a_price_on_its_sheet_changes(
+    app: Application, ids: dict[str, int], change: str
+) -> None:
+    piano, singing = app.dues.activities(2027)
+    drums = PricedActivity(name="Batterie", amount=Decimal(90))
+    app.dues.start_season(StartSeason(year=2027, rates=CHOIR_RATES, activities=(piano, singing, drums)))
+    piano, singing, drums = app.dues.activities(2027)
+    letters = app.dues_letters.prepare_renewals(2027, [ids["Anne"]])
+    mailing_id = queue_mailing(app, letters, {ids["Anne"]: (Channel.EMAIL,)}, enclosures=("sheet",))
+    (draft,) = app.outbox.drafts(mailing_id)
+    assert app.outbox.withdraw_stale_recipients(draft) is not None
+
+    rates = CHOIR_RATES
+    activities = [piano, singing, drums]
+    if change == "other class":
+        activities[0] = replace(piano, amount=Decimal(170))
+    elif change == "dropped class":
+        activities.remove(drums)
+    else:
+        rates = tuple(replace(rate, amount=Decimal(70)) if rate.name == "Couple" else rate for rate in rates)
+    app.dues.start_season(StartSeason(year=2027, rates=rates, activities=tuple(activities)))
+
+    assert app.outbox.withdraw_stale_recipients(draft) is None
+
+
+def test_sheets_ask_for_two_sides_only_when_one_has_a_back(app: Application, ids: dict[str, int]) -> None:
+    def write(audience: SheetAudience, *, is_saved: bool) -> bytes:
+        draft = app.service(EnrolmentSheetService).draft(None, [ids["Anne"], ids["Paul"]])
+        file = io.BytesIO()
+        write_sheets(file, draft.offer, draft.members[audience], is_saved=is_saved)
+        return file.getvalue()
+
+    assert not asks_for_two_sides(write(SheetAudience.CHOSEN, is_saved=True))
+
+    add_classes(app, 20)
+    assert asks_for_two_sides(write(SheetAudience.TO_RENEW, is_saved=True))
+    assert asks_for_two_sides(write(SheetAudience.TO_RENEW, is_saved=False))
+
+    letters = app.dues_letters.prepare_renewals(2027)
+    enclosing = io.BytesIO()
+    letters.write_pages(enclosing, [replace(row, channel=Channel.PAPER) for row in letters.addressees], ("sheet",))
+    assert not asks_for_two_sides(enclosing.getvalue())
 
 
 def test_command_prints_blank_or_prefilled_sheets_and_refuses_an_unknown_field(

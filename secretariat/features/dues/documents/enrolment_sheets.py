@@ -85,6 +85,8 @@ def write_sheets(
 
         def write(form: HandwrittenForm) -> int:
             page_count = write_form(pdf, head, form)
+            if page_count > 1:
+                pdf.ask_for_two_sides()
             if has_backs and page_count % 2:
                 pdf.add_page(pdf.new_canvas(), may_be_back=True)
                 page_count += 1

@@ -8,7 +8,7 @@ from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.features.association.queries import (
     has_automatic_dues,
 )
-from secretariat.features.dues.models import ActivityPrice, Due, Enrolment, Scale, ScaleLine
+from secretariat.features.dues.models import ActivityPrice, Due, Enrolment, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.balance_sql import select_payments_of_dues
 from secretariat.features.dues.queries.enrolment_plan import load_renewals
 from secretariat.features.dues.queries.household_dues import is_due_of
@@ -80,21 +80,22 @@ def has_renewed(outgoing: PendingMessage) -> bool:
 
 
 def has_renewal_price_changed(outgoing: PendingMessage) -> bool:
-    """Return whether the amount in a renewal letter is no longer expected, or what it comes from has changed."""
+    """Return whether the amount in a renewal letter is no longer expected, or what it comes from has changed.
+
+    Any price of the season counts, since the letter may enclose an enrolment sheet that lists them all.
+    """
+    if has_price_list_changed(outgoing):
+        return True
+
     terms = load_season_terms(outgoing.session, outgoing.at.date(), outgoing.mailing.about_id)
     renewals = load_renewals(outgoing.session, terms, outgoing.party_ids)
     if not renewals.keys() >= set(outgoing.party_ids):
         return True
 
-    members = [member for due in renewals.values() for member in due.enrollees]
-    rate_ids = {member.category_id for member in members}
-    activity_ids = {activity_id for member in members for activity_id in member.activities}
     sources = (
         (Membership, Membership.party_id.in_(renewals)),
         (MemberActivity, MemberActivity.party_id.in_(renewals)),
         (MemberDiscount, MemberDiscount.party_id.in_(renewals)),
-        (ScaleLine, (ScaleLine.scale_id == terms.scale_id) & ScaleLine.category_id.in_(rate_ids)),
-        (ActivityPrice, ActivityPrice.activity_id.in_(activity_ids)),
         (Enrolment, Enrolment.due_id.in_({due.due_id for due in renewals.values() if due.due_id})),
     )
     return any(outgoing.has_changed(model, condition) for model, condition in sources)
@@ -106,9 +107,11 @@ def has_price_list_changed(outgoing: PendingMessage) -> bool:
     sources = (
         (Scale, Scale.id == terms.scale_id),
         (ScaleLine, ScaleLine.scale_id == terms.scale_id),
-        (ActivityPrice, ActivityPrice.year == terms.year),
+        (ScaleReduction, ScaleReduction.scale_id == terms.scale_id),
+        (ActivityPrice, ActivityPrice.year <= terms.year),  # a price holds until the next one
     )
-    return any(outgoing.has_changed(model, condition) for model, condition in sources)
+    is_changed = any(outgoing.has_changed(model, condition) for model, condition in sources)
+    return is_changed or outgoing.has_deleted(ScaleLine, ActivityPrice)
 
 
 def has_other_debt_changed(outgoing: PendingMessage) -> bool:

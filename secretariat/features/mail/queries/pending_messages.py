@@ -90,3 +90,14 @@ class PendingMessage(NamedTuple):
     def has_changed(self, model: type[Record], condition: ColumnElement[bool]) -> bool:
         """Return whether any row of ``model`` matching the condition changed since this mail was queued."""
         return has_changed_since_mailing(self.session, self.mailing.id, model, condition)
+
+    def has_deleted(self, *models: type[Record]) -> bool:
+        """Return whether any row of these models was deleted since this mail was queued: ``has_changed`` misses it."""
+        change = journal_change.c
+        queued_entry = select(change.entry_id).where(*_is_insertion_of_mailing(self.mailing.id))
+        deletions = select(change.id).where(
+            change.entry_id > queued_entry.correlate(None).scalar_subquery(),
+            change.table_name.in_([model.__tablename__ for model in models]),
+            change.operation == "delete",
+        )
+        return self.session.scalar(deletions.limit(1)) is not None
