@@ -3,15 +3,17 @@
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from itertools import permutations
 from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.features.bank.service import BankService
 from secretariat.features.classes.routes import EnrolWaitingPupilRoute
 from secretariat.features.classes.service import ClassService
-from secretariat.features.dues.commands import SaveEnrolment
+from secretariat.features.dues.commands import RecordPayment, SaveEnrolment
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -20,12 +22,20 @@ from secretariat.features.members.queries.assembly_members import load_assembly_
 from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.hookspecs.dashboard import TodoItem
+from secretariat.importing.payment_questions import PaymentAnswers
 from tests.helpers.cli.runner import Run
 from tests.helpers.cli.scales import run_json
 from tests.helpers.dance_club import DanceClub
 from tests.helpers.dashboard import load_todos
 from tests.helpers.enrolments import load_enrolment, set_prorata
 from tests.helpers.full_class import FullClub, choosing
+from tests.helpers.services.online_orders import (
+    OrderedMember,
+    SampleOrder,
+    build_members_list,
+    build_payments_list,
+    import_members_list,
+)
 
 
 @pytest.fixture
@@ -40,6 +50,16 @@ def list_place_todos(app: Application) -> list[TodoItem]:
 def list_activity_ids(app: Application, party_id: int, year: int = 2026) -> set[int] | None:
     enrolment = load_enrolment(app, party_id, year)
     return None if enrolment is None else set(enrolment.activities)
+
+
+def assert_is_paid_up_pupil(club: FullClub, party_id: int) -> None:
+    """Assert that somebody is a member, has her place in Jazz, and has paid for it once."""
+    app = club.app
+    assert app.members.member(party_id).membership.state is State.ACTIVE
+    assert list_activity_ids(app, party_id) == {club.jazz}
+    assert not club.list_waiting()
+    assert [(due.called, due.balance) for due in app.dues.member_dues(party_id)] == [(320, 0)]
+    assert sorted(payment.amount for payment in app.dues.payments()) == [320, 370]  # hers and Bea's
 
 
 @pytest.mark.both_databases
@@ -200,6 +220,38 @@ def test_a_list_of_the_season_enrols_somebody_who_waited(app: Application, club:
     assert list_activity_ids(app, lea) == {club.jazz}
     assert not club.list_waiting()
     assert any("2 inscrits pour 1 place" in notice for notice in club.notices)
+
+
+def test_a_payment_by_somebody_who_only_waits_is_kept_until_she_is_enrolled(app: Application, club: FullClub) -> None:
+    lea = club.add("Léa Roy")
+
+    payment = RecordPayment(party_id=lea, paid_on=app.today, amount=Decimal(320))
+    with pytest.raises(UserError, match="avance"):
+        app.dues.record_payment(payment)
+    app.dues.record_payment(replace(payment, keep_credit=True))
+
+    assert app.members.member(lea).membership.state is State.WAITING
+    assert not club.asked(lea)
+    assert club.list_waiting() == ["Léa Roy"]
+
+    app.dues.enrol([lea])
+    assert_is_paid_up_pupil(club, lea)
+
+
+@pytest.mark.parametrize("files", list(permutations(("members", "payments"))), ids="-".join)
+def test_an_online_order_enrols_somebody_who_only_waited(
+    app: Application, club: FullClub, files: tuple[str, ...]
+) -> None:
+    lea = club.add("Léa Roy")
+    order = SampleOrder(9001, app.today, "Léa Roy", [OrderedMember("Léa Roy", "Foyer", 20, {"Jazz": 300})])
+
+    for name in files:
+        if name == "members":
+            import_members_list(app, build_members_list(order))
+        else:
+            app.service(BankService).import_file(build_payments_list(order), payments=PaymentAnswers())
+
+    assert_is_paid_up_pupil(club, lea)
 
 
 def test_an_exported_list_leaves_her_waiting(app: Application, club: FullClub, tmp_path: Path) -> None:
