@@ -17,16 +17,22 @@ from secretariat.core.routes import HandoverRoute, MembersImportRoute, StatutesR
 from secretariat.db.journal_actions import JournalAction
 from secretariat.db.sharing.missing_actions import MissingActionsReport
 from secretariat.features.bank.reading.fields import STATEMENT_FIELDS
+from secretariat.features.bank.ui.online_payments_dialog import OnlinePaymentsDialog, open_online_payments
+from secretariat.features.classes.routes import ClassesRoute
 from secretariat.features.classes.service import ClassService
+from secretariat.features.classes.ui.printing import TeacherListPreview
+from secretariat.features.classes.ui.pupil_dialog import NewPupilDialog
 from secretariat.features.classes.ui.waiting_dialog import WaitingListDialog, open_waiting_dialog
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
-from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute
+from secretariat.features.dues.commands import RecordPayment, SaveEnrolment
+from secretariat.features.dues.routes import CallMissingDuesRoute, EnrolmentSheetsRoute, NewCampaignRoute
 from secretariat.features.dues.rows.deposits import PaymentBatchLine
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.ui.activity_prices_dialog import ActivityPricesDialog, open_activities_dialog
 from secretariat.features.dues.ui.calls_sent_dialog import CallsSentDialog
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
+from secretariat.features.dues.ui.enrolment_sheets_dialog import EnrolmentSheetsDialog
 from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
 from secretariat.features.dues.ui.new_season_dialog import NewSeasonDialog, open_new_season_dialog
 from secretariat.features.dues.ui.request_dues_dialogs import RequestAnnualDuesDialog, RequestMissingDuesDialog
@@ -128,10 +134,37 @@ def make_missing_actions_dialog(window: MainWindow) -> MissingActionsDialog:
     return MissingActionsDialog(window, [report])
 
 
+def offer_a_class(window: MainWindow) -> int:
+    """Return the id of the only class, which the first call creates."""
+    app = window.context.opened
+    if not app.dues.activities():
+        app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    (piano_id,) = app.members.class_names()
+    return piano_id
+
+
+def on_class(text: str) -> Callable[[MainWindow], None]:
+    """Build an action that clicks a button in the panel of a class that has a pupil."""
+
+    def click(window: MainWindow) -> None:
+        dues = window.context.opened.dues
+        piano_id = offer_a_class(window)
+        if not window.context.opened.service(ClassService).classes().rows[0].pupils:
+            due = dues.enrolled_dues()[-1]
+            edit = EnrolmentEdit(added_ids=frozenset({piano_id}))
+            dues.save_enrolment(SaveEnrolment(party_ids=(due.party_id,), year=due.year, edit=edit))
+
+        window.go_to(ClassesRoute(piano_id))
+        settle(window)
+        page: Any = window.current_page()
+        next(button for button in page.inspector.buttons if button.text() == text).click()
+
+    return click
+
+
 def open_waiting_list(window: MainWindow) -> None:
     app = window.context.opened
-    app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
-    (piano_id,) = app.members.class_names()
+    piano_id = offer_a_class(window)
     app.dues.add_to_waiting_list(app.dues.enrolled_dues()[0].party_id, piano_id)
     open_waiting_dialog(window.page("members"), app.service(ClassService).classes().rows[0])
 
@@ -310,6 +343,10 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     NewSeasonDialog: lambda window: open_new_season_dialog(window, window.context),
     ActivityPricesDialog: lambda window: open_activities_dialog(window, window.context, window.context.today().year),
     WaitingListDialog: open_waiting_list,
+    NewPupilDialog: on_class("Inscrire un élève"),
+    TeacherListPreview: on_class("Imprimer la liste"),
+    EnrolmentSheetsDialog: lambda window: window.go_to(EnrolmentSheetsRoute()),
+    OnlinePaymentsDialog: lambda window: open_online_payments(window, window.context, None),
     NewRateDialog: opened_by(lambda window: NewRateDialog(window, window.context, "EUR", None)),
     CallsSentDialog: lambda window: CallsSentDialog(
         window, window.context, window.context.opened.dues.campaign_detail().campaign
@@ -416,8 +453,9 @@ def test_every_dialog_fits_the_screen_and_is_closed_by_escape(
 
 def test_every_dialog_class_has_an_opener() -> None:
     dialogs = find_subclasses(QDialog, UI)
-    bases = {base for dialog in dialogs for base in dialog.__bases__} - {FormDialog}  # also used directly
-    assert dialogs - bases == set(OPENERS)
+    bases = {base for dialog in dialogs for base in dialog.__bases__}
+    used_bases = {FormDialog, PrintPreview}
+    assert (dialogs - bases) | used_bases == set(OPENERS)
 
 
 def test_modal_dialog_moved_to_the_corner_returns_to_its_position(window: QWidget, user: SimulatedUser) -> None:

@@ -8,7 +8,7 @@ from secretariat.features.dues.ui.payments_view import PaymentsView
 def run_payment_action(view: PaymentsView, text: str) -> None:
     """Click the button with this text, or else choose it in « Autres actions »."""
     panel = view.inspector
-    for button in (panel.receipt, panel.edit, panel.credit):
+    for button in (panel.receipt, panel.edit, panel.shares, panel.credit):
         if button.text() == text:
             button.click()
             return

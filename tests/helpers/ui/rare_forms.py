@@ -19,11 +19,13 @@ from secretariat.features.charters.ui.forms import build_signatures_form
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import NewDepositSlipRoute, PaymentRoute
+from secretariat.features.dues.ui.calls_sent_dialog import CallsSentDialog
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.payment_side_forms import (
     build_bounce_form,
     build_cancel_payment_form,
     build_credit_form,
+    build_shares_form,
 )
 from secretariat.features.dues.ui.shared import payment_edit_dialog
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
@@ -118,6 +120,23 @@ def _make_credit_opener(action: str) -> WindowAction:
     return opener
 
 
+def _lower_a_share(window: MainWindow) -> None:
+    app = window.context.opened
+    due = app.dues.debts()[0]
+    payment_id = app.dues.record_payment(
+        RecordPayment(party_id=due.party_id, paid_on=app.today, amount=due.balance, is_another=True)
+    )
+    settle(window)
+    run_payment_action(_go_to(window, PaymentRoute(payment_id)).payments, "Modifier la répartition…")
+    settle(window)
+    share = next(share for share in app.dues.payment_shares(payment_id).shares if share.amount)
+    set_control_value(find_open_form(window).fields[share.field].control, share.amount - 1)
+
+
+def _date_the_calls(window: MainWindow) -> None:
+    CallsSentDialog(window, window.context, window.context.opened.dues.campaign_detail().campaign).open()
+
+
 def _open_refund(window: MainWindow) -> None:
     app = window.context.opened
     row = registration_forms.show_priced_registration(window)[2]
@@ -172,6 +191,8 @@ def open_account_numbers(window: MainWindow) -> None:
 
 RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, paid": [(DepositSlipDialog, _date_a_deposit_slip)],
+    "dues, shares": [(build_shares_form, _lower_a_share)],
+    "dues, calls sent": [(CallsSentDialog, _date_the_calls)],
     "dues, enrolment": [
         (EnrolmentDialog, _with_values(_make_due_opener("Modifier l’inscription"), amount=Decimal(5))),
     ],
