@@ -17,6 +17,7 @@ from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.structs import Struct
 from secretariat.features.dues.rows.campaigns import SeasonDraft
+from secretariat.features.dues.rules.class_changes import LoweringAnswer
 from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
 from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
@@ -110,6 +111,8 @@ class SaveEnrolment:
         is_mistake: The enrolments were wrong, so the change has no date of its own (docs/design/money.md#corrections).
         changed_on: By default ``refunded_on``, or else today. In a season that has ended, a change requires one of the
             two, and new enrolments take its first day.
+        lowerings: By activity id, how much less is owed for a class that is stopped, or started in place of another or
+            after a stop. Each that costs something needs an answer, unless the enrolments were wrong.
         amount: The total of one member's due, or of her household's, instead of the proposed one.
         headcount: The headcount of one member on the day of her call, which replaces that of her due and her record.
         reason: Why it has that amount. With the present amount, it replaces the reason of the last change.
@@ -127,6 +130,7 @@ class SaveEnrolment:
     is_renewal: bool = False
     is_mistake: bool = False
     changed_on: date | None = None
+    lowerings: Mapping[int, LoweringAnswer] = field(default_factory=dict)
     amount: Decimal | None = None
     headcount: int | None = None
     reason: str = ""

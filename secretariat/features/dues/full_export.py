@@ -7,7 +7,7 @@ from secretariat.db.personal_data import Attribute
 from secretariat.features.association.export_archive import FULL_EXPORT, ExportArchive
 from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.dues import FEATURE
-from secretariat.features.dues.models import ActivityPrice, Enrolment, Scale, ScaleLine, WaitingPupil
+from secretariat.features.dues.models import ActivityChange, ActivityPrice, Enrolment, Scale, ScaleLine, WaitingPupil
 from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.season_list import load_season_list
 from secretariat.features.dues.rows.dues import format_due_status
@@ -95,6 +95,24 @@ def _export_waiting_lists(archive: ExportArchive) -> None:
             N_("Name"): WaitingPupil.party_id,
             N_("Waiting since"): WaitingPupil.since,
         },
+    )
+
+
+@FULL_EXPORT.implement(FEATURE)
+def _export_class_changes(archive: ExportArchive) -> None:
+    archive.add_records(
+        (_("Dues"), _("Stopped or changed activities")),
+        {
+            N_("Date"): ActivityChange.changed_on,
+            N_("Member"): Enrolment.party_id,
+            N_("Year"): Enrolment.year,
+            N_("Activity"): ActivityChange.activity_id,
+            N_("Stopped"): ActivityChange.is_stop,
+            N_("Weeks deducted"): ActivityChange.weeks_off,
+            N_("Weeks"): ActivityChange.week_count,
+            N_("Sum deducted"): ActivityChange.amount_off,
+        },
+        ActivityChange.enrolment_id == Enrolment.id,
     )
 
 

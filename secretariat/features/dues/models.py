@@ -18,6 +18,7 @@ from secretariat.db.personal_data import (
     ownerless_tables,
 )
 from secretariat.features.dues import FEATURE
+from secretariat.features.dues.rules.class_changes import ClassChange, Lowering
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.reductions import ReductionKind
 from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata, format_year_label
@@ -166,6 +167,17 @@ class WaitingPupil(Record):
     since: Mapped[date]
 
 
+class ActivitySuccession(Record):
+    """What renewals take in place of an activity that ended before the season that starts in ``year``."""
+
+    __tablename__ = "activity_succession"
+    __extra__ = (UniqueConstraint("activity_id", "year"),)
+
+    activity_id: Mapped[int] = mapped_column(ForeignKey("activity.id"))
+    year: Mapped[int]
+    successor_id: Mapped[int] = mapped_column(ForeignKey("activity.id"), index=True)
+
+
 class Campaign(Record):
     """Store the dates and the scale of one season's dues; ``origin`` says whether they were called."""
 
@@ -263,6 +275,45 @@ class EnrolmentActivity(Record):
     enrolment_id: Mapped[int] = mapped_column(ForeignKey("enrolment.id"))
     activity_id: Mapped[int] = mapped_column(ForeignKey("activity.id"), index=True)
     amount: Mapped[Decimal] = mapped_column(Cents)
+
+
+class ActivityChange(Record):
+    """A class that a pupil stopped, changed to or resumed, with what was taken off its cost (``ClassChange``).
+
+    A stopped class is no ``EnrolmentActivity`` any more, but is still charged.
+    """
+
+    __tablename__ = "activity_change"
+    __caused_by__ = (Membership, MembershipState)
+
+    enrolment_id: Mapped[int] = mapped_column(ForeignKey("enrolment.id"), index=True)
+    activity_id: Mapped[int] = mapped_column(ForeignKey("activity.id"), index=True)
+    changed_on: Mapped[date]
+    is_stop: Mapped[bool]
+    price: Mapped[Decimal] = mapped_column(Cents)
+    weeks_off: Mapped[int] = mapped_column(default=0)
+    week_count: Mapped[int] = mapped_column(default=0)
+    amount_off: Mapped[Decimal] = mapped_column(Cents, default=ZERO)
+
+    @property
+    def change(self) -> ClassChange:
+        return ClassChange(
+            activity_id=self.activity_id,
+            changed_on=self.changed_on,
+            is_stop=self.is_stop,
+            price=self.price,
+            lowering=Lowering(weeks_off=self.weeks_off, week_count=self.week_count, amount_off=self.amount_off),
+        )
+
+    @change.setter
+    def change(self, change: ClassChange) -> None:
+        self.activity_id = change.activity_id
+        self.changed_on = change.changed_on
+        self.is_stop = change.is_stop
+        self.price = change.price
+        self.weeks_off = change.lowering.weeks_off
+        self.week_count = change.lowering.week_count
+        self.amount_off = change.lowering.amount_off
 
 
 class StoredShare(Record):
@@ -440,6 +491,12 @@ PERSONAL_DATA_SPECS = (
         whose=(EnrolmentActivity.enrolment_id,),
     ),
     PersonalDataSpec(
+        ActivityChange,
+        N_("Stopped or changed activities"),
+        (kept_column(ActivityChange.changed_on, N_("Date")), kept_column(ActivityChange.activity_id, N_("Activity"))),
+        whose=(ActivityChange.enrolment_id,),
+    ),
+    PersonalDataSpec(
         StoredShare,
         N_("Breakdown of dues"),
         (
@@ -455,7 +512,7 @@ PERSONAL_DATA_SPECS = (
         whose=(WaitingPupil.party_id,),
         delete_on_erasure=True,
     ),
-    *ownerless_tables(N_("Activities"), ClassSchedule, ClassSlot),
+    *ownerless_tables(N_("Activities"), ClassSchedule, ClassSlot, ActivitySuccession),
     *ownerless_tables(N_("Dues"), Scale, ScaleLine, ScaleReduction, ActivityPrice, Campaign, OrderList, OrderRefund),
 )
 PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=50)

@@ -13,7 +13,7 @@ from secretariat.db.change_journal import RowChange, journal_change, load_row_ch
 from secretariat.db.model_base import Base, Record
 from secretariat.db.partial_revert import find_inserting_entry, get_model_class, get_row_values, is_change_current
 from secretariat.features.association.queries import load_first_unlocked_date
-from secretariat.features.dues.models import Due, EnrolmentActivity, StoredShare
+from secretariat.features.dues.models import ActivityChange, Due, EnrolmentActivity, StoredShare
 from secretariat.features.ledger.models import (
     Invoice,
     InvoiceItem,
@@ -121,7 +121,7 @@ def _is_insert(row_change: RowChange, kind: type[Record]) -> bool:
 
 def _is_carried_activity(change: RowChange) -> bool:
     return (
-        change.table == EnrolmentActivity.__tablename__
+        change.table in (EnrolmentActivity.__tablename__, ActivityChange.__tablename__)
         and "enrolment_id" in (change.before or ())
         and bool(change.after)
     )

@@ -63,6 +63,7 @@ TABLES_OUTSIDE_THE_ACCOUNTS = {
     "activity_price",
     "enrolment",
     "enrolment_activity",
+    "activity_change",
     "due_rise",
     "stored_share",
     "former_choice",

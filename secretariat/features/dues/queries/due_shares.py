@@ -14,7 +14,15 @@ from secretariat.core.structs import Struct
 from secretariat.db.column_types import Cents
 from secretariat.db.id_chunks import chunk_ids
 from secretariat.features.association.queries import load_currency
-from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Scale, StoredShare
+from secretariat.features.dues.models import (
+    ActivityChange,
+    Campaign,
+    Due,
+    Enrolment,
+    EnrolmentActivity,
+    Scale,
+    StoredShare,
+)
 from secretariat.features.dues.queries.balance_sql import is_due_active
 from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
 from secretariat.features.dues.queries.rates import get_late_joining
@@ -138,7 +146,8 @@ def _split_from_enrolments(session: Session, by_due: dict[int, _DueParts]) -> No
         parts.priced = [(ShareKey(parts.holder_id), parts.price)]
 
     has_activities = exists().where(EnrolmentActivity.enrolment_id == Enrolment.id)
-    is_more_than_rate = has_activities | (Enrolment.surcharge != ZERO)
+    has_changes = exists().where(ActivityChange.enrolment_id == Enrolment.id)
+    is_more_than_rate = has_activities | has_changes | (Enrolment.surcharge != ZERO)
     split_ids = set(session.scalars(select(Enrolment.due_id).where(Enrolment.due_id.in_(by_due), is_more_than_rate)))
     if not split_ids:
         return

@@ -8,6 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.structs import Struct
+from secretariat.features.dues.rules.class_changes import drop_last_change
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.shares import ShareKey
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -15,12 +16,12 @@ from secretariat.features.members.models import FormerChoice
 
 
 class DueStage(Struct, frozen=True, kw_only=True):
-    """Hold a due's members, holder first, and their relatives after one change. An activity stopped since is free."""
+    """Hold a due's members, holder first, and their relatives after one change. An activity erased since is free."""
 
     day: date
     members: tuple[Enrollee, ...]
     relatives: tuple[Enrollee, ...]
-    stopped: tuple[ShareKey, ...] = ()  # if the change only stops activities of the members
+    stopped: tuple[ShareKey, ...] = ()  # if the change only erases activities, or stopped them before 2.1
     is_own: bool = True  # false for the change of a relative
 
 
@@ -64,8 +65,18 @@ def _select(family: Mapping[int, Enrollee], members: Sequence[Enrollee]) -> tupl
 
 def _restore(member: Enrollee, former: FormerChoice) -> Enrollee:
     choice = former.choice
-    activities = {id_: member.activities.get(id_, ZERO) for id_ in choice.activity_ids}
-    return replace(member, category_id=choice.category_id, activities=activities, discount=choice.discount)
+    activities = {id_: member.charged_activities.get(id_, ZERO) for id_ in choice.activity_ids}
+    last_days = {change.activity_id: change.changed_on for change in member.changes}
+    changed_ids = [
+        id_ for id_ in member.activities.keys() ^ activities.keys() if last_days.get(id_) == former.changed_on
+    ]
+    return replace(
+        member,
+        category_id=choice.category_id,
+        activities=activities,
+        changes=drop_last_change(member.changes, changed_ids),
+        discount=choice.discount,
+    )
 
 
 def _list_stopped(before: Enrollee, after: Enrollee) -> tuple[ShareKey, ...]:

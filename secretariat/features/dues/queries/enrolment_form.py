@@ -23,6 +23,7 @@ from secretariat.features.dues.queries.season_periods import (
 )
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, SeasonOffer
+from secretariat.features.dues.rules.class_changes import find_stops
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.members.models import Category, Party
 from secretariat.features.members.queries.dues_options import load_activity_names
@@ -118,7 +119,7 @@ def load_season_offer(session: Session, today: date, party_ids: Collection[int],
         if discount is not None and discount != renewals[member.party_id].discount:
             discount = replace(discount, year=year)  # only a lasting discount is on the record too
         choices[member.party_id] = SeasonChoice(member.category_id, frozenset(member.activities), discount)
-        activity_prices.update(member.activities)
+        activity_prices.update(member.charged_activities)
 
     enrollable_ids: set[int] = set()
     if len(enrolled) < len(party_ids):
@@ -131,6 +132,7 @@ def load_season_offer(session: Session, today: date, party_ids: Collection[int],
     if len(choices) == 1 and prices.bracket_rate_ids:
         (headcount,) = load_call_headcounts(session, terms, choices).values()
 
+    stops = find_stops(enrolled[0].changes) if enrolled and len(choices) == 1 else {}
     return SeasonOffer(
         period=load_season(session, year),
         activity_prices=activity_prices,
@@ -141,6 +143,7 @@ def load_season_offer(session: Session, today: date, party_ids: Collection[int],
         is_over=terms.ends_on < today and all(map(prices.is_over_for, enrolled)),
         bracket_rate_ids=prices.bracket_rate_ids,
         headcount=headcount,
+        stopped_on={activity_id: stop.changed_on for activity_id, stop in stops.items()},
     )
 
 

@@ -8,7 +8,8 @@ from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
-from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity
+from secretariat.features.dues.models import ActivityChange, Campaign, Due, Enrolment, EnrolmentActivity
+from secretariat.features.dues.rules.class_changes import ClassChange
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.ledger.models import ReceivableAdjustment
@@ -147,6 +148,11 @@ def load_enrollees(session: Session, on: date, *conditions: ColumnElement[bool])
     for link in session.scalars(select(EnrolmentActivity).join(Enrolment).where(*conditions)):
         activities.setdefault(link.enrolment_id, {})[link.activity_id] = link.amount
 
+    changes: dict[int, tuple[ClassChange, ...]] = {}
+    changed = select(ActivityChange).join(Enrolment).where(*conditions)
+    for row in session.scalars(changed.order_by(ActivityChange.changed_on, ActivityChange.id)):
+        changes[row.enrolment_id] = (*changes.get(row.enrolment_id, ()), row.change)
+
     has_leavers = any(member.left_on for member in members.values())
     withdrawn_ids = load_withdrawn_ids(session, *conditions) if has_leavers else set()
 
@@ -155,6 +161,7 @@ def load_enrollees(session: Session, on: date, *conditions: ColumnElement[bool])
             members[enrolment.party_id],
             category_id=enrolment.category_id,
             activities=activities.get(enrolment.id, {}),
+            changes=changes.get(enrolment.id, ()),
             discount=enrolment.discount,
             surcharge=enrolment.surcharge,
             enrolled_on=enrolment.enrolled_on,

@@ -10,6 +10,7 @@ from secretariat.core.structs import Struct
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
 from secretariat.features.dues.rows.deposits import HeldSurplus
 from secretariat.features.dues.rows.enrolment_plans import CallHeadcount
+from secretariat.features.dues.rules.class_changes import Lowering
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.season_rows import SeasonChoice
@@ -27,6 +28,7 @@ class SeasonOffer(Struct, frozen=True, kw_only=True):
     is_over: bool
     bracket_rate_ids: frozenset[int]  # the rates whose price depends on the headcount
     headcount: CallHeadcount | None  # only for one member, if some rate has brackets
+    stopped_on: Mapping[int, date] = msgspec.field(default_factory=dict)  # only for one member, by activity id
 
     @property
     def can_enrol(self) -> bool:
@@ -75,6 +77,29 @@ class FreedMoney(Struct, frozen=True, kw_only=True):
     spent_unless_refunded: Mapping[str, Decimal] = msgspec.field(default_factory=dict)
 
 
+class LoweringQuestion(Struct, frozen=True, kw_only=True):
+    """The question by how much dues are lowered for a class that pupils stop, or start in place of another.
+
+    Attributes:
+        cost: What the class costs all those pupils after discounts. The other amounts are totals too.
+        highest_cost: The largest sum that may be typed for each pupil.
+        weeks: The weeks that each does not take between ``first_on`` and ``last_on``; None if they differ.
+        chosen_amount: What the user's answer takes off; None without an answer.
+    """
+
+    activity_id: int
+    name: str
+    is_stop: bool
+    pupil_count: int
+    cost: Decimal
+    highest_cost: Decimal
+    weeks_amount: Decimal
+    weeks: Lowering | None
+    first_on: date
+    last_on: date
+    chosen_amount: Decimal | None
+
+
 class EnrolmentQuote(Struct, frozen=True, kw_only=True):
     """Hold the total of the dues that an enrolment concerns, before and after it is saved."""
 
@@ -93,6 +118,7 @@ class EnrolmentQuote(Struct, frozen=True, kw_only=True):
     is_protected: bool = False
     is_shared: bool = False  # it also counts other members of the household
     cancels_invoice: bool = False
+    lowerings: tuple[LoweringQuestion, ...] = ()  # an unanswered one lowers nothing in ``after``
 
     @property
     def excess(self) -> Decimal:

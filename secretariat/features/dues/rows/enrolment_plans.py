@@ -102,7 +102,7 @@ class PlannedDue(Struct, frozen=True, kw_only=True):
     @property
     def is_free(self) -> bool:
         """Return whether nothing is charged even before a discount, in which case no due is created."""
-        has_priced_activity = any(any(member.activities.values()) for member in self.enrollees)
+        has_priced_activity = any(any(member.charged_activities.values()) for member in self.enrollees)
         return not (self.full_amount or self.amount or has_priced_activity or self.due_id)
 
 

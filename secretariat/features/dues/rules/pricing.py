@@ -1,14 +1,21 @@
 """Compute the price of enrolments: rate plus activities, then the best reduction, then late joining."""
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
+from typing import Self
 
 from secretariat.core.date_arithmetic import add_months
 from secretariat.core.money import Currency, round_half_up
 from secretariat.core.structs import Struct
+from secretariat.features.dues.rules.class_changes import (
+    ClassChange,
+    compute_lowered_cost,
+    find_stops,
+    find_substitute_ids,
+)
 from secretariat.features.dues.rules.reductions import apply_discount
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, build_shares, round_to_total
@@ -23,6 +30,7 @@ class Enrollee:
     """Hold a member with her rate, activities and discount for one season; ``activities`` gives prices by id.
 
     Attributes:
+        changes: The classes that she stopped, changed to or resumed, oldest first. ``activities`` has no stopped one.
         former_household_id: The family that she left during the season, which still counts for the family discount.
         family_reduction: The sum that the family discount takes off her price, before late joining.
         has_withdrawn: She left during the season without paying anything, and her whole due was given up.
@@ -41,6 +49,7 @@ class Enrollee:
     joined_on: date | None = None
     headcount: int | None = None
     activities: Mapping[int, Decimal] = field(default_factory=dict)
+    changes: tuple[ClassChange, ...] = ()
     discount: Discount | None = None
     surcharge: Decimal = ZERO
     born_on: date | None = None
@@ -56,6 +65,39 @@ class Enrollee:
     def household_ids(self) -> frozenset[int]:
         """Return the families in which she counts for the family discount."""
         return frozenset(id_ for id_ in (self.household_id, self.former_household_id) if id_ is not None)
+
+    @property
+    def charged_activities(self) -> Mapping[int, Decimal]:
+        """Return by id the prices of the activities that she takes or has stopped."""
+        if not self.changes:
+            return self.activities
+        return {**{id_: stop.price for id_, stop in find_stops(self.changes).items()}, **self.activities}
+
+    @property
+    def base_activities(self) -> Mapping[int, Decimal]:
+        """Return the charged activities on which discounts are computed. A stop or a change of class alters none."""
+        if not self.changes:
+            return self.activities
+        substitute_ids = find_substitute_ids(self.changes)
+        return {id_: price for id_, price in self.charged_activities.items() if id_ not in substitute_ids}
+
+    def add_changes(self, added: Sequence[ClassChange]) -> Self:
+        """Return her once she has stopped or started some classes."""
+        activities = {**self.activities, **{change.activity_id: change.price for change in added}}
+        stopped_ids = find_stops(added).keys()
+        return replace(
+            self,
+            activities={id_: price for id_, price in activities.items() if id_ not in stopped_ids},
+            changes=tuple(sorted((*self.changes, *added), key=lambda change: change.changed_on)),
+        )
+
+    def reprice_activities(self, find_price: Callable[[int, Decimal], Decimal]) -> Self:
+        """Return her with other prices, for stopped classes too. ``find_price`` takes an activity's id and price."""
+        return replace(
+            self,
+            activities={id_: find_price(id_, price) for id_, price in self.activities.items()},
+            changes=tuple(replace(one, price=find_price(one.activity_id, one.price)) for one in self.changes),
+        )
 
 
 class LateJoining(Struct, frozen=True):
@@ -142,7 +184,7 @@ class PriceFormula(Struct, frozen=True, kw_only=True):
     ) -> tuple[DueShare, ...]:
         """Split into lines the total that :meth:`compute` gave for the same arguments."""
         holder_id = enrollees[0].party_id
-        if not any(member.activities or member.surcharge for member in enrollees):
+        if not any(member.activities or member.changes or member.surcharge for member in enrollees):
             return (DueShare(party_id=holder_id, kind=ShareKind.RATE, amount=total),)
 
         exact = self.compute_exact_lines(rate, enrollees, reduction_percent)
@@ -152,7 +194,10 @@ class PriceFormula(Struct, frozen=True, kw_only=True):
     def compute_exact_lines(
         self, rate: Decimal, enrollees: Sequence[Enrollee], reduction_percent: int | None = None
     ) -> dict[ShareKey, Decimal]:
-        """Return the unrounded amounts of the rate and the activities. A sum off is spread in proportion to prices."""
+        """Return the amounts of the rate and the activities. A sum off is spread in proportion to prices.
+
+        They are unrounded, unless a class was stopped or changed.
+        """
         parts = [
             self.late_joining.compute_share(member.joined_on, self.starts_on, self.ends_on) for member in enrollees
         ]
@@ -161,6 +206,34 @@ class PriceFormula(Struct, frozen=True, kw_only=True):
             # A household owes its rate from the day on which its first member joined.
             holder_rate = rate if member is enrollees[0] else None
             lines.update(self._compute_member_lines(member, holder_rate, max(parts), member_part, reduction_percent))
+        if any(member.changes for member in enrollees):
+            return self._apply_changes(lines, enrollees)
+        return lines
+
+    def _apply_changes(
+        self, exact: Mapping[ShareKey, Decimal], enrollees: Sequence[Enrollee]
+    ) -> dict[ShareKey, Decimal]:
+        """Lower the lines of changed classes. The lines are first rounded as before, so that no other moves by a cent."""
+        substitutes = {
+            ShareKey(member.party_id, id_) for member in enrollees for id_ in find_substitute_ids(member.changes)
+        }
+        base = {key: amount for key, amount in exact.items() if key not in substitutes}
+        base_total = round_half_up(sum(base.values(), ZERO).quantize(_DIVISION_PRECISION), self.currency)
+        lines = {key: round_half_up(amount, self.currency) for key, amount in exact.items()}
+        lines |= round_to_total(base, base_total, self.currency)
+
+        for member in enrollees:
+            stopped_ids = find_stops(member.changes).keys()
+            for activity_id in member.charged_activities:
+                is_taken = activity_id in member.activities
+                if is_taken and activity_id in stopped_ids:
+                    continue  # a list that is being previewed gives it back to her
+
+                key = ShareKey(member.party_id, activity_id)
+                changes = [change for change in member.changes if change.activity_id == activity_id]
+                lines[key] = compute_lowered_cost(lines[key], changes, self.currency)
+                if not is_taken and not lines[key]:
+                    del lines[key]
         return lines
 
     def _compute_member_lines(
@@ -176,7 +249,7 @@ class PriceFormula(Struct, frozen=True, kw_only=True):
         ``rate_part`` and ``activity_part`` are what late joining leaves to pay of each.
         """
         prices: dict[int | None, Decimal] = {} if rate is None else {None: rate}  # by activity id; None for the rate
-        prices.update(member.activities.items())
+        prices.update(sorted(member.base_activities.items()))
         reducible = {id_: price for id_, price in prices.items() if not self.never_reduced.covers(member, id_)}
 
         full = sum(reducible.values(), ZERO)
@@ -197,7 +270,26 @@ class PriceFormula(Struct, frozen=True, kw_only=True):
                 part = rate_part if activity_id is None else activity_part
                 amount = price * reduced * part.numerator / (full * part.denominator)
             lines[ShareKey(member.party_id, activity_id)] = amount
+
+        for activity_id in sorted(member.charged_activities.keys() - prices.keys()):
+            amount = member.charged_activities[activity_id]
+            if not self.never_reduced.covers(member, activity_id):
+                amount = _reduce_substitute(amount, full, reduced, member.discount, reduction_percent)
+                amount = amount * activity_part.numerator / activity_part.denominator
+            lines[ShareKey(member.party_id, activity_id)] = amount
         return lines
+
+
+def _reduce_substitute(
+    price: Decimal, full: Decimal, reduced: Decimal, discount: Discount | None, reduction_percent: int | None
+) -> Decimal:
+    """Return the price of a class taken in place of another, with the discount that took ``full`` to ``reduced``."""
+    # A sum off counts in the same proportion as on the class that was left, but never for more than itself.
+    amounts = [price - (full - reduced) * min(price, full) / full] if full else []
+    amounts.append(apply_discount(price, reduction_percent))
+    if discount is not None and discount.percent is not None:
+        amounts.append(discount.deduct_from(price))
+    return min(amounts)
 
 
 def put_holder_first(enrollees: Iterable[Enrollee], holder_id: int | None = None) -> tuple[Enrollee, ...]:

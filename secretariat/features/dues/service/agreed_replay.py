@@ -97,7 +97,7 @@ class AgreedReplay:
             if rank == typed_rank:
                 self.offset = gap
             elif stage.stopped and stage.day >= by_hand_on:
-                self.offset += gap - former_gap  # an amount set by hand stays when an activity stops
+                self.offset += gap - former_gap  # an amount set by hand stays when an activity is erased
                 if len(stage.stopped) == 1:
                     (key,) = stage.stopped
                     self.stopped_changes[key] = self.stopped_changes.get(key, ZERO) + former_gap - gap
@@ -139,10 +139,7 @@ class AgreedReplay:
 
     def _charge(self, prices: SeasonPrices, members: Sequence[Enrollee], others: Sequence[Enrollee]) -> list[Enrollee]:
         """Give some members the prices of their activities and the family discount, from one list of prices."""
-        family = [
-            replace(member, activities={id_: self._price_activity(prices, member, id_) for id_ in member.activities})
-            for member in (*members, *others)
-        ]
+        family = [member.reprice_activities(partial(self._price_activity, prices)) for member in (*members, *others)]
         reductions = prices.compute_family_reductions(family, {})
 
         charged = family[: len(members)]
@@ -151,11 +148,11 @@ class AgreedReplay:
                 charged[index] = replace(member, family_reduction=reductions[member.party_id].amount)
         return charged
 
-    def _price_activity(self, prices: SeasonPrices, member: Enrollee, activity_id: int) -> Decimal:
+    def _price_activity(self, prices: SeasonPrices, activity_id: int, charged: Decimal) -> Decimal:
         listed = self._former.activities.get(activity_id, ZERO)
         if prices.activities.get(activity_id, listed) != listed:
             return prices.activities[activity_id]
-        return member.activities[activity_id] or listed
+        return charged or listed
 
     def _fit(self, rank: int) -> None:
         """Find the discounts with which the new prices give what was ordered, plus the rest at those prices."""
@@ -188,9 +185,11 @@ class AgreedReplay:
         if amount <= 0:
             return ()
 
-        keys = [ShareKey(member.party_id, id_) for member in self._stages[rank].members for id_ in member.activities]
+        keys = [
+            ShareKey(member.party_id, id_) for member in self._stages[rank].members for id_ in member.charged_activities
+        ]
         earlier = self._stages[rank - 1].members if rank else ()
-        earlier_keys = {ShareKey(member.party_id, id_) for member in earlier for id_ in member.activities}
+        earlier_keys = {ShareKey(member.party_id, id_) for member in earlier for id_ in member.charged_activities}
         keys.sort(key=lambda key: key not in earlier_keys)
 
         choices = (chosen for count in range(_MAX_UNORDERED + 1) for chosen in combinations(keys, count))
@@ -223,4 +222,5 @@ def _unfit(member: Enrollee) -> Enrollee:
 
 def _keep_activities(member: Enrollee, keys: Collection[ShareKey]) -> Enrollee:
     kept = {id_: price for id_, price in member.activities.items() if ShareKey(member.party_id, id_) in keys}
-    return replace(member, activities=kept)
+    changes = tuple(change for change in member.changes if ShareKey(member.party_id, change.activity_id) in keys)
+    return replace(member, activities=kept, changes=changes)

@@ -17,6 +17,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.models import (
+    ActivityChange,
     Campaign,
     Due,
     DueRise,
@@ -419,6 +420,8 @@ def delete_enrolment(unit: WriteUnit, enrolment: Enrolment) -> None:
     """Delete an enrolment with its activities, and leave its due as it is."""
     for link in load_records_by(unit.session, EnrolmentActivity.enrolment_id, enrolment.id):
         unit.delete(link)
+    for change in load_records_by(unit.session, ActivityChange.enrolment_id, enrolment.id):
+        unit.delete(change)
     unit.delete(enrolment)
 
 

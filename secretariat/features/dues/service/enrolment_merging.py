@@ -5,12 +5,12 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import exists, select
+from sqlalchemy import exists, func, select
 
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
-from secretariat.features.dues.models import Campaign, Due, Enrolment, StoredShare
+from secretariat.features.dues.models import ActivityChange, Campaign, Due, Enrolment, EnrolmentActivity, StoredShare
 from secretariat.features.dues.queries.due_shares import load_priced_amounts
 from secretariat.features.dues.queries.due_states import load_due_states
 from secretariat.features.dues.queries.merged_enrolments import (
@@ -44,6 +44,7 @@ def combine_activities(unit: WriteUnit, kept_id: int, absorbed_id: int, chosen_d
     their payments find room on those that stay.
     """
     stopped_ids = load_stopped_activities(unit.session, kept_id, absorbed_id)
+    _drop_earlier_choices(unit, kept_id, absorbed_id)
     of_records = select(MemberActivity).where(MemberActivity.party_id.in_((kept_id, absorbed_id)))
     for recorded in unit.session.scalars(of_records.where(MemberActivity.activity_id.in_(stopped_ids))).all():
         unit.delete(recorded)
@@ -53,9 +54,34 @@ def combine_activities(unit: WriteUnit, kept_id: int, absorbed_id: int, chosen_d
         _end_stopped_activities(unit, pair)
         if shares:
             _carry_shares(unit, pair, shares)
+        _carry_changes(unit, pair)
         for link in load_carried_activities(unit.session, pair):
             link.enrolment_id = pair.staying.id
         unit.session.flush()
+
+
+def _drop_earlier_choices(unit: WriteUnit, kept_id: int, absorbed_id: int) -> None:
+    """Let the renewal start from the activities of the record that was enrolled for the later season."""
+    query = select(Enrolment.party_id, func.max(Enrolment.year)).where(Enrolment.party_id.in_((kept_id, absorbed_id)))
+    last_years = dict(unit.session.execute(query.group_by(Enrolment.party_id)).all())
+    if len(set(last_years.values())) == 2:
+        for recorded in load_records_by(
+            unit.session, MemberActivity.party_id, min(last_years, key=last_years.__getitem__)
+        ):
+            unit.delete(recorded)
+
+
+def _carry_changes(unit: WriteUnit, pair: EnrolmentPair) -> None:
+    """Give the staying enrolment the stops and changes of the classes whose lines come from the other."""
+    if pair.dropped.due_id is not None and pair.dropped_due is None:
+        return
+
+    own = load_records_by(unit.session, EnrolmentActivity.enrolment_id, pair.staying.id)
+    changed = load_records_by(unit.session, ActivityChange.enrolment_id, pair.staying.id)
+    own_ids = {link.activity_id for link in own} | {row.activity_id for row in changed}
+    for row in load_records_by(unit.session, ActivityChange.enrolment_id, pair.dropped.id):
+        if row.activity_id not in own_ids:
+            row.enrolment_id = pair.staying.id
 
 
 def _end_stopped_activities(unit: WriteUnit, pair: EnrolmentPair) -> None:
@@ -66,6 +92,9 @@ def _end_stopped_activities(unit: WriteUnit, pair: EnrolmentPair) -> None:
         _add_lines(unit, pair.staying_due, [share], priced, -1, pair.stopped_on[share.activity_id])
 
     for link in load_ended_activities(unit.session, pair):
+        for row in load_records_by(unit.session, ActivityChange.enrolment_id, pair.staying.id):
+            if row.activity_id == link.activity_id:
+                unit.delete(row)
         unit.delete(link)
 
 

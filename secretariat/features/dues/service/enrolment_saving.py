@@ -3,7 +3,7 @@
 See docs/design/money.md#enrolments.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -21,10 +21,11 @@ from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.queries.enrolment_form import load_season_offer
 from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote, SeasonOffer
+from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote, LoweringQuestion, SeasonOffer
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.service.change_approval import accept_changes, keep_protected
 from secretariat.features.dues.service.choice_backdating import backdating_choices
+from secretariat.features.dues.service.class_changes import ClassChanges
 from secretariat.features.dues.service.collection import change_due_amount
 from secretariat.features.dues.service.enrolling import check_can_enrol
 from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quote_unenrolled
@@ -48,12 +49,12 @@ from secretariat.features.members.season_rows import SeasonChoice
 
 
 def save_enrolment(
-    unit: WriteUnit, command: SaveEnrolment, refundable: Mapping[int, Decimal], *, needs_date: bool = True
+    unit: WriteUnit, command: SaveEnrolment, refundable: Mapping[int, Decimal], *, is_draft: bool = False
 ) -> EnrolmentQuote:
     """Change one season of some members, label the action and return the amounts. Raises ``UserError``.
 
-    ``refundable`` is what the command's refund gives back, by payment id. Without ``needs_date``, an undated change to
-    a season that is over is made today.
+    ``refundable`` is what the command's refund gives back, by payment id. With ``is_draft``, an undated change to a
+    season that is over is made today, and a stop without an answer lowers nothing.
     """
     # Fix the permission before any due changes, so that whoever may edit a record may do this while dues only follow.
     unit.find_permission()
@@ -63,15 +64,17 @@ def save_enrolment(
     snapshot = DuesSnapshot(unit, command.year, command.party_ids)
 
     waiting_ids = offer.choices.keys() - offer.enrolled_ids
+    questions: tuple[LoweringQuestion, ...] = ()
     if offer.enrolled_ids:
-        _change_enrolments(unit, command, offer, _find_change_date(unit, command, offer, needs_date=needs_date))
+        on = _find_change_date(unit, command, offer, needs_date=not is_draft)
+        questions = _change_enrolments(unit, command, offer, on, is_draft=is_draft)
     elif enrols:
         waiting_ids -= _enrol(unit, command)
     else:
         _record_headcount(unit, command, load_today(unit))
         unit.label(N_("Choices for {year} saved"), year=offer.period.label)
 
-    quote = snapshot.load_quote()
+    quote = replace(snapshot.load_quote(), lowerings=questions)
     is_unexpected_amount = command.seen_amount is not None and quote.after not in (command.seen_amount, quote.before)
     if quote.is_protected and is_unexpected_amount:
         amount = format_money(quote.after, load_currency(unit.session))
@@ -142,7 +145,10 @@ def _start_repricing(unit: WriteUnit, year: int, party_ids: Collection[int], on:
     return Repricing(unit, year, party_ids, on=on or load_season(unit.session, year).starts_on, is_mistake=on is None)
 
 
-def _change_enrolments(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer, on: date | None) -> None:
+def _change_enrolments(
+    unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer, on: date | None, *, is_draft: bool
+) -> tuple[LoweringQuestion, ...]:
+    """Change the enrolments, and return the questions about the classes that this stops or changes."""
     season = offer.period.label
     if len(offer.enrolled_ids) == 1:
         name = unit.get(Party, min(offer.enrolled_ids)).name
@@ -160,24 +166,43 @@ def _change_enrolments(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOff
         if state is not None:
             unit.require_permission(Permission.MONEY)
             change_due_amount(unit, state.due, command.amount, command.reason, on)
-            return
+            return ()
 
     with backdating_choices(unit, repricing, choices, on):
-        _apply_choices(unit, command, offer, repricing, choices)
+        class_changes = None if on is None else ClassChanges(unit, repricing, on)
+        _edit_enrollees(unit, command, offer, repricing, choices, class_changes)
+
+        questions: tuple[LoweringQuestion, ...] = ()
+        if class_changes is not None:
+            questions = class_changes.list_questions(command.lowerings)
+            if not is_draft:
+                _check_answered(questions)
+            class_changes.apply(command.lowerings)
+        repricing.apply(accept_changes, needs_treasurer=True)
+    return questions
 
 
-def _apply_choices(
+def _check_answered(questions: Sequence[LoweringQuestion]) -> None:
+    for question in questions:
+        if question.chosen_amount is None:
+            error = UserError(N_("Choose by how much the due is lowered for “{activity}”."), activity=question.name)
+            raise ValidationError({"lowerings": error})
+
+
+def _edit_enrollees(
     unit: WriteUnit,
     command: SaveEnrolment,
     offer: SeasonOffer,
     repricing: Repricing,
     choices: Mapping[int, SeasonChoice],
+    class_changes: ClassChanges | None,
 ) -> None:
+    """Give the enrollees their new choices, except the classes that are left to ``class_changes``."""
     for party_id in sorted(offer.enrolled_ids):
         member = repricing.members[party_id]
         choice = choices[party_id]
-        # The activities that she already takes keep their prices.
-        former_prices = {id_: price for id_, price in member.activities.items() if id_ in choice.activity_ids}
+        # The activities that she already takes, or has stopped, keep their prices.
+        former_prices = {id_: price for id_, price in member.charged_activities.items() if id_ in choice.activity_ids}
         activities = repricing.prices.price_activities(choice.activity_ids) | former_prices
         changed = replace(member, category_id=choice.category_id, activities=activities, discount=choice.discount)
         if command.headcount is not None and offer.headcount is not None:
@@ -186,12 +211,11 @@ def _apply_choices(
         if changed.category_id != member.category_id:
             repricing.prices.plan_due([changed])  # raises if the rate has no price
 
-        repricing.change(changed)
+        repricing.change(class_changes.set_aside(changed) if class_changes else changed)
         if command.amount is not None:
             repricing.set_total(party_id, command.amount, command.reason)
         if choice != offer.choices[party_id]:
             unit.touch(unit.get(Party, party_id))  # for her history
-    repricing.apply(accept_changes, needs_treasurer=True)
 
 
 def _enrol(unit: WriteUnit, command: SaveEnrolment) -> set[int]:

@@ -99,12 +99,12 @@ class EnrolmentActions(BaseService):
             yield unit
 
     def quote_enrolment(self, command: SaveEnrolment) -> EnrolmentQuote:
-        """Compute the amounts that :meth:`save_enrolment` would give, without saving. The date may be missing."""
+        """Compute the amounts that :meth:`save_enrolment` would give, without saving. Answers may be missing."""
         with self._rehearse() as unit:
             snapshot = PaymentsSnapshot(unit, command.year, command.party_ids)
             # The form offers the refund from this quote, which therefore cannot depend on it.
             unrefunded = replace(command, seen_amount=None, refund_method=None, refunded_on=None)
-            quote = save_enrolment(unit, unrefunded, {}, needs_date=False)
+            quote = save_enrolment(unit, unrefunded, {}, is_draft=True)
             freed = snapshot.trace_freed_money(self._store.pipeline, lambda: _offer_credits(unit, command, quote))
             return replace(quote, freed=freed)
 

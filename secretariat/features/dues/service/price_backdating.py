@@ -139,8 +139,15 @@ def load_enrollees_on(unit: WriteUnit, enrollees: Sequence[Enrollee], season: in
         else:
             choice = before.choice
             activities = dict.fromkeys(choice.activity_ids, ZERO)
+            changes = tuple(change for change in member.changes if change.changed_on <= day)
             members.append(
-                replace(member, category_id=choice.category_id, activities=activities, discount=choice.discount)
+                replace(
+                    member,
+                    category_id=choice.category_id,
+                    activities=activities,
+                    changes=changes,
+                    discount=choice.discount,
+                )
             )
     return members
 
@@ -152,7 +159,10 @@ def has_one_price(prices: SeasonPrices, member: Enrollee) -> bool:
 
 def compute_family_price(prices: SeasonPrices, members: Sequence[Enrollee], relatives: Sequence[Enrollee]) -> Decimal:
     """Return the listed price of the due of some members, with the discount that their relatives give them."""
-    family = [replace(other, activities=prices.price_activities(other.activities)) for other in (*members, *relatives)]
+    family = [
+        replace(other, activities=prices.price_activities(other.activities)).reprice_activities(prices.activities.get)
+        for other in (*members, *relatives)
+    ]
     reductions = prices.compute_family_reductions(family, {})
 
     priced = family[: len(members)]

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import replace
 from decimal import Decimal
 from functools import partial
 
@@ -79,13 +78,12 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices, *, is_past: bool) -> N
             state.is_called = True  # so that a leaver's due changes only on request
         if member.category_id in repriced_ids or (has_new_rules and state is not None):
             repricing.recompute(party_id, with_new_rate=True)
-        for activity_id in (None, *member.activities):
+        for activity_id in (None, *member.charged_activities):
             if prices.never_reduced.covers(member, activity_id) != former.never_reduced.covers(member, activity_id):
                 repricing.recompute(party_id)
         if member.category_id in regrouped_ids:
             repricing.regroup(party_id)
-        charged = {id_: activities.get(id_, price) for id_, price in member.activities.items()}
-        repricing.edit(replace(member, activities=charged))
+        repricing.edit(member.reprice_activities(activities.get))
         if has_new_family_discount:
             repricing.reset_family_reduction(party_id)
 

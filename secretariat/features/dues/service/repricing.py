@@ -17,13 +17,14 @@ from secretariat.core.structs import Struct
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import has_automatic_dues, load_today
-from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
+from secretariat.features.dues.models import ActivityChange, Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.call_headcounts import load_call_headcounts
 from secretariat.features.dues.queries.due_states import DueState, compute_new_total, load_due_states
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.household_dues import load_related_ids
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
+from secretariat.features.dues.rules.class_changes import ClassChange, drop_last_change, find_stops
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.rules.shares import ShareKey
@@ -132,7 +133,8 @@ class Repricing:
         self._holder_ids: set[int] = set()
         self._reset_ids: set[int] = set()  # they are edited only if their family reduction changes
         self._reverted_ids: set[int] = set()
-        self._stopping_ids: set[int] = set()  # their only change is to stop activities
+        self._erasing_ids: set[int] = set()  # their only change is to erase activities
+        self._class_change_ids: set[int] = set()  # their only change is to stop, change or resume classes
         self._approved_ids: set[int] = set()
         self._asked_ids: set[int] = set()  # their dues change only after a question, even if they are not protected
         self._typed_totals: dict[int, Decimal] = {}
@@ -164,8 +166,21 @@ class Repricing:
         first_on = min((days[party_id] for party_id in party_ids if party_id in days), default=date.max)
         return {party_id for party_id, day in days.items() if day >= first_on}
 
+    def find_first_day(self, party_id: int) -> date:
+        """Return the day from which an enrollee takes part, as far as it is known; it may precede the season."""
+        member = self.members[party_id]
+        enrolment = self._enrolments[party_id]
+        # A member whom a payment renews has often come since the season began.
+        is_paid_renewal = enrolment.is_from_payment or enrolment.payment_id is not None
+        return (member.joined_on if is_paid_renewal else member.enrolled_on) or date.min
+
     def edit(self, member: Enrollee) -> None:
-        """Replace an enrollee's rate, headcount, activities, discount or surcharge."""
+        """Replace an enrollee's rate, headcount, activities, discount or surcharge.
+
+        An activity that she loses is erased from her season. To stop one, use ``ClassChanges``.
+        """
+        if member.changes:
+            member = self._align_changes(member)
         if member.discount is not None:
             member = replace(member, discount=replace(member.discount, year=None))
         before = self.members[member.party_id]
@@ -175,14 +190,46 @@ class Repricing:
         if member.category_id != before.category_id:
             self.regroup(member.party_id)
 
+    def _align_changes(self, member: Enrollee) -> Enrollee:
+        """Drop the changes of an erased class. One that is taken again is resumed, unless its stop was the mistake."""
+        charged = member.charged_activities
+        member = replace(member, changes=tuple(change for change in member.changes if change.activity_id in charged))
+        stops = [stop for id_, stop in find_stops(member.changes).items() if id_ in member.activities]
+        if self._is_mistake:
+            return replace(member, changes=drop_last_change(member.changes, [stop.activity_id for stop in stops]))
+
+        starts = [
+            ClassChange(
+                activity_id=stop.activity_id,
+                changed_on=max(self._on, stop.changed_on),
+                is_stop=False,
+                price=charged[stop.activity_id],
+            )
+            for stop in stops
+        ]
+        return member.add_changes(starts)
+
+    def change_classes(self, members: Collection[Enrollee]) -> None:
+        """Edit enrollees who stop, change or resume classes. Nothing else moves, unless they were edited before."""
+        self._class_change_ids |= {member.party_id for member in members} - self._edited_ids
+        for member in members:
+            self.edit(member)
+
+        for state in self.list_states(self._class_change_ids):
+            party_ids = [member.party_id for member in state.enrollees]
+            if self._class_change_ids.issuperset(self._edited_ids.intersection(party_ids)):
+                # The due may have been kept from following a change of prices.
+                before = self.compute_price([self._original[party_id] for party_id in party_ids])
+                self.limit_change(state, self.compute_price([self.members[id_] for id_ in party_ids]) - before)
+
     def change(self, member: Enrollee) -> None:
-        """Edit an enrollee. If she only stops activities, an amount set by hand stays: it may allow for that."""
+        """Edit an enrollee. If she only loses activities, an amount set by hand stays: it may allow for that."""
         before = self.members[member.party_id]
         self.edit(member)
 
         is_otherwise_same = replace(self.members[member.party_id], activities=before.activities) == before
         if is_otherwise_same and member.activities.keys() < before.activities.keys():
-            self._stopping_ids.add(member.party_id)
+            self._erasing_ids.add(member.party_id)
 
     def set_total(self, party_id: int, total: Decimal, reason: str = "") -> None:
         """Set by hand the total, tax included, of the due that an enrollee will have."""
@@ -245,9 +292,21 @@ class Repricing:
         self._price([group])
         return group.price.owed if group.price else ZERO
 
+    def plan_with(self, member: Enrollee) -> PlannedDue:
+        """Price the due of an enrollee as if she were edited. Raises ``UserError`` if it would have no price."""
+        state = self.find_state(member.party_id)
+        sharers = [self.members[other.party_id] for other in state.enrollees] if state else [member]
+        sharers = [member if other.party_id == member.party_id else other for other in sharers]
+        has_same_rate = state is not None and state.due.category_id == sharers[0].category_id
+        return self.prices.plan_due(sharers, charged=state.due if state and has_same_rate else None)
+
+    def update_family_reductions(self) -> None:
+        """Give the enrollees who are edited so far the family reductions that follow from that."""
+        self._edited_ids |= self._update_family_reductions(self._edited_ids - self._class_change_ids | self._reset_ids)
+
     def list_changes(self) -> list[DuesChange]:
         """List what :meth:`apply` would do to the dues of the edited enrollees, without saving."""
-        self._edited_ids |= self._update_family_reductions(self._edited_ids | self._reset_ids)
+        self.update_family_reductions()
         return [change for change, _groups in self._plan_changes()]
 
     def apply(
@@ -259,10 +318,11 @@ class Repricing:
         With ``needs_treasurer``, making them needs the permission for money. The family reductions of the other members
         follow afterwards, with a question of their own.
         """
-        self._edited_ids |= self._update_family_reductions(self._edited_ids | self._reset_ids)
+        self.update_family_reductions()
         refused = self._apply_edits(approve, is_quiet=is_quiet, needs_treasurer=needs_treasurer)
 
-        household_ids = {id_ for party_id in self._edited_ids for id_ in self._original[party_id].household_ids}
+        reranked_ids = self._edited_ids - self._class_change_ids
+        household_ids = {id_ for party_id in reranked_ids for id_ in self._original[party_id].household_ids}
         relative_ids = {id_ for id_, member in self.members.items() if member.household_ids & household_ids}
         relative_ids -= self._reverted_ids.union(*(change.party_ids for change in refused))
         if relative_ids and self.prices.family_discount is not None:
@@ -477,8 +537,8 @@ class Repricing:
         if group.price is not None and typed_ids:
             return self._typed_totals[min(typed_ids)]
 
-        only_stops_activities = bool(edited_ids) and edited_ids <= self._stopping_ids
-        if group.kept is not None and group.kept.is_set_by_hand and only_stops_activities:
+        only_erases_activities = bool(edited_ids) and edited_ids <= self._erasing_ids
+        if group.kept is not None and group.kept.is_set_by_hand and only_erases_activities:
             return group.kept.total
         return self._compute_priced_total(group)
 
@@ -608,6 +668,14 @@ class Repricing:
                 self._unit.delete(link)
             for activity_id, amount in member.activities.items():
                 self._unit.add(EnrolmentActivity(enrolment_id=enrolment.id, activity_id=activity_id, amount=amount))
+
+        former_changes = self._original[member.party_id].changes
+        if member.changes != former_changes:
+            if former_changes:
+                for row in load_records_by(self._unit.session, ActivityChange.enrolment_id, enrolment.id):
+                    self._unit.delete(row)
+            for change in member.changes:
+                self._unit.add(ActivityChange(enrolment_id=enrolment.id, change=change))
 
     def _keep_former_choice(self, enrolment: Enrolment, member: Enrollee) -> None:
         """Let the days before the change keep what the enrolment held."""

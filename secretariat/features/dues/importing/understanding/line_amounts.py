@@ -76,7 +76,7 @@ class ListedAmounts:
         (undiscounted,) = remove_discounts([member])
         rate = ZERO
         if member is due.members[0]:
-            rate = compute_price(season.prices, None, [replace(undiscounted, activities={})])
+            rate = compute_price(season.prices, None, [replace(undiscounted, activities={}, changes=())])
 
         activities: dict[int, Decimal] = defaultdict(Decimal)
         for column, name in line.activity_columns:

@@ -181,7 +181,7 @@ class OrderedEnrolments(ListedEnrolments):
         if not self._is_rate_new(due):
             return self._price(due, members) + by_hand
 
-        rate = self._price(due, [replace(member, activities={}) for member in members])
+        rate = self._price(due, [replace(member, activities={}, changes=()) for member in members])
         return self._price(due, members) - rate + max(by_hand, ZERO)
 
     def _compute_rate(self, due: ListedDue) -> Decimal:
@@ -191,7 +191,7 @@ class OrderedEnrolments(ListedEnrolments):
             return ZERO
 
         ordered = sum((purchase.price for purchase in rates), ZERO)
-        usual = self._price(due, [replace(member, activities={}, surcharge=ZERO) for member in due.members])
+        usual = self._price(due, [replace(member, activities={}, changes=(), surcharge=ZERO) for member in due.members])
         if self._is_rate_new(due):
             waived = sum(line.amount for state in due.states for line in state.lines if _is_waiver(line))
             return self._choose_amount(rates[0], ordered, usual + waived)
@@ -209,8 +209,8 @@ class OrderedEnrolments(ListedEnrolments):
         if activity_id is not None and activity_id in member.activities:
             # The discount that an earlier order left is not one on this class.
             priced_member = replace(member, discount=None) if self.purchases.list_known(due) else member
-            alone = replace(priced_member, activities={activity_id: member.activities[activity_id]})
-            usual = self._price(due, [alone]) - self._price(due, [replace(priced_member, activities={})])
+            alone = replace(priced_member, activities={activity_id: member.activities[activity_id]}, changes=())
+            usual = self._price(due, [alone]) - self._price(due, [replace(alone, activities={})])
             amount += self._choose_amount(purchase, purchase.price, usual) - purchase.price
 
             price = max(amount - sum(purchase.options.values()), ZERO)
