@@ -158,6 +158,14 @@ class SaveEnrolment:
         return {party_id: self.own_edits.get(party_id, self.edit) for party_id in self.party_ids}
 
 
+class MergeActivities(Struct, frozen=True, kw_only=True):
+    """A request to give one activity the pupils of another, from the season that starts in ``year`` on."""
+
+    absorbed_id: int
+    kept_id: int
+    year: int
+
+
 class SimulateScale(Struct, frozen=True, kw_only=True):
     """Hold an unsaved scale, with valid brackets, whose expected total is wanted."""
 

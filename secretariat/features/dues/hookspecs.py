@@ -11,6 +11,8 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
+    from secretariat.db.unit_of_work import WriteUnit
+
 
 PROBABLE_PAYMENTS: Hook[Callable[[Session], Mapping[int, date]]] = Hook()
 """Return by party id the date of money that probably pays the member's dues, to hold back reminders."""
@@ -20,6 +22,9 @@ UNMATCHED_DEPOSITS: Hook[Callable[[Session, date], Iterable[date]]] = Hook()
 
 NEXT_VOTES: Hook[Callable[[Session, date], date | None]] = Hook()
 """Return the first date after the given one on which only paid-up members may vote, for reminders to mention."""
+
+ACTIVITY_SUCCESSIONS: Hook[Callable[[WriteUnit, int, int, date], None]] = Hook()
+"""Give what was meant for the activity with the first id to the one with the second, from a date on."""
 
 DEBTOR_EMAILS: Hook[Callable[[Session], Mapping[int, str]]] = Hook()
 """Return by receivable id the e-mail address of a debtor who is not in the directory."""

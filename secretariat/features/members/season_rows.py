@@ -1,8 +1,10 @@
 """Define what a member was on a day or in a season, and the enrolments from which that is worked out."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from typing import NamedTuple
+
+import msgspec
 
 from secretariat.core.structs import Struct
 from secretariat.features.members.rules.discounts import Discount
@@ -17,6 +19,11 @@ class SeasonChoice(NamedTuple):
     discount: Discount | None = None
 
 
+def follow_successors(activity_ids: Iterable[int], successors: Mapping[int, int]) -> frozenset[int]:
+    """Return the ids of some activities, each replaced by its successor if it has one."""
+    return frozenset(successors.get(activity_id, activity_id) for activity_id in activity_ids)
+
+
 class SeasonEnrolments(Struct, frozen=True, kw_only=True):
     """Hold, by party id, who is enrolled for a season and with what.
 
@@ -25,6 +32,7 @@ class SeasonEnrolments(Struct, frozen=True, kw_only=True):
         cancelled_ids: Those whose due was cancelled, or who withdrew. They are neither enrolled nor to renew.
         later_starter_ids: Those whose first enrolment is for a later season, and who have nothing to renew.
         later_joiner_ids: Those of them who are known not to have been members before.
+        successors: By id, what renewals take in place of the activities that have ended.
         has_prices: Whether the season has a price list, without which nobody is to renew.
         is_called: Whether the season's dues are called, rather than owed at once as in a club.
     """
@@ -35,6 +43,7 @@ class SeasonEnrolments(Struct, frozen=True, kw_only=True):
     later_starter_ids: Collection[int] = ()
     later_joiner_ids: Collection[int] = ()
     offered_activity_ids: Collection[int] = ()
+    successors: Mapping[int, int] = msgspec.field(default_factory=dict)
     has_prices: bool = False
     is_called: bool = False
 

@@ -21,6 +21,7 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import EUR, get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.cli.account_statements import add_statement_command
+from secretariat.features.dues.cli.class_changes import add_class_change_commands
 from secretariat.features.dues.cli.dues_pay import add_pay_command
 from secretariat.features.dues.cli.enrolment_sheets import add_sheet_command
 from secretariat.features.dues.cli.enrolments import add_enrolment_commands
@@ -78,6 +79,7 @@ def add_commands(commands: Subparsers) -> None:
     rates_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
     add_enrolment_commands(dues)
+    add_class_change_commands(dues)
 
     call_parser = add_command(dues, "call", call_dues, _("request a year’s dues from all active members"))
     call_parser.add_argument("--year", type=parse_year_argument, metavar="Y")

@@ -213,7 +213,7 @@ class PriceFormula(Struct, frozen=True, kw_only=True):
     def _apply_changes(
         self, exact: Mapping[ShareKey, Decimal], enrollees: Sequence[Enrollee]
     ) -> dict[ShareKey, Decimal]:
-        """Lower the lines of changed classes. The lines are first rounded as before, so that no other moves by a cent."""
+        """Lower the lines of changed classes. All are first rounded as before, so that no other moves by a cent."""
         substitutes = {
             ShareKey(member.party_id, id_) for member in enrollees for id_ in find_substitute_ids(member.changes)
         }

@@ -1,27 +1,26 @@
 """Save the activities of a season with their prices, within a unit of work."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
-from decimal import Decimal
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_
 from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.models import ActivityPrice, Enrolment, EnrolmentActivity, StoredShare
+from secretariat.features.dues.models import ActivityPrice, Enrolment
 from secretariat.features.dues.queries.rates import load_activity_prices, load_never_reduced
 from secretariat.features.dues.rules.rate_validation import build_taken_activity_error, find_activity_errors
 from secretariat.features.dues.rules.rates import PricedActivity
-from secretariat.features.dues.service.class_schedules import delete_schedules
-from secretariat.features.dues.service.renaming import resolve_activity_name
-from secretariat.features.members.models import Activity, MemberActivity
+from secretariat.features.dues.service.activity_ending import check_not_taken, remove_activities, set_activity_price
+from secretariat.features.dues.service.activity_merging import merge_activities
+from secretariat.features.dues.service.renaming import ask_about_namesakes, resolve_activity_name
+from secretariat.features.members.models import Activity
 from secretariat.features.members.queries.dues_options import load_activity_names
 
 
@@ -33,13 +32,18 @@ def write_activities(
     One without ``activity_id`` takes the activity of its name, or a new one. Raises ``ValidationError`` with keys such
     as ``activities.2`` (third activity), or ``UserError`` if members are enrolled for one that is left out.
     From the later season ``unchanged_from`` on, nothing changes. The user is asked before a name changes in
-    other seasons.
+    other seasons, whether to merge an activity that takes another's name, and what replaces one that is left out.
     """
     session = unit.session
     ids_by_name = {normalize(name): activity_id for activity_id, name in load_activity_names(session).items()}
     activities = [replace(activity, name=" ".join(activity.name.split())) for activity in activities]
-    _check_activities(session, activities, ids_by_name)
-    activities = [resolve_activity_name(unit, item, year, is_past=unchanged_from is not None) for item in activities]
+    kept_ids = ask_about_namesakes(unit, activities, ids_by_name, year)
+    _check_activities(session, activities, ids_by_name, kept_ids)
+
+    typed = _drop_absorbed(activities, kept_ids)
+    activities = [resolve_activity_name(unit, item, year, is_past=unchanged_from is not None) for item in typed]
+    renamed = zip(typed, activities, strict=True)
+    successor_ids = {old.activity_id: new.activity_id for old, new in renamed if old.activity_id != new.activity_id}
 
     if unchanged_from is not None:
         _pin_prices(unit, load_activity_names(session), unchanged_from.year)
@@ -57,18 +61,39 @@ def write_activities(
             position += 1
             activity_id = unit.add(Activity(name=activity.name, position=position)).id
             if unchanged_from is not None:
-                _set_price(unit, activity_id, unchanged_from.year, None)
+                set_activity_price(unit, activity_id, unchanged_from.year, None)
         unit.get(Activity, activity_id).is_supplement = activity.is_supplement
         listed_ids.add(activity_id)
-        _set_price(unit, activity_id, year, activity.amount, is_never_reduced=activity.is_never_reduced)
+        set_activity_price(unit, activity_id, year, activity.amount, is_never_reduced=activity.is_never_reduced)
 
-    for activity_id in sorted(former_prices.keys() - listed_ids):
-        removed = unit.get(Activity, activity_id)
-        if unchanged_from is None:
-            _end_activity(unit, removed, year)
-        else:
-            _check_not_taken(session, removed, Enrolment.year == year)
-            _set_price(unit, removed.id, year, None)
+    if unchanged_from is None:
+        # Nobody is enrolled yet for an activity that another name replaces, so merging it only hands it over.
+        kept_ids |= {old_id: new_id for old_id, new_id in successor_ids.items() if old_id and new_id}
+    for absorbed_id, kept_id in kept_ids.items():
+        merge_activities(unit, unit.get(Activity, absorbed_id), unit.get(Activity, kept_id), year)
+
+    removed = [unit.get(Activity, id_) for id_ in sorted(former_prices.keys() - listed_ids - kept_ids.keys())]
+    if unchanged_from is not None:
+        for ended in removed:
+            check_not_taken(session, ended, Enrolment.year == year)
+            set_activity_price(unit, ended.id, year, None)
+    elif removed:
+        offered = [unit.get(Activity, id_) for id_ in load_activity_names(session) if id_ in listed_ids]
+        remove_activities(unit, removed, offered, year)
+
+
+def _drop_absorbed(activities: Sequence[PricedActivity], kept_ids: Mapping[int, int]) -> list[PricedActivity]:
+    """Leave out the lines that are merged into others. One whose namesake is not listed stands for that one."""
+    listed_ids = {activity.activity_id for activity in activities}
+    lines = []
+    for activity in activities:
+        kept_id = kept_ids.get(activity.activity_id or 0)
+        if kept_id is None:
+            lines.append(activity)
+        elif kept_id not in listed_ids:
+            lines.append(replace(activity, activity_id=kept_id))
+            listed_ids.add(kept_id)
+    return lines
 
 
 def _pin_prices(unit: WriteUnit, activity_ids: Iterable[int], year: int) -> None:
@@ -78,21 +103,22 @@ def _pin_prices(unit: WriteUnit, activity_ids: Iterable[int], year: int) -> None
     priced_ids = {price.activity_id for price in load_records_by(unit.session, ActivityPrice.year, year)}
     for activity_id in activity_ids:
         if activity_id not in priced_ids:
-            _set_price(
+            set_activity_price(
                 unit, activity_id, year, prices.get(activity_id), is_never_reduced=activity_id in never_reduced_ids
             )
 
 
-def _check_not_taken(session: Session, activity: Activity, of_seasons: ColumnElement[bool]) -> None:
-    taken = select(EnrolmentActivity.id).join(Enrolment).where(EnrolmentActivity.activity_id == activity.id)
-    if session.scalar(taken.where(of_seasons).limit(1)):
-        raise UserError(N_("Some members take “{name}”. Remove it from their enrolments first."), name=activity.name)
-
-
-def _check_activities(session: Session, activities: Sequence[PricedActivity], ids_by_name: Mapping[str, int]) -> None:
+def _check_activities(
+    session: Session,
+    activities: Sequence[PricedActivity],
+    ids_by_name: Mapping[str, int],
+    absorbed_ids: Collection[int],
+) -> None:
     currency = load_currency(session)
     listed_ids = {activity.activity_id for activity in activities}
-    errors = {f"activities.{index}": error for index, error in find_activity_errors(activities).items()}
+    indexes = [index for index, activity in enumerate(activities) if activity.activity_id not in absorbed_ids]
+    found = find_activity_errors([activities[index] for index in indexes])
+    errors = {f"activities.{indexes[rank]}": error for rank, error in found.items()}
 
     for index, activity in enumerate(activities):
         namesake_id = ids_by_name.get(normalize(activity.name), activity.activity_id)
@@ -100,7 +126,7 @@ def _check_activities(session: Session, activities: Sequence[PricedActivity], id
         is_new = activity.activity_id is None
         is_taken = namesake_id != activity.activity_id and (not is_new or namesake_id in listed_ids)
         try:
-            if is_taken:
+            if is_taken and activity.activity_id not in absorbed_ids:
                 raise build_taken_activity_error(activity.name)
             check_amount(activity.amount, currency)
         except UserError as error:
@@ -108,36 +134,3 @@ def _check_activities(session: Session, activities: Sequence[PricedActivity], id
 
     if errors:
         raise ValidationError(errors)
-
-
-def _set_price(
-    unit: WriteUnit, activity_id: int, year: int, amount: Decimal | None, *, is_never_reduced: bool = False
-) -> None:
-    price = unit.session.scalar(select(ActivityPrice).filter_by(activity_id=activity_id, year=year))
-    price = price or ActivityPrice(activity_id=activity_id, year=year)
-    price.amount = amount
-    price.is_never_reduced = is_never_reduced
-    unit.add(price)
-
-
-def _end_activity(unit: WriteUnit, activity: Activity, year: int) -> None:
-    """Stop offering an activity from a season on, and delete it if no earlier season offered it."""
-    session = unit.session
-    _check_not_taken(session, activity, Enrolment.year >= year)
-    prices = load_records_by(session, ActivityPrice.activity_id, activity.id)
-
-    for price in prices:
-        if price.year >= year:
-            unit.delete(price)
-
-    # A due may still charge for an activity that was stopped.
-    is_charged = bool(load_records_by(session, StoredShare.activity_id, activity.id))
-    if is_charged or any(price.year < year for price in prices):
-        _set_price(unit, activity.id, year, None)
-        return
-
-    for link in load_records_by(session, MemberActivity.activity_id, activity.id):
-        unit.delete(link)
-    delete_schedules(unit, activity.id)
-    message = N_("Some events are meant for “{name}”. Choose another activity in these events first.")
-    unit.delete(activity, while_used=UserError(message, name=activity.name))

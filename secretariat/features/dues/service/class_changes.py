@@ -181,6 +181,8 @@ class ClassChanges:
                     schedule.starts_on or due.starts_on, repricing.find_first_day(party_id), added_on.get(key, date.min)
                 )
                 weeks = count_weeks_off(earlier, self._on, first_on, last_on + DAY, is_stop=change.is_stop)
+                if change.is_stop and earlier and not earlier[0].is_stop:
+                    first_on = max(first_on, earlier[0].changed_on)
 
                 cost = costs.get(key, ZERO)
                 if change.is_stop and agreed_costs.get(key, cost) < cost:

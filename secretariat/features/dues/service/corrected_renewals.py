@@ -16,6 +16,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.models import Enrolment, EnrolmentActivity, OrderItem
 from secretariat.features.dues.queries.due_states import DueState
+from secretariat.features.dues.queries.rates import load_successors
 from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.change_approval import accept_changes
@@ -37,7 +38,7 @@ from secretariat.features.ledger.rules.periods import DAY
 from secretariat.features.members.models import Activity, FormerChoice, HouseholdMember, Party
 from secretariat.features.members.mutations.dues_options import set_activities
 from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
-from secretariat.features.members.season_rows import SeasonChoice
+from secretariat.features.members.season_rows import SeasonChoice, follow_successors
 
 RenewalDates = Mapping[tuple[int, int], date]
 """The dates of enrolments, by party id and by the season's starting year."""
@@ -64,8 +65,9 @@ def follow_last_season(unit: WriteUnit, before: RenewalDates, after: RenewalDate
             continue
 
         orders = load_records_by(unit.session, OrderItem.party_id, party_id)
-        copied_ids = _load_copied_ids(unit, party_id, year, former_on, orders)
-        right_ids = _load_copied_ids(unit, party_id, year, on, orders)
+        successors = load_successors(unit.session, year)
+        copied_ids = follow_successors(_load_copied_ids(unit, party_id, year, former_on, orders), successors)
+        right_ids = follow_successors(_load_copied_ids(unit, party_id, year, on, orders), successors)
         added_ids = right_ids - copied_ids
         removed_ids = copied_ids - right_ids
 
@@ -79,7 +81,7 @@ def follow_last_season(unit: WriteUnit, before: RenewalDates, after: RenewalDate
         if not (added_ids or removed_ids):
             continue
 
-        recorded_ids = load_member_activity_ids(unit.session).get(party_id, set())
+        recorded_ids = follow_successors(load_member_activity_ids(unit.session).get(party_id, ()), successors)
         set_activities(unit, party_id, (recorded_ids | added_ids) - removed_ids)
         if enrolment is not None:
             _correct_activities(unit, enrolment, added_ids, removed_ids)

@@ -8,13 +8,14 @@ from decimal import Decimal
 
 from sqlalchemy import select
 
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, for_screen
 from secretariat.core.questions import answering
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import has_automatic_dues
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
-from secretariat.features.dues.commands import SaveEnrolment
+from secretariat.features.dues.commands import MergeActivities, SaveEnrolment
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import load_due_rows
@@ -26,6 +27,7 @@ from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, Enrolm
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities
+from secretariat.features.dues.service.activity_merging import merge_activities
 from secretariat.features.dues.service.credit_use import offer_credits_to_relatives
 from secretariat.features.dues.service.enrolment_saving import save_enrolment
 from secretariat.features.dues.service.freed_money_quotes import PaymentsSnapshot
@@ -36,9 +38,10 @@ from secretariat.features.dues.service.rates import find_season_to_keep, load_se
 from secretariat.features.dues.service.renewals import renew_members
 from secretariat.features.dues.service.waiting_pupils import add_waits
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.models import Party
+from secretariat.features.members.models import Activity, Party
 from secretariat.features.members.mutations.bulk_insert import insert_members
 from secretariat.features.members.mutations.family_ties import link_relatives
+from secretariat.features.members.queries.season_members import load_season_members
 
 
 class EnrolmentActions(BaseService):
@@ -160,6 +163,29 @@ class EnrolmentActions(BaseService):
             season = load_season_to_price(unit, year)
             unit.label(N_("Activities of {year} saved"), year=season.label)
             write_activities(unit, activities, season.year, find_season_to_keep(unit, season))
+
+    def list_takers(self, activity_id: int, year: int) -> tuple[int, ...]:
+        """Load the party ids of the members who take an activity in a season. Raises ``UserError`` if there is none."""
+        with self._store.read() as unit:
+            session = unit.session
+            members = load_season_members(session, year).items()
+            today = self._today(unit)
+            party_ids = tuple(
+                party_id
+                for party_id, member in members
+                if member.is_enrolled and activity_id in member.activity_ids and (member.left_on or date.max) > today
+            )
+            if not party_ids:
+                raise UserError(N_("Nobody is enrolled for “{name}”."), name=unit.get(Activity, activity_id).name)
+            return party_ids
+
+    def merge_activities(self, command: MergeActivities) -> None:
+        """Merge two activities, as :func:`merge_activities` does."""
+        with self._store.write() as unit:
+            absorbed = unit.get(Activity, command.absorbed_id)
+            kept = unit.get(Activity, command.kept_id)
+            unit.label(N_("“{absorbed}” merged into “{kept}”"), absorbed=absorbed.name, kept=kept.name)
+            merge_activities(unit, absorbed, kept, command.year)
 
 
 def _offer_credits(unit: WriteUnit, command: SaveEnrolment, quote: EnrolmentQuote) -> None:

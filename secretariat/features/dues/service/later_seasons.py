@@ -11,6 +11,7 @@ from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Enrolment, EnrolmentActivity
+from secretariat.features.dues.queries.rates import load_successors
 from secretariat.features.dues.rows.enrolment_form import SeasonOffer
 from secretariat.features.dues.service.change_approval import accept_changes
 from secretariat.features.dues.service.repricing import Repricing
@@ -36,10 +37,11 @@ def offer_added_activities(unit: WriteUnit, offer: SeasonOffer, on: date) -> Non
 
 def offer_activity(unit: WriteUnit, activity: Activity, party_ids: Collection[int], year: int, on: date) -> None:
     """Offer an activity for the season that starts in ``year``. If it is taken, go on to the next, then the record."""
+    activity = unit.get(Activity, load_successors(unit.session, year).get(activity.id, activity.id))
     repricing = Repricing(unit, year, party_ids, on=on)
     price = repricing.prices.price_activities([activity.id])
     members = [member for id_, member in repricing.members.items() if id_ in party_ids]
-    members = [member for member in members if activity.id not in member.activities]
+    members = [member for member in members if activity.id not in member.charged_activities]
     if not members or not price or repricing.terms.is_closed:
         return
     if not _ask_to_add(repricing, activity, [member.name for member in members]):

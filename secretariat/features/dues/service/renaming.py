@@ -1,5 +1,6 @@
 """Keep a name typed over a rate or an activity out of the other seasons, unless the user wants it there too."""
 
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from sqlalchemy import ColumnElement, Select, select
@@ -8,14 +9,13 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _, screen_language
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import normalize
-from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.service.class_schedules import copy_schedule
 from secretariat.features.dues.service.record_following import mark_followed
-from secretariat.features.members.models import Activity, Category, MemberActivity, Membership
+from secretariat.features.members.models import Activity, Category, Membership
 from secretariat.features.members.queries.dues_options import load_rate_names
 from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.members import ENDED
@@ -46,12 +46,44 @@ def resolve_activity_name(unit: WriteUnit, typed: PricedActivity, year: int, *, 
 
     activity = unit.add(Activity(name=typed.name, position=former.position))
     copy_schedule(unit, former.id, activity.id, year)
-    if not is_past:
-        # Records keep the former activity too, since an enrolment only takes those that its season offers.
-        for link in load_records_by(session, MemberActivity.activity_id, former.id):
-            session.add(MemberActivity(party_id=link.party_id, activity_id=activity.id))
-        mark_followed(unit)
     return replace(typed, activity_id=activity.id)
+
+
+@screen_language()
+def ask_about_namesakes(
+    unit: WriteUnit, activities: Sequence[PricedActivity], ids_by_name: Mapping[str, int], year: int
+) -> dict[int, int]:
+    """Offer to merge each activity that is given the name of another, and return the others' ids by the merged ones'.
+
+    ``ids_by_name`` is by normalized name.
+    """
+    typed_names = {activity.activity_id: normalize(activity.name) for activity in activities}
+    kept_ids = {}
+    for activity_id, name in typed_names.items():
+        namesake_id = ids_by_name.get(name, activity_id)
+        if activity_id is None or namesake_id is None or namesake_id == activity_id:
+            continue
+        if typed_names.get(namesake_id, name) != name:
+            continue  # the namesake is renamed too
+
+        absorbed = unit.get(Activity, activity_id).name
+        kept = unit.get(Activity, namesake_id).name
+        question = ActionQuestion(
+            title=_("Merge “{absorbed}” into “{kept}”?", absorbed=absorbed, kept=kept),
+            text=_(
+                "This name already exists. From {season} on, the members of “{absorbed}” would take “{kept}”, and their "
+                "dues would stay the same.",
+                season=load_season(unit.session, year).label,
+                absorbed=absorbed,
+                kept=kept,
+            ),
+            proposed=_("Choose another name"),
+            alternative=_("Merge"),
+            highlights_alternative=True,
+        )
+        if chooses_alternative(question):
+            kept_ids[activity_id] = namesake_id
+    return kept_ids
 
 
 def resolve_rate_name(unit: WriteUnit, typed: Rate, year: int, *, is_past: bool) -> Rate:

@@ -10,7 +10,7 @@ from secretariat.core.field_copying import Unchanged
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Enrolment
-from secretariat.features.dues.queries.rates import load_activity_prices
+from secretariat.features.dues.queries.rates import load_activity_prices, load_successors
 from secretariat.features.dues.rows.enrolment_form import SeasonOffer
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.members.models import Party
@@ -18,6 +18,7 @@ from secretariat.features.members.mutations.dues_options import set_activities, 
 from secretariat.features.members.mutations.edit_member import load_latest_membership
 from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.season_rows import follow_successors
 
 
 def save_renewal_choices(
@@ -34,12 +35,13 @@ def save_renewal_choices(
         raise UserError(N_("There is already an enrolment for a later season. Choose that season."))
 
     recorded_activity_ids = load_member_activity_ids(session)
+    successors = load_successors(session, year)
     next_offered_ids = load_activity_prices(session, year + 1).keys()
     for party_id in sorted(offer.choices.keys() - renewed_ids):
         before = offer.choices[party_id]
         after = edit.apply_to(before)
         membership = load_latest_membership(unit, party_id)
-        activity_ids = recorded_activity_ids.get(party_id, set())
+        activity_ids = follow_successors(recorded_activity_ids.get(party_id, ()), successors)
         if party_id not in offer.enrolled_ids:
             membership.category_id = after.category_id
             set_activities(unit, party_id, (activity_ids | edit.added_ids) - edit.removed_ids)

@@ -37,7 +37,7 @@ class ChoiceFields:
         names = {id_: name for id_, name in draft.activity_names.items() if id_ in offered_ids}
         self.activities = ActivitiesField(names)
         self.discount = DiscountField(offer.period, get_currency(draft.currency))
-        self._show(NO_EDIT)
+        self.show_edit(NO_EDIT)
 
     @property
     def discounts(self) -> list[Discount | None]:
@@ -48,7 +48,7 @@ class ChoiceFields:
         """Show another season. What the user has changed so far also applies to it."""
         edit = self.read_edit()
         self._offer = offer
-        self._show(edit)
+        self.show_edit(edit)
 
     def read_edit(self) -> EnrolmentEdit:
         """Return what the user has changed."""
@@ -78,7 +78,8 @@ class ChoiceFields:
     def _list_choices(self) -> list[SeasonChoice]:
         return [self._offer.choices[party_id] for party_id in self._party_ids if party_id in self._offer.choices]
 
-    def _show(self, edit: EnrolmentEdit) -> None:
+    def show_edit(self, edit: EnrolmentEdit) -> None:
+        """Show the members' choices as an edit leaves them."""
         prices = self._offer.activity_prices
         self.discount.set_season(self._offer.period)
 

@@ -13,12 +13,15 @@ from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
+from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.dues.ui.shared.enrolment_fields import EnrolmentFields
 from secretariat.features.dues.ui.shared.enrolment_rows import EnrolmentRows
+from secretariat.features.dues.ui.shared.lowerings_field import LoweringsField
 from secretariat.features.dues.ui.shared.radio_field import RadioField
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.rules.members import get_category_title
@@ -28,7 +31,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
+from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.validated_form_grid import COLUMNS, FormWidget
 
@@ -73,6 +76,18 @@ def open_enrolment_dialog(
     )
 
 
+@needs(Permission.COMMON)
+def open_stopping_dialog(page: Page, activity_id: int, year: int) -> None:
+    """Open the form of all who take a class in the season that starts in ``year``, with that class unticked."""
+    dues = page.context.opened.dues
+    act(
+        page.context,
+        lambda _progress: dues.enrolment_draft(dues.list_takers(activity_id, year), year, is_year_chosen=True),
+        on_done=lambda draft: EnrolmentDialog(page, draft, stopped_id=activity_id).begin(),
+        owner=page,
+    )
+
+
 @needs(Permission.MONEY)
 def open_renewal_dialog(
     page: Page, party_ids: Sequence[int], year: int | None, then: Callable[[], object], over: ModalDialog | None = None
@@ -98,6 +113,8 @@ class EnrolmentDialog(FormDialog):
         draft: EnrolmentDraft,
         then: Callable[[], object] | None = None,
         over: ModalDialog | None = None,
+        *,
+        stopped_id: int | None = None,
     ) -> None:
         form = FormWidget(page.context)
         self._enrolment = draft
@@ -106,8 +123,10 @@ class EnrolmentDialog(FormDialog):
         self.fields = EnrolmentFields(form, draft)
         self._has_invoices = "invoices" in page.context.features
         self._add_fields(form, get_category_title(page.context.member_kind))
+        if stopped_id is not None:
+            self.members.rows[0].unfold().show_edit(EnrolmentEdit(removed_ids=frozenset({stopped_id})))
 
-        members = (*draft.names, *sorted(draft.renewed_ids or ()))
+        members = (stopped_id or 0, *draft.names, *sorted(draft.renewed_ids or ()))
         super().__init__(
             page,
             form,
@@ -122,6 +141,8 @@ class EnrolmentDialog(FormDialog):
         )
         if draft.is_renewal:
             self.help_page = "reinscrire"
+        elif stopped_id is not None:
+            self.help_page = "arreter-cours"
 
         self.body.insertWidget(self.body.indexOf(self.problems), self.fields.total)
         self.fields.offer_changed.connect(self.members.show_offer)
@@ -137,6 +158,8 @@ class EnrolmentDialog(FormDialog):
             form.add_date("changed_on", _("Date of enrolment"), tense=DateTense.PAST, span=4)
         self.members = EnrolmentRows(self._enrolment, rate_title)
         form.add("members", _("Members") if is_renewal else rate_title, self.members)
+        self.stopped = label("", "small", wrap=True)
+        form.add_widget(self.stopped)
 
         self.headcount = build_headcount_edit()
         headcount_help = _("Correct it only if it was wrong on that date. Later hirings count for next year.")
@@ -154,6 +177,8 @@ class EnrolmentDialog(FormDialog):
         form.add("cause", _("Kind of change"), self.cause, 6, value=ChangeCause.NEW_FACT)
         if not is_renewal:
             form.add_date("changed_on", _("Date of the change"), tense=DateTense.PAST, span=6)
+        self.lowerings = LoweringsField(get_currency(self._enrolment.currency))
+        form.add("lowerings", _("By how much is the due lowered?"), self.lowerings)
         later = _("Do not enrol yet: only prepare the renewal")
         form.add_checkbox("is_choice_only", _("Enrolment"), text=later)
 
@@ -215,10 +240,26 @@ class EnrolmentDialog(FormDialog):
         self.members.show_amounts(self.fields.quote if self._enrols else None)
         self.more.setVisible(self._can_enrol and not self._shows_more)
         self.form.fields["is_choice_only"].setVisible(self._can_enrol and self._shows_more)
+        self._show_stops()
         self._show_headcount()
         self._show_amount(quote, is_for_one=count == 1)
         self._show_refund(quote)
         self._show_date()
+
+    def _show_stops(self) -> None:
+        """Name the classes that were stopped before, and ask about those that are stopped now."""
+        names = self._enrolment.activity_names
+        stops = [
+            _("“{name}” was stopped on {date}.", name=names[activity_id], date=format_short_date(day))
+            for activity_id, day in self.fields.offer.stopped_on.items()
+        ]
+        self.stopped.setText(" ".join(stops))
+        self.stopped.setVisible(bool(stops))
+
+        # A refused sum leaves no quote, and its question must stay.
+        if self.fields.quote is not None:
+            self.lowerings.show_questions(self.fields.quote.lowerings)
+        self.form.fields["lowerings"].setVisible(bool(self.lowerings.boxes) and not self._is_mistake)
 
     def _fill_headcount(self) -> None:
         headcount = self.fields.offer.headcount
@@ -241,6 +282,7 @@ class EnrolmentDialog(FormDialog):
     def _show_amount(self, quote: EnrolmentQuote, *, is_for_one: bool) -> None:
         is_typed = bool(self.fields.amount.text())
         is_offered = is_for_one and self._may_set_dues and (self._is_change or (self._enrols and self._shows_more))
+        is_offered = is_offered and not self.lowerings.boxes
         self.form.fields["amount"].setVisible(is_offered or (is_typed and is_for_one))
         self.form.fields["reason"].setVisible(is_typed and is_for_one)
 
@@ -313,6 +355,7 @@ class EnrolmentDialog(FormDialog):
             is_renewal=self._enrolment.is_renewal,
             is_mistake=self._is_mistake,
             changed_on=self._read_shown("changed_on"),
+            lowerings=self.lowerings.value(),
             amount=self._read_shown("amount"),
             headcount=self._read_corrected_headcount(),
             over={party_id: choices[party_id] for party_id in edits if party_id in choices},

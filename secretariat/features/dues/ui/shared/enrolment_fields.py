@@ -110,6 +110,8 @@ class EnrolmentFields(QObject):
         self.quote = outcome if isinstance(outcome, EnrolmentQuote) else None
         if isinstance(outcome, UserError):
             self.total.set_result("warn", str(outcome))
+        elif any(question.chosen_amount is None for question in outcome.lowerings):
+            self.total.set_result("info", _("Choose by how much the due is lowered."))
         elif outcome.has_price:
             self._show_total(outcome)
         else:

@@ -1,0 +1,129 @@
+"""Ask, in the form of an enrolment, by how much the due is lowered for each class that is stopped or changed."""
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QRadioButton, QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.money import Currency
+from secretariat.features.dues.rows.enrolment_form import LoweringQuestion
+from secretariat.features.dues.rules.class_changes import LoweringAnswer, LoweringChoice
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.ui.widgets.basic_controls import column, label, row, with_accessible_name
+from secretariat.ui.widgets.value_edits import MoneyEdit
+
+_AMOUNT_WIDTH = 110
+
+
+class LoweringBox(QWidget):
+    """The three answers for one class, of which none is chosen at first."""
+
+    changed = Signal()
+
+    def __init__(self, currency: Currency) -> None:
+        super().__init__()
+        self._currency = currency
+        self.heading = label("", "strong", wrap=True)
+        self.nothing = QRadioButton()
+        self.weeks = QRadioButton()
+        self.other = QRadioButton()
+        self.amount = with_accessible_name(MoneyEdit(currency=currency), _("Sum deducted"), width=_AMOUNT_WIDTH)
+        self.limit = label("", "small")
+
+        typed = row(self.other, self.amount, self.limit, None)
+        self.setLayout(column(self.heading, self.nothing, self.weeks, typed, spacing=2))
+        for radio in (self.nothing, self.weeks, self.other):
+            radio.clicked.connect(self.changed)
+        self.other.clicked.connect(self.amount.setFocus)
+        self.amount.textEdited.connect(self._choose_typed)
+
+    def show_question(self, question: LoweringQuestion) -> None:
+        """Show the amounts of a question, and keep the answer."""
+        cost = format_money(question.cost, self._currency)
+        if question.is_stop:
+            heading = ngettext(
+                "“{name}” is stopped. It cost {cost}.",
+                "“{name}” is stopped for {count} members. It cost them {cost}.",
+                question.pupil_count,
+                name=question.name,
+                cost=cost,
+            )
+        else:
+            heading = ngettext(
+                "“{name}” is added. Its full cost is {cost}.",
+                "“{name}” is added for {count} members. Its full cost for them is {cost}.",
+                question.pupil_count,
+                name=question.name,
+                cost=cost,
+            )
+        self.heading.setText(heading)
+
+        self.nothing.setText(_("Nothing: {amount}", amount=format_money(ZERO, self._currency)))
+        self.weeks.setText(self._format_weeks(question))
+        self.other.setText(_("Another sum") if question.pupil_count == 1 else _("Another sum, for each"))
+        limit = _("at most {amount}", amount=format_money(question.highest_cost, self._currency))
+        if question.pupil_count > 1 and question.chosen_amount is not None and self.other.isChecked():
+            limit = _("{amount} in all", amount=format_money(question.chosen_amount, self._currency))
+        self.limit.setText(limit)
+
+    def _format_weeks(self, question: LoweringQuestion) -> str:
+        subject = _("The weeks left") if question.is_stop else _("The weeks missed")
+        amount = format_money(question.weeks_amount, self._currency)
+        if question.weeks is None:
+            return _("{weeks}, for each: {amount} in all", weeks=subject, amount=amount)
+        return _(
+            "{weeks}: {amount} ({count} out of {total}, from {first} to {last})",
+            weeks=subject,
+            amount=amount,
+            count=question.weeks.weeks_off,
+            total=question.weeks.week_count,
+            first=format_short_date(question.first_on),
+            last=format_short_date(question.last_on),
+        )
+
+    def read_answer(self) -> LoweringAnswer | None:
+        """Return the answer; None until one is chosen, or while the typed sum is not an amount."""
+        if self.nothing.isChecked():
+            return LoweringChoice.NOTHING
+        if self.weeks.isChecked():
+            return LoweringChoice.WEEKS
+        return self.amount.value() if self.other.isChecked() else None
+
+    def _choose_typed(self) -> None:
+        self.other.setChecked(True)
+        self.changed.emit()
+
+
+class LoweringsField(QWidget):
+    """One ``LoweringBox`` for each question, in ``boxes`` by activity id. It is a field of a form."""
+
+    value_changed = Signal()
+
+    def __init__(self, currency: Currency) -> None:
+        super().__init__()
+        self._currency = currency
+        self.boxes: dict[int, LoweringBox] = {}
+        self._column = column(spacing=10)
+        self.setLayout(self._column)
+
+    def show_questions(self, questions: Sequence[LoweringQuestion]) -> None:
+        """Show these questions only. The answer to one that is no longer asked is forgotten."""
+        for activity_id in self.boxes.keys() - {question.activity_id for question in questions}:
+            box = self.boxes.pop(activity_id)
+            self._column.removeWidget(box)
+            box.hide()
+            box.deleteLater()
+
+        for rank, question in enumerate(questions):
+            if question.activity_id not in self.boxes:
+                box = self.boxes[question.activity_id] = LoweringBox(self._currency)
+                self._column.insertWidget(rank, box)
+                box.changed.connect(self.value_changed)
+            self.boxes[question.activity_id].show_question(question)
+
+    def value(self) -> dict[int, LoweringAnswer]:
+        """Return the answers given so far, by activity id."""
+        answers = {activity_id: box.read_answer() for activity_id, box in self.boxes.items()}
+        return {activity_id: answer for activity_id, answer in answers.items() if answer is not None}
