@@ -12,6 +12,7 @@ from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from tests.helpers.club import create_club
 from tests.helpers.due_amounts import quote_renewal
+from tests.helpers.enrolments import lower_in_full
 from tests.helpers.families import add_person
 
 _RATES = (Rate(name="Foyer", amount=Decimal(20), is_per_household=True), Rate(name="Soutien", amount=Decimal(60)))
@@ -41,9 +42,13 @@ class DanceClub:
         self.app.dues.start_season(StartSeason(year=2027, rates=self.app.dues.rates()))
 
     def change_bea(self, *, add: int = 0, stop: int = 0, year: int = 2026, **options: Any) -> None:
-        """Add or stop one activity, given by its id, in Bea's enrolment for the season that starts in ``year``."""
+        """Add or stop one activity, given by its id, in Bea's enrolment for the season that starts in ``year``.
+
+        Without ``lowerings``, she owes nothing for a class that she stops.
+        """
         edit = EnrolmentEdit(added_ids=frozenset({add} - {0}), removed_ids=frozenset({stop} - {0}))
-        self.app.dues.save_enrolment(SaveEnrolment(party_ids=(self.bea,), year=year, edit=edit, **options))
+        command = SaveEnrolment(party_ids=(self.bea,), year=year, edit=edit, **options)
+        self.app.dues.save_enrolment(command if "lowerings" in options else lower_in_full(self.app, command))
 
     def add_member_with_held_cheque(self) -> int:
         """Add Jade, who pays 370 like Bea by two cheques of 185. The second is held. Return her party id."""

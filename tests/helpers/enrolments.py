@@ -1,12 +1,14 @@
 """Read members' enrolments, and change one thing of a season as its forms do."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import SaveEnrolment, StartSeason
 from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.enrolments import load_enrollees
+from secretariat.features.dues.rules.class_changes import LoweringChoice
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.pricing import Enrollee, LateJoining
 from secretariat.features.dues.rules.settlement import Prorata
@@ -26,6 +28,13 @@ def load_unrenewed_ids(app: Application) -> set[int]:
     today = app.today
     with app.store.read() as unit:
         return {party_id for party_id, status in load_dues_statuses(unit.session, today).items() if status.is_to_renew}
+
+
+def lower_in_full(app: Application, command: SaveEnrolment) -> SaveEnrolment:
+    """Return a command with the answers by which a stopped class costs nothing, and a started one its whole price."""
+    questions = app.dues.quote_enrolment(command).lowerings
+    answers = {one.activity_id: one.highest_cost if one.is_stop else LoweringChoice.NOTHING for one in questions}
+    return replace(command, lowerings=answers)
 
 
 def save_discount(app: Application, party_ids: Sequence[int], year: int, discount: Discount | None) -> None:

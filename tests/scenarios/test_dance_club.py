@@ -128,7 +128,7 @@ class Scenario:
             year=2026,
             edit=EnrolmentEdit(removed_ids=frozenset({self.club.activity_ids["Jazz"]})),
             changed_on=day,
-            amount=Decimal(178),
+            lowerings={self.club.activity_ids["Jazz"]: Decimal(192)},
             refund_method=PaymentMethod.TRANSFER,
             refunded_on=day,
         )

@@ -12,9 +12,20 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.db.store import Store
+from secretariat.features.dues.rules.class_changes import LoweringChoice
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
-from tests.helpers.histories.facts import Deposit, Enrol, Fact, GiveUpDebt, Join, OpenSeason, Pay, SetFamilyDiscount
+from tests.helpers.histories.facts import (
+    AgreedLowering,
+    Deposit,
+    Enrol,
+    Fact,
+    GiveUpDebt,
+    Join,
+    OpenSeason,
+    Pay,
+    SetFamilyDiscount,
+)
 from tests.helpers.histories.figures import list_differences, read_figures
 from tests.helpers.histories.files import MembersFile, Reconcile, StatementFile, StatementLine
 from tests.helpers.histories.invoices import Bill, CancelInvoice
@@ -101,7 +112,7 @@ def test_a_corrected_price_reaches_the_class_added_to_an_agreed_amount(files: Fi
         Join(SEPTEMBER, LOU, 2027, "Adulte", ("Yoga",), amount=Decimal(170)),
         Enrol(NOVEMBER, LOU, 2027, starts=("Jazz",)),
         Enrol(FEBRUARY, LOU, 2027, starts=("Licence",)),
-        Enrol(MARCH, LOU, 2027, stops=("Jazz",)),
+        Enrol(MARCH, LOU, 2027, stops=("Jazz",), lowerings=(AgreedLowering("Jazz", LoweringChoice.NOTHING),)),
     ]
 
     assert get_asked(correct_at_the_end(files, facts), LOU) == 170 + 300 + 50
@@ -226,7 +237,16 @@ AFTER_WRONG_NAME = {
     "her own renewal with a class": [Enrol(FEBRUARY, LOU, 2027, starts=("Jazz",))],
     "her order": [order(FEBRUARY, LOU, Jazz=300)],
     "the other's order": [order(FEBRUARY, BEA, Jazz=300)],
-    "her class of last season": [Enrol(JULY, LOU, 2026, starts=("Jazz",), stops=("Yoga",))],
+    "her class of last season": [
+        Enrol(
+            JULY,
+            LOU,
+            2026,
+            starts=("Jazz",),
+            stops=("Yoga",),
+            lowerings=(AgreedLowering("Yoga", LoweringChoice.WEEKS), AgreedLowering("Jazz", LoweringChoice.WEEKS)),
+        )
+    ],
     "the other's class of last season": [
         Enrol(JULY, BEA, 2026, starts=("Jazz",)),
         Pay(FEBRUARY, 2, BEA, Decimal(100), CASH, 2027),

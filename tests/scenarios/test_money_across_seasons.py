@@ -13,11 +13,13 @@ from secretariat.core.questions import answering
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.dues.commands import EditPayment
+from secretariat.features.dues.rules.class_changes import LoweringChoice
 from secretariat.features.ledger.queries.accounts import load_account_balances
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
 from secretariat.features.members.models import Membership
 from tests.helpers.histories.facts import (
+    AgreedLowering,
     Deposit,
     Enrol,
     Fact,
@@ -324,7 +326,9 @@ def test_corrected_season_price_changes_the_year_before_a_class_was_added(treasu
 
 def test_a_newcomer_who_stops_a_class_before_her_season_has_an_advance_from_then(treasurer: Treasurer) -> None:
     joining = Join(RENEWAL_DAY, BEA, 2027, "Adulte", ("Jazz",))
-    stop = Enrol(date(2027, 7, 10), BEA, 2027, stops=("Jazz",))
+    stop = Enrol(
+        date(2027, 7, 10), BEA, 2027, stops=("Jazz",), lowerings=(AgreedLowering("Jazz", LoweringChoice.WEEKS),)
+    )
 
     for fact in (joining, build_payment(RENEWAL_DAY, 360, 2027), stop):
         enter_on(treasurer, READING_DAY, fact)

@@ -14,7 +14,13 @@ from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.db.store import Store
 from secretariat.features.ledger.rules.kinds import AccountingBasis
-from tests.helpers.histories.club_life import ClubLife, FamilyClubLife, InvoicingClubLife, JointlyPayingClubLife
+from tests.helpers.histories.club_life import (
+    ChangingClubLife,
+    ClubLife,
+    FamilyClubLife,
+    InvoicingClubLife,
+    JointlyPayingClubLife,
+)
 from tests.helpers.histories.figures import Figures, list_differences, read_figures, read_final_figures
 from tests.helpers.histories.locks import check_locked_years, lock_too_early, lock_when_complete
 from tests.helpers.histories.misfiled_renewals import RENEWALS_BEFORE_ORDERS, list_facts_before_order
@@ -128,6 +134,32 @@ def test_corrected_mistakes_give_the_same_family_discounts_as_correct_entries(
     random = Random(f"family corrected {seed}")
     with answering(follows_family_discount):
         facts = FamilyClubLife(random, careful_treasurer).live()
+
+        enter_with_mistakes(random, careless_treasurer, facts)
+
+    check_same_figures(careful_treasurer, careless_treasurer)
+
+
+@parametrize_seeds(gate=(0, 3))
+def test_classes_stopped_merged_and_replaced_late_give_the_same_accounts_as_on_time(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
+    random = Random(f"classes late {seed}")
+    with answering(follows_family_discount):
+        facts = ChangingClubLife(random, careful_treasurer).live()
+
+        enter_late(random, careless_treasurer, lock_when_complete(careless_treasurer, facts))
+
+    check_same_figures(careful_treasurer, careless_treasurer)
+
+
+@parametrize_seeds(gate=(1, 2))
+def test_mistakes_corrected_after_classes_changed_give_the_same_accounts_as_correct_entries(
+    careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
+) -> None:
+    random = Random(f"classes corrected {seed}")
+    with answering(follows_family_discount):
+        facts = ChangingClubLife(random, careful_treasurer).live()
 
         enter_with_mistakes(random, careless_treasurer, facts)
 

@@ -115,7 +115,13 @@ def test_a_certificate_shows_a_stopped_class_and_a_partly_refunded_cheque(app: A
     club.pay(mia, 620, method=PaymentMethod.CHEQUE)
     stop = EnrolmentEdit(removed_ids=frozenset({club.activity_ids["Jazz"]}))
     app.dues.save_enrolment(
-        SaveEnrolment(party_ids=(mia,), year=2026, edit=stop, amount=Decimal(420), refund_method=PaymentMethod.CASH)
+        SaveEnrolment(
+            party_ids=(mia,),
+            year=2026,
+            edit=stop,
+            lowerings=dict.fromkeys(stop.removed_ids, Decimal(200)),
+            refund_method=PaymentMethod.CASH,
+        )
     )
 
     text = read_certificate(app, mia)

@@ -26,6 +26,7 @@ from secretariat.features.ledger.queries.conditions import is_booked
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from tests.helpers.dance_club import DanceClub
 from tests.helpers.due_amounts import set_due_amount
+from tests.helpers.enrolments import lower_in_full
 from tests.helpers.families import add_person
 from tests.helpers.services.events import draft
 from tests.helpers.tables import assert_undoable
@@ -45,7 +46,7 @@ def jade(club: DanceClub) -> int:
 
 def stop(app: Application, party_id: int, activity_id: int) -> None:
     edit = EnrolmentEdit(removed_ids=frozenset({activity_id}))
-    app.dues.save_enrolment(SaveEnrolment(party_ids=(party_id,), year=2026, edit=edit))
+    app.dues.save_enrolment(lower_in_full(app, SaveEnrolment(party_ids=(party_id,), year=2026, edit=edit)))
 
 
 def start(app: Application, party_id: int, activity_id: int) -> None:

@@ -19,6 +19,7 @@ from secretariat.core.roles import Role
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.queries.due_shares import load_due_shares
+from secretariat.features.dues.rules.class_changes import LoweringChoice
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.models import ReceivableAdjustment, Refund
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -52,7 +53,7 @@ def stop_jazz_with_refund(club: DanceClub, typed_on: date) -> None:
     club.change_bea(
         stop=club.jazz,
         changed_on=JANUARY,
-        amount=Decimal(170),
+        lowerings={club.jazz: Decimal(200)},
         refund_method=PaymentMethod.TRANSFER,
         refunded_on=JANUARY,
     )
@@ -91,6 +92,7 @@ def test_a_backdated_change_with_its_refund_can_be_quoted(app: Application, club
         year=2026,
         edit=EnrolmentEdit(removed_ids=frozenset({club.jazz})),
         changed_on=JANUARY,
+        lowerings={club.jazz: Decimal(300)},
         refund_method=PaymentMethod.CASH,
         refunded_on=JANUARY,
     )
@@ -165,7 +167,7 @@ def test_one_undo_restores_a_class_stopped_with_a_refund(app: Application, club:
 
 
 def test_a_class_can_be_stopped_while_the_amount_stays(app: Application, club: DanceClub) -> None:
-    club.change_bea(stop=club.jazz, amount=Decimal(370))
+    club.change_bea(stop=club.jazz, lowerings={club.jazz: LoweringChoice.NOTHING})
     assert club.asked() == {2026: 370}
     assert sum_debts(app) == 0
     assert set(load_enrolment(app, club.bea, 2026).activities) == {club.licence}
@@ -195,10 +197,10 @@ def test_an_activity_added_by_a_bulk_change_is_owed(app: Application, club: Danc
     assert sum_debts(app) == 200
 
 
-def test_an_amount_set_by_hand_stays_when_a_class_is_only_stopped(club: DanceClub) -> None:
+def test_an_amount_set_by_hand_stays_when_a_class_is_only_erased(club: DanceClub) -> None:
     set_due_by_hand(club, Decimal(170))
 
-    club.change_bea(stop=club.jazz)
+    club.change_bea(stop=club.jazz, is_mistake=True)
 
     assert club.asked() == {2026: 170}
 
@@ -211,10 +213,10 @@ def test_an_amount_set_by_hand_rises_by_the_price_of_an_added_class(club: DanceC
     assert club.asked() == {2026: 370}  # 170 + Éveil 200
 
 
-def test_an_amount_set_by_hand_moves_by_the_difference_when_a_class_replaces_another(club: DanceClub) -> None:
+def test_an_amount_set_by_hand_moves_by_the_difference_when_a_wrong_class_is_corrected(club: DanceClub) -> None:
     set_due_by_hand(club, Decimal(170))
 
-    club.change_bea(add=club.eveil, stop=club.jazz)
+    club.change_bea(add=club.eveil, stop=club.jazz, is_mistake=True)
 
     assert club.asked() == {2026: 70}  # 170 + Éveil 200 - Jazz 300
 
@@ -231,7 +233,9 @@ def test_a_missing_future_or_locked_date_is_refused(app: Application, club: Danc
 def test_a_quote_gives_the_amounts_without_saving_them(app: Application, club: DanceClub) -> None:
     edit = EnrolmentEdit(removed_ids=frozenset({club.jazz}))
 
-    quote = app.dues.quote_enrolment(SaveEnrolment(party_ids=(club.bea,), year=2026, edit=edit))
+    quote = app.dues.quote_enrolment(
+        SaveEnrolment(party_ids=(club.bea,), year=2026, edit=edit, lowerings={club.jazz: Decimal(300)})
+    )
 
     assert quote.before == 370
     assert quote.after == 70  # 20 + Licence 50
@@ -347,6 +351,8 @@ def test_lowering_a_due_below_its_held_cheque_gives_a_notice(app: Application, c
     app.store.changes.subscribe(lambda changes: notices.extend(changes.notices))
 
     edit = EnrolmentEdit(removed_ids=frozenset({club.licence}))
-    app.dues.save_enrolment(SaveEnrolment(party_ids=(jade,), year=2026, edit=edit))
+    app.dues.save_enrolment(
+        SaveEnrolment(party_ids=(jade,), year=2026, edit=edit, lowerings={club.licence: Decimal(50)})
+    )
 
     assert "Jade Abel dépassent de 50,00 € la somme due" in " ".join(" ".join(notices).split())

@@ -18,7 +18,9 @@ from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club
-from tests.helpers.due_amounts import set_due_amount
+from tests.helpers.dance_club import DanceClub
+from tests.helpers.due_amounts import quote_renewal, set_due_amount
+from tests.helpers.enrolments import lower_in_full
 from tests.helpers.families import add_person
 
 
@@ -50,7 +52,8 @@ class School:
     def stop(self, party_id: int, activity: str, on: date) -> None:
         (due,) = self.app.dues.member_dues(party_id)
         edit = EnrolmentEdit(removed_ids=frozenset({self.activities[activity]}))
-        self.app.dues.save_enrolment(SaveEnrolment(party_ids=(party_id,), year=due.year, edit=edit, changed_on=on))
+        command = SaveEnrolment(party_ids=(party_id,), year=due.year, edit=edit, changed_on=on)
+        self.app.dues.save_enrolment(lower_in_full(self.app, command))
 
     def read(self, party_id: int) -> Enrolment:
         (due,) = (due for due in self.app.dues.member_dues(party_id) if not due.is_cancelled)
@@ -217,3 +220,29 @@ def test_activities_stay_with_their_money_if_it_was_used_since_the_merge(app: Ap
 
     kept = school.read(old)
     assert (kept.activities, kept.lines, kept.balance) == ({"Danse", "Piano"}, [10, 40, 90, 150], 0)
+
+
+@pytest.mark.parametrize("keeps_older", [True, False])
+def test_a_merged_member_renews_with_the_classes_of_her_latest_season(app: Application, keeps_older: bool) -> None:
+    club = DanceClub(app)
+    club.go_to(date(2027, 9, 10))
+    again = add_person(app, "Bea Noel", joined_on=app.today, activity_ids=(club.eveil,))
+    kept_id, absorbed_id = (club.bea, again) if keeps_older else (again, club.bea)
+
+    app.merge.merge(MergeRecords(kept_id=kept_id, absorbed_id=absorbed_id))
+
+    assert quote_renewal(app, kept_id, 2028) == 20 + 200
+
+
+@pytest.mark.parametrize("keeps_stopped", [True, False])
+def test_a_merge_keeps_what_is_charged_for_a_stopped_class(app: Application, keeps_stopped: bool) -> None:
+    club = DanceClub(app)
+    again = add_person(app, "Bea Noel", joined_on=date(2026, 9, 5), activity_ids=(club.jazz,))
+    club.change_bea(stop=club.jazz, lowerings={club.jazz: Decimal(100)})
+    kept_id, absorbed_id = (club.bea, again) if keeps_stopped else (again, club.bea)
+
+    app.merge.merge(MergeRecords(kept_id=kept_id, absorbed_id=absorbed_id))
+    edit = EnrolmentEdit(added_ids=frozenset({club.eveil}))
+    app.dues.save_enrolment(SaveEnrolment(party_ids=(kept_id,), year=2026, edit=edit))
+
+    assert club.asked(kept_id) == {2026: 370 - 100 + 200}

@@ -9,12 +9,15 @@ from itertools import count
 from random import Random
 
 from secretariat.core.questions import ActionQuestion
+from secretariat.features.dues.rules.class_changes import LoweringChoice
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from tests.helpers.enrolments import load_enrolment
 from tests.helpers.histories.facts import (
     DINNER_PRICE,
+    AgreedLowering,
     Bounce,
+    CloseClass,
     Deposit,
     Enrol,
     Fact,
@@ -22,6 +25,7 @@ from tests.helpers.histories.facts import (
     HoldDinner,
     Join,
     Leave,
+    MergeClasses,
     OpenSeason,
     Pay,
     PayPlace,
@@ -77,6 +81,7 @@ class ClubLife:
         self._numbers = count(1)
         self._day = FIRST_DAY
         self._rise = random.choice((0, 0, 10))
+        self._answers = Random(str(random.getstate()))  # apart, so that an answer changes no other draw
 
         self._facts: list[Fact] = []
         self._newcomers = list(self._names)
@@ -163,12 +168,13 @@ class ClubLife:
     def _join(self) -> None:
         name = self._newcomers.pop(0)
         relatives = [other for other in self._first_seasons if get_last_name(other) == get_last_name(name)]
+        year = self._choose_season()
         fact = Join(
             self._day,
             name,
-            self._choose_season(),
+            year,
             rate=self._random.choice(self._rates),
-            activities=tuple(self._random.sample(list(ACTIVITY_PRICES), self._random.randint(0, 2))),
+            activities=tuple(self._random.sample(self._list_activities(year), self._random.randint(0, 2))),
             housemate=relatives[0] if relatives else None,
             percent_off=self._random.choice((0, 0, 10)),
             amount=Decimal(170) if not relatives and self._happens(0.2) else None,
@@ -178,18 +184,30 @@ class ClubLife:
 
     def _enrol(self) -> None:
         name, year = self._choose_member()
-        activity = self._random.choice(list(ACTIVITY_PRICES))
+        activity = self._random.choice(self._list_activities(year))
         enrolment = load_enrolment(self._treasurer.app, self._treasurer.member_ids[name], year)
 
         if enrolment is None and self._happens(0.5):
             self._enter(Enrol(self._day, name, year))
         elif enrolment is None or self._treasurer.activity_ids[activity] not in enrolment.activities:
-            self._enter(Enrol(self._day, name, year, starts=(activity,)))
+            self._enter(self._agree_lowerings(Enrol(self._day, name, year, starts=(activity,))))
         else:
-            stop = Enrol(self._day, name, year, stops=(activity,))
+            stop = self._agree_lowerings(Enrol(self._day, name, year, stops=(activity,)))
             if self._happens(0.5):
                 stop = replace(stop, refund=self._dues.quote_enrolment(stop.build_command(self._treasurer)).excess)
             self._enter(stop)
+
+    def _list_activities(self, _year: int) -> list[str]:
+        return list(ACTIVITY_PRICES)
+
+    def _agree_lowerings(self, fact: Enrol) -> Enrol:
+        """Answer the form's questions about the classes that a member stops, changes to or resumes."""
+        lowerings = []
+        for question in self._dues.quote_enrolment(fact.build_command(self._treasurer)).lowerings:
+            amounts = {LoweringChoice.WEEKS: question.weeks_amount, LoweringChoice.NOTHING: ZERO}
+            answer = self._answers.choice((*amounts, LoweringChoice.WEEKS, question.cost // 3, question.cost))
+            lowerings.append(AgreedLowering(question.name, answer, question.weeks, amounts.get(answer, answer)))
+        return replace(fact, lowerings=tuple(lowerings))
 
     def _give_up_debt(self) -> None:
         name, _year = self._choose_member()
@@ -360,6 +378,56 @@ class FamilyClubLife(ClubLife):
         super()._enrol()
         if self._happens(0.5):
             super()._enrol()
+
+
+class ChangingClubLife(FamilyClubLife):
+    """Draw the history of a club whose pupils change classes, and which closes, merges and replaces some.
+
+    Yoga is the class that ends, since no online order names it.
+    """
+
+    def __init__(self, random: Random, treasurer: Treasurer) -> None:
+        super().__init__(random, treasurer)
+        self._ending = random.choice(("merged at once", "merged next season", "replaced"))
+        self._yoga_ends_in: int | None = None
+
+    def _list_activities(self, year: int) -> list[str]:
+        has_yoga = self._yoga_ends_in is None or year < self._yoga_ends_in
+        return [name for name in ACTIVITY_PRICES if has_yoga or name != "Yoga"]
+
+    def _open_season(self) -> None:
+        replacement = ("Yoga", "Jazz") if self._ending == "replaced" else None
+        self._enter(OpenSeason(self._day, self._rise, replacement))
+        if replacement:
+            self._yoga_ends_in = SEASONS[1]
+
+    def _end_day(self) -> None:
+        year = SEASONS[0] if self._ending == "merged at once" else SEASONS[1]
+        may_merge = self._ending != "replaced" and (year == SEASONS[0] or self._day >= RENEWAL_DAY)
+        if self._yoga_ends_in is None and may_merge and self._happens(0.2):
+            merge = MergeClasses(self._day, "Yoga", "Éveil", year, erases_second=self._happens(0.5))
+            self._enter(merge.read_screen(self._treasurer))
+            self._yoga_ends_in = year
+        elif self._happens(0.3):
+            self._change_class()
+        elif self._happens(0.1):
+            self._close_class()
+
+    def _change_class(self) -> None:
+        name, year = self._choose_member()
+        activities = self._list_activities(year)
+        taken = [activity for activity in activities if name in self._treasurer.list_pupils(activity, year)]
+        others = [activity for activity in activities if activity not in taken]
+        if taken and others:
+            change = Enrol(self._day, name, year, (self._random.choice(others),), (self._random.choice(taken),))
+            self._enter(self._agree_lowerings(change))
+
+    def _close_class(self) -> None:
+        year = find_season(self._day)
+        activity = self._random.choice(self._list_activities(year))
+        if names := self._treasurer.list_pupils(activity, year):
+            answer = self._random.choice(list(LoweringChoice))
+            self._enter(CloseClass(self._day, activity, year, names, answer).read_screen(self._treasurer))
 
 
 class JointlyPayingClubLife(FamilyClubLife):

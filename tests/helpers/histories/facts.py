@@ -5,23 +5,25 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
-from typing import Self
+from typing import NamedTuple, Self
 
-from secretariat.core.questions import ActionQuestion, answering
+from secretariat.core.questions import ActionQuestion, ChoiceQuestion, Choices, answering, answering_choices
 from secretariat.features.dues.commands import (
     CancelPayment,
+    MergeActivities,
     RecordPayment,
     RefundCredit,
     SaveEnrolment,
     StartSeason,
 )
 from secretariat.features.dues.rows.payments import PaymentChoices
+from secretariat.features.dues.rules.class_changes import Lowering, LoweringAnswer, LoweringChoice
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.ui.payment_entry import TickedDebts
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
-from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import State
@@ -99,9 +101,13 @@ class Join(Fact):
 
 @dataclass(frozen=True)
 class OpenSeason(Fact):
-    """Open the second season, in which each price is higher by ``rise``."""
+    """Open the second season, in which each price is higher by ``rise``.
+
+    ``replacement`` is a class that it no longer offers, and the one that its pupils take instead.
+    """
 
     rise: int
+    replacement: tuple[str, str] | None = None
 
     def enter(self, treasurer: Treasurer) -> None:
         dues = treasurer.app.dues
@@ -109,9 +115,16 @@ class OpenSeason(Fact):
         # A second membership that was ordered online has become an activity, under the name of its rate.
         activities = [
             replace(item, amount=Decimal(ACTIVITY_PRICES.get(item.name, RATE_PRICES["Adulte"]) + self.rise))
-            for item in dues.activities()
+            for item in dues.activities(SEASONS[1])
+            if self.replacement is None or item.name != self.replacement[0]
         ]
-        dues.start_season(StartSeason(year=SEASONS[1], rates=tuple(rates), activities=tuple(activities)))
+        with answering_choices(self._choose_successor):
+            dues.start_season(StartSeason(year=SEASONS[1], rates=tuple(rates), activities=tuple(activities)))
+
+    def _choose_successor(self, question: ChoiceQuestion) -> Choices:
+        assert self.replacement is not None
+        ((_text, options),) = question.fields
+        return (options.index(self.replacement[1]),)
 
 
 @dataclass(frozen=True)
@@ -128,15 +141,28 @@ class SetFamilyDiscount(Fact):
         )
 
 
+class AgreedLowering(NamedTuple):
+    """The answer for one class, with the weeks that the form showed and the sum that it took off."""
+
+    activity: str
+    answer: LoweringAnswer
+    weeks: Lowering | None = None
+    amount: Decimal = ZERO
+
+
 @dataclass(frozen=True)
 class Enrol(Fact):
-    """Renew a member, or start or stop some of her activities. ``refund`` is given back in cash at once."""
+    """Renew a member, or start or stop some of her activities. ``refund`` is given back in cash at once.
+
+    ``lowerings`` are her answers for the classes that she stops, changes to or resumes.
+    """
 
     name: str
     year: int
     starts: tuple[str, ...] = ()
     stops: tuple[str, ...] = ()
     refund: Decimal | None = None
+    lowerings: tuple[AgreedLowering, ...] = ()
 
     def build_command(self, treasurer: Treasurer) -> SaveEnrolment:
         edit = EnrolmentEdit(
@@ -148,6 +174,7 @@ class Enrol(Fact):
             year=self.year,
             edit=edit,
             changed_on=self.day,
+            lowerings={treasurer.activity_ids[agreed.activity]: agreed.answer for agreed in self.lowerings},
             refund_method=PaymentMethod.CASH if self.refund else None,
             refunded_on=self.day,
         )
@@ -158,9 +185,90 @@ class Enrol(Fact):
             enrolment = load_enrolment(treasurer.app, treasurer.member_ids[self.name], self.year)
             if enrolment is None or not command.edit.removed_ids.issubset(enrolment.activities):
                 raise UnexpectedScreenError("she does not take this activity")
+        if self.lowerings:
+            command = self._keep_agreed_weeks(treasurer, command)
         if self.refund and treasurer.app.dues.quote_enrolment(command).excess != self.refund:
             raise UnexpectedScreenError("the form proposes another refund")
         treasurer.app.dues.save_enrolment(command)
+
+    def _keep_agreed_weeks(self, treasurer: Treasurer, command: SaveEnrolment) -> SaveEnrolment:
+        """Type the sum that was agreed with the family if the form counts other weeks, since a date was refused."""
+        shown = {question.activity_id: question for question in treasurer.app.dues.quote_enrolment(command).lowerings}
+        answers = dict(command.lowerings)
+        for agreed in self.lowerings:
+            activity_id = treasurer.activity_ids[agreed.activity]
+            if activity_id not in shown:
+                raise UnexpectedScreenError("the form does not ask about this activity")
+            if agreed.answer is LoweringChoice.WEEKS and agreed.weeks not in (None, shown[activity_id].weeks):
+                if treasurer.has_pending_mistakes:
+                    raise UnexpectedScreenError("the form counts other weeks")
+                answers[activity_id] = agreed.amount
+        return replace(command, lowerings=answers)
+
+
+@dataclass(frozen=True)
+class CloseClass(Fact):
+    """Stop a class for all who take it in the season that starts in ``year``."""
+
+    activity: str
+    year: int
+    names: tuple[str, ...]
+    answer: LoweringAnswer
+    weeks: tuple[Lowering | None, ...] = ()
+
+    def read_screen(self, treasurer: Treasurer) -> Self:
+        """Return the fact with the pupils that the class has in a file, and the weeks that each has left."""
+        names = treasurer.list_pupils(self.activity, self.year)
+        stops = [Enrol(self.day, name, self.year, stops=(self.activity,)).build_command(treasurer) for name in names]
+        questions = [question for stop in stops for question in treasurer.app.dues.quote_enrolment(stop).lowerings]
+        return replace(self, names=names, weeks=tuple(question.weeks for question in questions))
+
+    def enter(self, treasurer: Treasurer) -> None:
+        activity_id = treasurer.activity_ids[self.activity]
+        if self.read_screen(treasurer) != self:
+            raise UnexpectedScreenError("the class has other pupils, or they have other weeks")
+        command = SaveEnrolment(
+            party_ids=tuple(treasurer.member_ids[name] for name in self.names),
+            year=self.year,
+            edit=EnrolmentEdit(removed_ids=frozenset({activity_id})),
+            changed_on=self.day,
+            lowerings={activity_id: self.answer},
+        )
+        treasurer.app.dues.save_enrolment(command)
+
+
+@dataclass(frozen=True)
+class MergeClasses(Fact):
+    """Merge two classes from the season that starts in ``year``. ``pupils`` are those of each, season by season.
+
+    Those who take both owe both prices, unless ``erases_second``.
+    """
+
+    absorbed: str
+    kept: str
+    year: int
+    pupils: tuple[tuple[str, ...], ...] = ()
+    prices: tuple[Decimal, ...] = ()
+    erases_second: bool = False
+
+    def read_screen(self, treasurer: Treasurer) -> Self:
+        """Return the fact with the pupils and the prices that the two classes have in a file."""
+        names = (self.absorbed, self.kept)
+        years = [year for year in SEASONS if year >= self.year]
+        prices = [one.amount for year in years for one in treasurer.app.dues.activities(year) if one.name in names]
+        pupils = tuple(treasurer.list_pupils(name, year) for year in years for name in names)
+        return replace(self, pupils=pupils, prices=tuple(prices))
+
+    def enter(self, treasurer: Treasurer) -> None:
+        if self.read_screen(treasurer) != self:
+            raise UnexpectedScreenError("these classes have other pupils or prices")
+
+        ids = treasurer.activity_ids
+        command = MergeActivities(absorbed_id=ids[self.absorbed], kept_id=ids[self.kept], year=self.year)
+        with answering_choices(lambda question: (0 if self.erases_second else None,) * len(question.fields)):
+            treasurer.app.dues.merge_activities(command)
+        if self.year == SEASONS[0]:
+            ids[self.absorbed] = ids[self.kept]
 
 
 @dataclass(frozen=True)

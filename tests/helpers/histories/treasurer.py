@@ -108,6 +108,12 @@ class Treasurer:
         dues = self.app.dues.member_dues(self.member_ids[name])
         return next((due for due in dues if due.year == year and not due.is_cancelled), None)
 
+    def list_pupils(self, activity: str, year: int) -> tuple[str, ...]:
+        """List the members who take an activity in the season that starts in ``year``, in the order of their names."""
+        rows = self.app.dues.season_list(year).rows
+        pupil_ids = {row.id for row in rows if row.is_enrolled and self.activity_ids[activity] in row.activity_ids}
+        return tuple(sorted(name for name, party_id in self.member_ids.items() if party_id in pupil_ids))
+
     def find_payment(self, number: int) -> PaymentRow:
         (payment,) = self.app.dues.payments(ids=[self.transaction_ids[number]])
         return payment

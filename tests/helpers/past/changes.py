@@ -8,6 +8,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate, NameOfficers
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import SaveEnrolment, StartSeason
+from secretariat.features.dues.rules.class_changes import LoweringChoice
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -71,7 +72,9 @@ def change_running_enrolment(sample: PastSample) -> None:
     ids = sample.ids
     edit = EnrolmentEdit(category_id=ids["Soutien"], removed_ids=frozenset({ids["Jazz"]}))
     year = YEAR if sample.app.today < date(NEXT_YEAR, 9, 1) else NEXT_YEAR
-    sample.app.dues.save_enrolment(SaveEnrolment(party_ids=(ids["Chloé"],), year=year, edit=edit))
+    sample.app.dues.save_enrolment(
+        SaveEnrolment(party_ids=(ids["Chloé"],), year=year, edit=edit, lowerings={ids["Jazz"]: LoweringChoice.WEEKS})
+    )
 
 
 def change_households(sample: PastSample) -> None:

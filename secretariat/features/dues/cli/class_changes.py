@@ -51,7 +51,7 @@ def add_class_change_commands(dues: Subparsers) -> None:
 def stop_class(context: CommandContext, arguments: Namespace) -> None:
     """Stop, change or erase a class, and print the new total. Raises ``UserError`` with the amounts to choose from."""
     app = context.app
-    on = parse_date(arguments.on, app.today, DateTense.PAST) if arguments.on else None
+    on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
     period = app.association.period(date(arguments.year, 12, 31) if arguments.year else on)
     currency = get_currency(app.association.detail().currency)
     if arguments.mistake and (arguments.on or arguments.lower or arguments.lower_new):

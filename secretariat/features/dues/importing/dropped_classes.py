@@ -4,7 +4,7 @@ See docs/design/money.md#stopping-a-class.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 
 from secretariat.core.i18n import _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_list, format_money
@@ -24,12 +24,10 @@ _MAX_NAMES = 3
 _ANSWERS = (LoweringChoice.NOTHING, LoweringChoice.WEEKS, None)  # None stands for a mistake
 
 
-def settle_dropped_classes(
-    unit: WriteUnit, stored: Repricing, dues: Sequence[Sequence[Enrollee]], mistaken_ids: Collection[int]
-) -> None:
+def settle_dropped_classes(unit: WriteUnit, stored: Repricing, dues: Sequence[Sequence[Enrollee]]) -> None:
     """Give the members of some dues what a list says, once the user has said how the classes that they lose end.
 
-    If nobody can be asked, the dues of ``mistaken_ids`` lose the whole price, and the others stay as they are.
+    If nobody can be asked, the enrolments stay as they are.
     """
     names = load_activity_names(unit.session)
     groups: dict[str, list[Enrollee]] = defaultdict(list)  # by the classes that they lose
@@ -41,18 +39,25 @@ def settle_dropped_classes(
         return
 
     year = stored.terms.year
-    choices = ask_choices(_build_question(unit, year, groups))
+    choices = ask_choices(_build_question(unit, year, groups)) or (None,) * len(groups)
     by_answer: dict[LoweringChoice | None, list[Enrollee]] = defaultdict(list)
-    if choices is None:
-        by_answer[None] = [one for members in groups.values() for one in members if one.party_id in mistaken_ids]
-    else:
-        for members, rank in zip(groups.values(), choices, strict=True):
-            if rank is not None:
-                by_answer[_ANSWERS[rank]] += members
+    for (classes, members), rank in zip(groups.items(), choices, strict=True):
+        if rank is not None:
+            by_answer[_ANSWERS[rank]] += members
+            continue
+        notice = _(
+            "{activities}: the enrolments of {names} stay as they are.", activities=classes, names=_name(members)
+        )
+        unit.notices.append(notice)
 
     for answer, members in by_answer.items():
-        if members:
-            _plan(unit, year, members, answer).apply(accept_changes)
+        _plan(unit, year, members, answer).apply(accept_changes)
+
+
+def _name(members: Sequence[Enrollee]) -> str:
+    if len(members) > _MAX_NAMES:
+        return ngettext("{count} member", "{count} members", len(members))
+    return format_list([member.name for member in members])
 
 
 def _plan(unit: WriteUnit, year: int, members: Sequence[Enrollee], answer: LoweringChoice | None) -> Repricing:
@@ -92,11 +97,7 @@ def _build_question(unit: WriteUnit, year: int, groups: Mapping[str, Sequence[En
                 before=format_money(sum((change.before for change in own), ZERO), currency),
             )
             options.append(option)
-
-        people = ngettext("{count} member", "{count} members", len(members))
-        if len(members) <= _MAX_NAMES:
-            people = format_list([member.name for member in members])
-        fields.append((f"{classes} ({people})", tuple(options)))
+        fields.append((f"{classes} ({_name(members)})", tuple(options)))
 
     return ChoiceQuestion(
         title=_("Activities that are no longer on the list"),

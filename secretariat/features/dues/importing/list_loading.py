@@ -13,6 +13,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.importing.list_enrolling import ListEnroller
+from secretariat.features.dues.importing.list_repricing import ListRepricer
 from secretariat.features.dues.importing.member_list_prices import list_answered_rates, write_new_prices
 from secretariat.features.dues.importing.member_list_recording import ListedPaymentWriter
 from secretariat.features.dues.importing.member_list_totals import load_listed_totals, settle_new_dues
@@ -117,6 +118,8 @@ class DuesLoader:
             return {}
         unrecorded = self._record_payments(unit, new_ids, reasons, file_name, paid_on)
         self._settle_exported_amounts(unit, new_ids)
+        if self._plan.enrolments is not None and self._context.source.may_set_amounts:
+            ListRepricer(self._plan.enrolments).settle_dropped_classes(unit, new_ids)
         return unrecorded
 
     def _record_payments(

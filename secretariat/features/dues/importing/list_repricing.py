@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.text_normalization import normalize
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.dues.importing.dropped_classes import settle_dropped_classes
 from secretariat.features.dues.importing.understanding.listed_enrolments import ListedEnrolments
 from secretariat.features.dues.importing.understanding.listed_season import ListedDue, compute_price
 from secretariat.features.dues.models import Enrolment
@@ -74,6 +75,15 @@ class ListRepricer:
                         repricing.regroup(member.party_id)
                     repricing.edit(member)
             repricing.apply(accept_changes, is_quiet=True)
+
+    def settle_dropped_classes(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
+        """Ask what is owed for the classes that the list takes away, and save it. Call it after the payments."""
+        if not self._enrolments.dropping:
+            return
+        stored = Repricing(unit, self._season.terms.year)
+        saved_ids = self._load_saved_ids(unit.session)
+        dues = [self._build_members(stored, due, new_ids, saved_ids) for due in self._enrolments.dropping]
+        settle_dropped_classes(unit, stored, [[member for member, _is_regrouped in members] for members in dues])
 
     def _load_saved_ids(self, session: Session) -> _SavedIds:
         """Load the ids that the rates and activities have once the import has created the new ones."""

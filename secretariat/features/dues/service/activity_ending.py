@@ -15,6 +15,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ChoiceQuestion, ask_choices
+from secretariat.core.roles import Permission
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
@@ -128,6 +129,7 @@ def end_activity(unit: WriteUnit, activity: Activity, year: int, successor: Acti
     """Stop offering an activity from a season on, and delete it if nothing earlier needs it. Raises ``UserError``."""
     session = unit.session
     check_not_taken(session, activity, Enrolment.year >= year)
+    unit.require_permission(Permission.MONEY)  # and no other, although events follow
     _move_waiting_pupils(unit, activity, year, successor)
     if successor is not None:
         for follow in ACTIVITY_SUCCESSIONS.all():
@@ -156,7 +158,7 @@ def _move_waiting_pupils(unit: WriteUnit, activity: Activity, year: int, success
     session = unit.session
     successor_id = successor.id if successor else None
     takers = select(Enrolment.party_id, Enrolment.year).join(EnrolmentActivity)
-    taking = set(session.execute(takers.where(EnrolmentActivity.activity_id == successor_id)).tuples())
+    taking = set(session.execute(takers.where(EnrolmentActivity.activity_id == successor_id)).all())
     query = select(WaitingPupil).where(WaitingPupil.activity_id.in_((activity.id, successor_id or activity.id)))
 
     moved = {}

@@ -91,7 +91,7 @@ def _merge_prices(unit: WriteUnit, absorbed: Activity, kept: Activity, first_yea
 def _load_links(unit: WriteUnit, activity_id: int, year: int) -> dict[Enrolment, EnrolmentActivity]:
     query = select(Enrolment, EnrolmentActivity).join(EnrolmentActivity).order_by(Enrolment.year, Enrolment.id)
     rows = unit.session.execute(query.where(EnrolmentActivity.activity_id == activity_id, Enrolment.year >= year))
-    return dict(rows.tuples().all())
+    return dict(rows.all())
 
 
 def _erase_duplicates(unit: WriteUnit, absorbed: Activity, kept: Activity, first_year: int) -> None:

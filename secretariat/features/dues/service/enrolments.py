@@ -18,6 +18,7 @@ from secretariat.features.association.rules.statutory_dates import MembershipPer
 from secretariat.features.dues.commands import MergeActivities, SaveEnrolment
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
+from secretariat.features.dues.queries.class_pupils import load_season_pupils
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.enrolment_form import load_enrolment_draft, load_renewal_draft
 from secretariat.features.dues.queries.rates import load_activities
@@ -41,7 +42,6 @@ from secretariat.features.members.commands import AddMember
 from secretariat.features.members.models import Activity, Party
 from secretariat.features.members.mutations.bulk_insert import insert_members
 from secretariat.features.members.mutations.family_ties import link_relatives
-from secretariat.features.members.queries.season_members import load_season_members
 
 
 class EnrolmentActions(BaseService):
@@ -167,17 +167,10 @@ class EnrolmentActions(BaseService):
     def list_takers(self, activity_id: int, year: int) -> tuple[int, ...]:
         """Load the party ids of the members who take an activity in a season. Raises ``UserError`` if there is none."""
         with self._store.read() as unit:
-            session = unit.session
-            members = load_season_members(session, year).items()
-            today = self._today(unit)
-            party_ids = tuple(
-                party_id
-                for party_id, member in members
-                if member.is_enrolled and activity_id in member.activity_ids and (member.left_on or date.max) > today
-            )
-            if not party_ids:
+            pupils = load_season_pupils(unit.session, self._today(unit), year).get(activity_id)
+            if pupils is None or not pupils.enrolled_ids:
                 raise UserError(N_("Nobody is enrolled for “{name}”."), name=unit.get(Activity, activity_id).name)
-            return party_ids
+            return tuple(sorted(pupils.enrolled_ids))
 
     def merge_activities(self, command: MergeActivities) -> None:
         """Merge two activities, as :func:`merge_activities` does."""

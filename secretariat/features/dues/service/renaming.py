@@ -71,8 +71,8 @@ def ask_about_namesakes(
         question = ActionQuestion(
             title=_("Merge “{absorbed}” into “{kept}”?", absorbed=absorbed, kept=kept),
             text=_(
-                "This name already exists. From {season} on, the members of “{absorbed}” would take “{kept}”, and their "
-                "dues would stay the same.",
+                "This name already exists. From {season} on, the members of “{absorbed}” would take “{kept}”, and "
+                "their dues would stay the same.",
                 season=load_season(unit.session, year).label,
                 absorbed=absorbed,
                 kept=kept,

@@ -93,8 +93,8 @@ def screen(club: DanceClub, app_theme: Theme) -> Iterator[Screen]:
 def test_stopping_a_class_with_a_part_refund_takes_six_clicks(club: DanceClub, screen: Screen) -> None:
     dialog = screen.open_first_member()
     screen.click(get_choices(dialog).activities.boxes[club.jazz])
-    assert read_text(dialog.fields.total.text) == "Total pour 2026-2027 : 70,00 € au lieu de 370,00 €"
-    screen.type(dialog.fields.amount, "170")
+    screen.type(dialog.lowerings.boxes[club.jazz].amount, "200")
+    assert read_text(dialog.fields.total.text) == "Total pour 2026-2027 : 170,00 € au lieu de 370,00 €"
     assert read_text(dialog.refund) == "Rembourser 200,00 €"
     screen.click(dialog.refund)
     screen.click(dialog.record)
@@ -105,10 +105,34 @@ def test_stopping_a_class_with_a_part_refund_takes_six_clicks(club: DanceClub, s
     assert club.renewal() == 20 + 50
 
 
+def test_a_stop_shows_each_answer_with_its_amount_and_is_not_saved_without_one(club: DanceClub, screen: Screen) -> None:
+    dialog = screen.open_first_member()
+    screen.click(get_choices(dialog).activities.boxes[club.jazz])
+    box = dialog.lowerings.boxes[club.jazz]
+    assert not any(radio.isChecked() for radio in (box.nothing, box.weeks, box.other))
+    assert read_text(box.nothing) == "Rien : 0,00 €"
+    assert read_text(box.weeks).startswith("Les semaines restantes : 190,38 € (33 sur 52")
+    assert read_text(box.limit) == "au plus 300,00 €"
+    assert not dialog.fields.amount.isVisible()
+
+    screen.click(dialog.record)
+    assert dialog.form.invalid_keys() == ("lowerings",)
+    screen.type(box.amount, "301")
+    screen.click(dialog.record)
+    assert dialog.form.invalid_keys() == ("lowerings",)
+    assert club.asked() == {2026: 370}
+
+    screen.click(box.nothing)
+    screen.click(dialog.record)
+    assert club.asked() == {2026: 370}
+    assert club.renewal() == 20 + 50
+
+
 def test_a_refund_takes_the_date_typed_instead_of_today(club: DanceClub, screen: Screen) -> None:
     dialog = screen.open_first_member()
     screen.click(get_choices(dialog).activities.boxes[club.jazz])
     screen.type(dialog.form.get_control("changed_on", DateEdit), "01/12/2026")
+    screen.click(dialog.lowerings.boxes[club.jazz].weeks)
     screen.click(dialog.refund)
     refunded_on = dialog.form.get_control("refunded_on", DateEdit)
     assert refunded_on.isVisible()
@@ -123,6 +147,7 @@ def test_a_refund_takes_the_date_typed_instead_of_today(club: DanceClub, screen:
 def test_the_date_of_a_refund_shows_as_that_of_the_change(club: DanceClub, screen: Screen) -> None:
     dialog = screen.open_first_member()
     screen.click(get_choices(dialog).activities.boxes[club.jazz])
+    screen.click(dialog.lowerings.boxes[club.jazz].weeks)
     screen.click(dialog.refund)
 
     screen.type(dialog.form.get_control("refunded_on", DateEdit), "10/12/2026")

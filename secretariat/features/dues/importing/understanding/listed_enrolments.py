@@ -31,6 +31,7 @@ class ListedEnrolments:
         self._label = pgettext("column", "Dues {year}", year=season.terms.label)
         self.accepted: list[ListedDue] = []
         self._asked_refs: set[int] = set()
+        self.dropping: list[ListedDue] = []  # the user is asked about them at the end
 
         self.warnings: dict[int, list[str]] = defaultdict(list)
         self.protected_changes: list[str] = []
@@ -66,7 +67,17 @@ class ListedEnrolments:
 
         names = format_list([member.name for member in due.members])
         before = self._get_current_total(due)
-        if due.needs_approval and not self._is_approved(due):
+        if self._drops_classes(due, is_amount_explained=amount is None):
+            is_accepted = False
+            self.dropping.append(due)
+            self.unlowered_refs.update(due.refs)
+            warning = _(
+                "An activity of {name} is no longer on the list. The due stays {amount} until you decide.",
+                name=names,
+                amount=self._format(due.before),
+            )
+            self.warnings[lines[0].position].append(warning)
+        elif due.needs_approval and not self._is_approved(due):
             self.protected_changes.append(self._format_change(names, due.before, due.total))
             is_accepted = self._answers.changes_protected_dues
             if not is_accepted:
@@ -85,6 +96,17 @@ class ListedEnrolments:
             self._mark_kept_enrolments(due)
         due.total = due.before
         self.kept_refs.update(due.refs)
+
+    def _drops_classes(self, due: ListedDue, *, is_amount_explained: bool) -> bool:
+        """Return whether the list takes a class from a pupil during its season, without saying what she then owes."""
+        terms = self.season.terms
+        has_amount = is_amount_explained and not self._amounts.keys().isdisjoint(due.refs)
+        if has_amount or due.listed_price is not None or not terms.starts_on <= terms.today <= terms.ends_on:
+            return False
+
+        enrolled = self.season.enrolled
+        pupils = [member for member in due.members if member.party_id in enrolled]
+        return any(enrolled[member.party_id].activities.keys() - member.activities.keys() for member in pupils)
 
     def _may_lower(self, line: ListedMember, names: str, before: Decimal, after: Decimal) -> bool:
         """Add an existing due that the list lowers to the question about them, and return the answer."""

@@ -108,6 +108,9 @@ class OrderedEnrolments(ListedEnrolments):
             self.season.impose_amount(due, self._price_orders(due))
         super()._plan(due)
 
+    def _drops_classes(self, due: ListedDue, *, is_amount_explained: bool) -> bool:
+        return False  # an order says what is owed
+
     def _set_aside_codes(self, due: ListedDue) -> None:
         """Leave out the discounts that the payments of these orders brought, since this list says whose they are."""
         payment_ids = self.purchases.payment_ids

@@ -1,0 +1,235 @@
+"""Test what is owed for a class that pupils stop, change or resume during a season."""
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.core.questions import ChoiceQuestion, Choices, answering, answering_choices
+from secretariat.features.dues.commands import SaveEnrolment, StartSeason
+from secretariat.features.dues.models import ClassSchedule
+from secretariat.features.dues.queries.due_shares import load_due_shares
+from secretariat.features.dues.rows.enrolment_form import LoweringQuestion
+from secretariat.features.dues.rules.class_changes import Lowering, LoweringAnswer, LoweringChoice
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
+from secretariat.features.dues.rules.family_discount import FamilyDiscount
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.members.rules.discounts import Discount
+from tests.conftest import Run
+from tests.helpers.dance_club import DanceClub
+from tests.helpers.due_amounts import set_due_amount
+from tests.helpers.enrolments import load_enrolment
+from tests.helpers.families import add_person
+from tests.helpers.services.online_orders import import_members_list
+
+NOTHING = LoweringChoice.NOTHING
+WEEKS = LoweringChoice.WEEKS
+SEPTEMBER = date(2026, 9, 1)
+
+
+@pytest.fixture
+def club(app: Application) -> DanceClub:
+    """Return the club on 15 January, when 33 of its 52 weeks are left. Bea paid 370, of which 300 for Jazz."""
+    return DanceClub(app)
+
+
+def build_change(party_ids: tuple[int, ...], *, stop: int = 0, add: int = 0, **options: Any) -> SaveEnrolment:
+    edit = EnrolmentEdit(added_ids=frozenset({add} - {0}), removed_ids=frozenset({stop} - {0}))
+    return SaveEnrolment(party_ids=party_ids, year=2026, edit=edit, **options)
+
+
+def ask(club: DanceClub, party_id: int, **options: Any) -> LoweringQuestion:
+    (question,) = club.app.dues.quote_enrolment(build_change((party_id,), **options)).lowerings
+    return question
+
+
+def read_lines(club: DanceClub, party_id: int) -> dict[int | None, Decimal]:
+    (due,) = club.app.dues.member_dues(party_id)
+    with club.app.store.read() as unit:
+        return {share.activity_id: share.amount for share in load_due_shares(unit.session, [due.id])[due.id]}
+
+
+def set_price(club: DanceClub, name: str, amount: int) -> None:
+    activities = club.app.dues.activities()
+    with answering(lambda _question: True):
+        club.app.dues.save_activities(
+            [replace(one, amount=Decimal(amount)) if one.name == name else one for one in activities]
+        )
+
+
+def test_a_stop_without_an_answer_is_refused(club: DanceClub) -> None:
+    with pytest.raises(ValidationError) as refusal:
+        club.change_bea(stop=club.jazz, lowerings={})
+
+    assert refusal.value.errors.keys() == {"lowerings"}
+    assert club.asked() == {2026: 370}
+
+
+@pytest.mark.parametrize(("answer", "asked"), [(NOTHING, "370"), (WEEKS, "179.62"), (Decimal(100), "270")])
+def test_a_stop_lowers_the_due_by_the_answer(club: DanceClub, answer: LoweringAnswer, asked: str) -> None:
+    club.change_bea(stop=club.jazz, lowerings={club.jazz: answer})
+
+    assert club.asked() == {2026: Decimal(asked)}
+    assert club.app.dues.payment_draft(club.bea).credit == 370 - Decimal(asked)
+    assert club.renewal() == 70
+
+
+@pytest.mark.parametrize("amount", ["270.01", "-1"])
+def test_a_sum_beyond_the_cost_after_discounts_is_refused(club: DanceClub, amount: str) -> None:
+    emma = add_person(club.app, "Emma Roy", activity_ids=(club.jazz,), discount=Discount(percent=10))
+
+    assert ask(club, emma, stop=club.jazz).highest_cost == 270
+    with pytest.raises(ValidationError, match="270,00"):
+        club.app.dues.save_enrolment(build_change((emma,), stop=club.jazz, lowerings={club.jazz: Decimal(amount)}))
+
+
+def test_only_what_was_overpaid_is_refunded(app: Application, club: DanceClub) -> None:
+    unpaid = add_person(app, "Emma Roy", activity_ids=(club.jazz,))
+    command = build_change((club.bea, unpaid), stop=club.jazz, lowerings={club.jazz: Decimal(100)})
+
+    app.dues.save_enrolment(replace(command, refund_method=PaymentMethod.CASH))
+
+    assert [refund.amount for payment in app.dues.payments() for refund in payment.refunds] == [100]
+    assert club.asked(unpaid) == {2026: 220}
+
+
+def test_the_weeks_are_those_of_the_class_from_the_day_she_started(app: Application, club: DanceClub) -> None:
+    with app.store.write("Schedule") as unit:
+        dates = {"starts_on": date(2026, 9, 18), "ends_on": date(2027, 6, 24)}
+        unit.add_all([ClassSchedule(activity_id=id_, year=2026, **dates) for id_ in (club.jazz, club.eveil)])
+    newcomer = add_person(app, "Emma Roy", joined_on=date(2026, 11, 27), activity_ids=(club.jazz,))
+    club.change_bea(add=club.eveil, changed_on=date(2026, 12, 18))
+
+    assert ask(club, club.bea, stop=club.jazz).weeks == Lowering(weeks_off=23, week_count=40)
+    assert ask(club, newcomer, stop=club.jazz).weeks == Lowering(weeks_off=23, week_count=30)
+    assert ask(club, club.bea, stop=club.eveil).weeks == Lowering(weeks_off=23, week_count=27)
+
+    app.dues.save_enrolment(build_change((club.bea, newcomer), stop=club.jazz, lowerings={club.jazz: WEEKS}))
+    assert read_lines(club, club.bea)[club.jazz] == Decimal("127.50")
+    assert read_lines(club, newcomer)[club.jazz] == 70
+
+
+def test_a_stop_moves_no_other_line_and_no_relative_even_at_a_later_repricing(club: DanceClub) -> None:
+    app = club.app
+    rule = FamilyDiscount(Discount(amount=Decimal(50)))
+    app.dues.start_season(StartSeason(year=2026, rates=app.dues.rates(), family_discount=rule))
+    fields = {"category_id": club.rates["Soutien"], "joined_on": SEPTEMBER}
+    lou = add_person(
+        app, "Lou Marin", activity_ids=(club.jazz, club.licence), discount=Discount(amount=Decimal(31)), **fields
+    )
+    mia = add_person(app, "Mia Marin", activity_ids=(club.eveil,), housemate_id=lou, **fields)
+    before = read_lines(club, lou)
+
+    app.dues.save_enrolment(build_change((lou,), stop=club.jazz, lowerings={club.jazz: before.pop(club.jazz)}))
+    assert read_lines(club, lou) == before
+    assert club.asked(mia) == {2026: 210}
+
+    set_price(club, "Éveil", 210)
+    assert read_lines(club, lou) == before
+    assert club.asked(mia) == {2026: 220}
+
+
+@pytest.mark.parametrize(("answer", "line"), [(NOTHING, 260), (WEEKS, 95), (Decimal(100), 160)])
+def test_a_price_corrected_after_a_stop_gives_what_the_right_price_would_have(
+    club: DanceClub, answer: LoweringAnswer, line: int
+) -> None:
+    club.change_bea(stop=club.jazz, lowerings={club.jazz: answer})
+
+    set_price(club, "Jazz", 260)
+
+    assert club.asked() == {2026: 70 + line}
+
+
+@pytest.mark.parametrize("discount", [None, Discount(percent=10), Discount(amount=Decimal(45))])
+def test_changing_to_a_class_of_the_same_price_by_weeks_leaves_the_due(
+    app: Application, club: DanceClub, discount: Discount | None
+) -> None:
+    set_price(club, "Éveil", 300)
+    emma = add_person(app, "Emma Roy", joined_on=SEPTEMBER, activity_ids=(club.jazz,), discount=discount)
+    before = club.asked(emma)
+    change = build_change((emma,), stop=club.jazz, add=club.eveil, lowerings={club.jazz: WEEKS})
+
+    with pytest.raises(ValidationError, match="Éveil"):
+        app.dues.save_enrolment(change)
+    app.dues.save_enrolment(replace(change, lowerings={club.jazz: WEEKS, club.eveil: WEEKS}))
+
+    assert club.asked(emma) == before
+    assert set(load_enrolment(app, emma, 2026).activities) == {club.eveil}
+
+
+def test_a_resumed_class_is_charged_once_less_the_weeks_missed(club: DanceClub) -> None:
+    club.change_bea(stop=club.jazz, lowerings={club.jazz: WEEKS})
+    club.go_to(date(2027, 4, 16))
+
+    with pytest.raises(ValidationError, match="15/01/2027"):
+        club.change_bea(add=club.jazz, changed_on=date(2027, 1, 2), lowerings={club.jazz: WEEKS})
+    club.change_bea(add=club.jazz, lowerings={club.jazz: WEEKS})
+
+    assert club.asked() == {2026: 370 - 75}  # 13 weeks of 52
+
+
+def test_a_stop_entered_by_mistake_is_taken_back_from_its_day(app: Application, club: DanceClub) -> None:
+    club.change_bea(stop=club.jazz, lowerings={club.jazz: WEEKS})
+    club.go_to(date(2027, 3, 1))
+
+    club.change_bea(add=club.jazz, is_mistake=True)
+
+    assert load_enrolment(app, club.bea, 2026).changes == ()
+    assert app.dues.dues_status(club.bea, date(2027, 2, 1)).due.called == 370
+
+
+def test_a_class_entered_by_mistake_is_erased_without_a_question(club: DanceClub) -> None:
+    club.change_bea(stop=club.jazz, is_mistake=True, lowerings={})
+
+    assert read_lines(club, club.bea) == {None: 20, club.licence: 50}
+
+
+def test_the_cost_of_a_class_counts_its_part_of_a_total_that_was_lowered_by_hand(club: DanceClub) -> None:
+    (due,) = club.app.dues.member_dues(club.bea)
+    set_due_amount(club.app, due, Decimal(185), "Geste", club.app.today)
+
+    assert ask(club, club.bea, stop=club.jazz).cost == 150
+    club.change_bea(stop=club.jazz, lowerings={club.jazz: WEEKS})
+
+    assert club.asked() == {2026: Decimal("89.81")}
+
+
+@pytest.mark.parametrize(
+    ("choices", "asked", "still_takes"),
+    [(None, "370", True), ((None,), "370", True), ((0,), "370", False), ((1,), "179.62", False), ((2,), "70", False)],
+    ids=["nobody to ask", "left as it is", "nothing", "weeks", "mistake"],
+)
+def test_a_list_that_drops_a_class_asks_what_is_owed(
+    app: Application, club: DanceClub, choices: Choices | None, asked: str, still_takes: bool
+) -> None:
+    questions: list[ChoiceQuestion] = []
+
+    with answering_choices(lambda question: questions.append(question) or choices):
+        import_members_list(app, "Nom;Prénom;Activités\nNoel;Bea;Licence\n".encode(), year=2026)
+
+    ((_label, options),) = questions[-1].fields
+    assert all(amount in option for amount, option in zip(("370,00", "179,62", "70,00"), options, strict=True))
+    assert club.asked() == {2026: Decimal(asked)}
+    assert (club.jazz in load_enrolment(app, club.bea, 2026).activities) == still_takes
+
+
+def test_the_commands_stop_and_merge_classes(run: Run, tmp_path: Path) -> None:
+    file = tmp_path / "club.secretariat"
+    members = tmp_path / "members.csv"
+    members.write_text("Nom;Prénom;Activités\nRoy;Emma;Jazz\nRoy;Lou;Jazz, Danse\n", encoding="utf-8")
+    run("new", file, "--name", "Club", "--year-starts", "9", "--rate", "Adhésion=20")
+    run("--db", file, "--yes", "members", "import", members, "--activity", "Jazz=260", "--activity", "Danse=260")
+
+    unanswered = run("--db", file, "dues", "stop", "jazz", "0001")
+    assert unanswered.code == 1
+    assert "--lower weeks" in unanswered.err
+    assert "175,00" in unanswered.err  # 35 weeks of 52, on 31 December
+
+    assert "--both" in run("--db", file, "dues", "merge", "Danse", "Jazz").err
+    assert run("--db", file, "dues", "merge", "Danse", "Jazz", "--both", "erase").code == 0
+    assert "210,00" in run("--db", file, "dues", "stop", "Jazz", "--all", "--lower", "weeks").out
