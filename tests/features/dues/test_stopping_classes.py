@@ -20,7 +20,7 @@ from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.discounts import Discount
-from tests.conftest import Run
+from tests.helpers.cli.runner import Run
 from tests.helpers.dance_club import DanceClub
 from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.enrolments import load_enrolment

@@ -4,8 +4,9 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
+from secretariat.features.dues.rules.class_changes import LoweringChoice
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from tests.helpers.histories.facts import Enrol, Fact, Join, OpenSeason, Pay
+from tests.helpers.histories.facts import AgreedLowering, Enrol, Fact, Join, OpenSeason, Pay
 from tests.helpers.histories.files import MembersFile
 from tests.helpers.histories.mistakes import WrongPayment
 from tests.helpers.histories.treasurer import ACTIVITY_PRICES, FIRST_DAY, RATE_PRICES, RENEWAL_DAY, SEASONS
@@ -50,7 +51,8 @@ def list_facts_before_order(case: str, payer: str) -> tuple[list[Fact], WrongPay
     payment = Pay(date(2027, 6, 20), 1, payer, Decimal(100), PaymentMethod.CASH, SEASONS[1], is_ticked=True)
     facts += [OpenSeason(RENEWAL_DAY, 0), payment]
     if renewal.starts or renewal.stops:
-        facts.append(Enrol(date(2027, 7, 1), _MEMBER, SEASONS[0], renewal.starts, renewal.stops))
+        lowerings = tuple(AgreedLowering(name, LoweringChoice.WEEKS) for name in renewal.stops)
+        facts.append(Enrol(date(2027, 7, 1), _MEMBER, SEASONS[0], renewal.starts, renewal.stops, lowerings=lowerings))
     facts.append(_build_order(date(2027, 9, 12), SEASONS[1], renewal.options, renewal.promo))
 
     return facts, WrongPayment(payment, "name", _OTHER_MEMBER if payer == _MEMBER else _MEMBER)

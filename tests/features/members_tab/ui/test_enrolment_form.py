@@ -279,6 +279,7 @@ def test_the_form_warns_that_a_held_cheque_exceeds_the_new_total(club: DanceClub
     dialog = screen.open_first_member()
 
     screen.click(get_choices(dialog).activities.boxes[club.licence])
+    screen.type(dialog.lowerings.boxes[club.licence].amount, "50")
 
     shown = " ".join(read_text(text) for text in dialog.fields.total.findChildren(QLabel))
     assert "Jade Abel dépassent de 50,00 € la somme due" in shown
