@@ -128,7 +128,7 @@ class Scenario:
             year=2026,
             edit=EnrolmentEdit(removed_ids=frozenset({self.club.activity_ids["Jazz"]})),
             changed_on=day,
-            lowerings={self.club.activity_ids["Jazz"]: Decimal(192)},
+            lowerings={self.club.activity_ids["Jazz"]: Decimal(160)},
             refund_method=PaymentMethod.TRANSFER,
             refunded_on=day,
         )

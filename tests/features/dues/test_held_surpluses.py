@@ -51,7 +51,7 @@ def stop(app: Application, party_id: int, activity_id: int) -> None:
 
 def start(app: Application, party_id: int, activity_id: int) -> None:
     edit = EnrolmentEdit(added_ids=frozenset({activity_id}))
-    app.dues.save_enrolment(SaveEnrolment(party_ids=(party_id,), year=2026, edit=edit))
+    app.dues.save_enrolment(lower_in_full(app, SaveEnrolment(party_ids=(party_id,), year=2026, edit=edit)))
 
 
 def set_amount(app: Application, party_id: int, amount: int) -> None:

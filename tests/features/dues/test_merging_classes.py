@@ -204,4 +204,5 @@ def test_a_replacement_that_is_declined_does_not_come_back_the_season_after(club
     edit = EnrolmentEdit(removed_ids=frozenset({club.eveil}))
     club.app.dues.save_enrolment(SaveEnrolment(party_ids=(club.bea,), year=2027, edit=edit))
 
+    club.go_to(date(2028, 6, 10))
     assert quote_renewal(club.app, club.bea, 2028) == 70

@@ -180,7 +180,7 @@ def test_a_stop_entered_by_mistake_is_taken_back_from_its_day(app: Application, 
     club.change_bea(add=club.jazz, is_mistake=True)
 
     assert load_enrolment(app, club.bea, 2026).changes == ()
-    assert app.dues.dues_status(club.bea, date(2027, 2, 1)).due.called == 370
+    assert app.dues.dues_status(club.bea, date(2027, 2, 1)).called == 370
 
 
 def test_a_class_entered_by_mistake_is_erased_without_a_question(club: DanceClub) -> None:
@@ -218,12 +218,23 @@ def test_a_list_that_drops_a_class_asks_what_is_owed(
     assert (club.jazz in load_enrolment(app, club.bea, 2026).activities) == still_takes
 
 
+def test_closing_a_class_offers_to_empty_its_waiting_list(app: Application, club: DanceClub) -> None:
+    app.dues.add_to_waiting_list(add_person(app, "Emma Roy"), club.jazz)
+
+    with answering(lambda question: question.alternative == "Vider la liste"):
+        club.change_bea(stop=club.jazz, lowerings={club.jazz: NOTHING})
+
+    assert app.dues.waiting_pupils() == ()
+
+
 def test_the_commands_stop_and_merge_classes(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     members = tmp_path / "members.csv"
-    members.write_text("Nom;Prénom;Activités\nRoy;Emma;Jazz\nRoy;Lou;Jazz, Danse\n", encoding="utf-8")
+    members.write_text("Nom;Prénom;Activités\nRoy;Emma;Jazz\nAbel;Lou;Jazz, Danse\n", encoding="utf-8")
     run("new", file, "--name", "Club", "--year-starts", "9", "--rate", "Adhésion=20")
-    run("--db", file, "--yes", "members", "import", members, "--activity", "Jazz=260", "--activity", "Danse=260")
+    run("--db", file, "dues", "activities", "Jazz=260", "Danse=260")
+    imported = run("--db", file, "--yes", "members", "import", members)
+    assert imported.code == 0, imported.err
 
     unanswered = run("--db", file, "dues", "stop", "jazz", "0001")
     assert unanswered.code == 1

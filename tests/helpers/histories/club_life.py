@@ -71,6 +71,7 @@ class ClubLife:
 
     _names = NAMES  # in the order in which they join
     _rates = ("Foyer", "Foyer", "Adulte")
+    _replacement: tuple[str, str] | None = None
 
     def __init__(self, random: Random, treasurer: Treasurer, *, refunds_orders: bool = False) -> None:
         self._refunds_orders = refunds_orders
@@ -111,7 +112,7 @@ class ClubLife:
         return self._facts
 
     def _open_season(self) -> None:
-        self._enter(OpenSeason(self._day, self._rise))
+        self._enter(OpenSeason(self._day, self._rise, self._replacement))
 
     def _end_day(self) -> None:
         """Enter what a kind of club does besides the day's fact."""
@@ -389,6 +390,7 @@ class ChangingClubLife(FamilyClubLife):
     def __init__(self, random: Random, treasurer: Treasurer) -> None:
         super().__init__(random, treasurer)
         self._ending = random.choice(("merged at once", "merged next season", "replaced"))
+        self._replacement = ("Yoga", "Jazz") if self._ending == "replaced" else None
         self._yoga_ends_in: int | None = None
 
     def _list_activities(self, year: int) -> list[str]:
@@ -396,9 +398,8 @@ class ChangingClubLife(FamilyClubLife):
         return [name for name in ACTIVITY_PRICES if has_yoga or name != "Yoga"]
 
     def _open_season(self) -> None:
-        replacement = ("Yoga", "Jazz") if self._ending == "replaced" else None
-        self._enter(OpenSeason(self._day, self._rise, replacement))
-        if replacement:
+        super()._open_season()
+        if self._replacement:
             self._yoga_ends_in = SEASONS[1]
 
     def _end_day(self) -> None:

@@ -14,6 +14,7 @@ from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.ledger.rules.kinds import PaymentReversal
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from tests.helpers.club import create_club
+from tests.helpers.enrolments import lower_in_full
 
 RATES = (Rate(name="Adulte", amount=Decimal(80)), Rate(name="Jeune", amount=Decimal(50)))
 ACTIVITIES = (PricedActivity(name="Piano", amount=Decimal(150)), PricedActivity(name="Yoga", amount=Decimal(30)))
@@ -63,7 +64,7 @@ class MarkedClub:
 
     def edit(self, first_name: str, **changes: Any) -> None:
         command = SaveEnrolment(party_ids=(self.find(first_name).id,), year=2026, edit=EnrolmentEdit(**changes))
-        self.app.dues.save_enrolment(command)
+        self.app.dues.save_enrolment(lower_in_full(self.app, command))
 
     def set_settled(self, first_name: str, *, is_settled: bool) -> None:
         due = self.find(first_name).due

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import time
 from functools import partial
@@ -28,12 +28,13 @@ from secretariat.features.classes.text import (
     format_pupil_count,
     format_waiting_pupil,
 )
+from secretariat.features.classes.ui.merge_dialog import open_class_merge_dialog
 from secretariat.features.classes.ui.pupil_dialog import NewPupilDialog
 from secretariat.features.classes.ui.schedule_dialog import open_schedule_dialog
 from secretariat.features.classes.ui.waiting_dialog import open_waiting_dialog
 from secretariat.features.dues.routes import DuesScalesRoute
 from secretariat.features.dues.text.class_phrases import format_slot, format_slots
-from secretariat.features.dues.ui.shared.enrolment_dialog import open_enrolment_dialog
+from secretariat.features.dues.ui.shared.enrolment_dialog import open_enrolment_dialog, open_stopping_dialog
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.ui.actions import act
@@ -60,6 +61,7 @@ class ClassesPage(ListPage[ClassRow]):
     def __init__(self, context: UiContext) -> None:
         super().__init__(context)
         self.year: int | None = None
+        self._season_labels: Mapping[int, str] = {}
         self.seasons = with_accessible_name(ComboField(), _("Season"), min_width=180)
         self.seasons.activated.connect(lambda _index: self.show_season(self.seasons.value()))
         self.header.add_filters(self.seasons)
@@ -81,7 +83,7 @@ class ClassesPage(ListPage[ClassRow]):
         self.live.set_query(lambda app: app.service(ClassService).classes(year), self._show_classes)
 
     def _show_classes(self, classes: SeasonClasses) -> None:
-        labels = classes.season_labels
+        labels = self._season_labels = classes.season_labels
         self.seasons.set_options([(year, _("Season {year}", year=text)) for year, text in labels.items()])
         self.seasons.set_value(classes.season.year)
         set_shown(self.seasons, len(labels) > 1)
@@ -147,6 +149,16 @@ class ClassesPage(ListPage[ClassRow]):
                 _("Write to those yet to renew"),
                 partial(self._write_to, row.to_renew),
                 bool(row.to_renew) and Permission.COMMON,
+            ),
+            (
+                _("Stop the class"),
+                partial(open_stopping_dialog, self, row.id, year),
+                bool(row.pupils) and Permission.COMMON,
+            ),
+            (
+                _("Merge with another class"),
+                partial(open_class_merge_dialog, self, row, self.rows, self._season_labels),
+                len(self.rows) > 1 and Permission.MONEY,
             ),
         ]
 

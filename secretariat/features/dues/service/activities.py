@@ -17,7 +17,12 @@ from secretariat.features.dues.models import ActivityPrice, Enrolment
 from secretariat.features.dues.queries.rates import load_activity_prices, load_never_reduced
 from secretariat.features.dues.rules.rate_validation import build_taken_activity_error, find_activity_errors
 from secretariat.features.dues.rules.rates import PricedActivity
-from secretariat.features.dues.service.activity_ending import check_not_taken, remove_activities, set_activity_price
+from secretariat.features.dues.service.activity_ending import (
+    check_not_taken,
+    end_activity,
+    remove_activities,
+    set_activity_price,
+)
 from secretariat.features.dues.service.activity_merging import merge_activities
 from secretariat.features.dues.service.renaming import ask_about_namesakes, resolve_activity_name
 from secretariat.features.members.models import Activity
@@ -66,9 +71,6 @@ def write_activities(
         listed_ids.add(activity_id)
         set_activity_price(unit, activity_id, year, activity.amount, is_never_reduced=activity.is_never_reduced)
 
-    if unchanged_from is None:
-        # Nobody is enrolled yet for an activity that another name replaces, so merging it only hands it over.
-        kept_ids |= {old_id: new_id for old_id, new_id in successor_ids.items() if old_id and new_id}
     for absorbed_id, kept_id in kept_ids.items():
         merge_activities(unit, unit.get(Activity, absorbed_id), unit.get(Activity, kept_id), year)
 
@@ -77,7 +79,12 @@ def write_activities(
         for ended in removed:
             check_not_taken(session, ended, Enrolment.year == year)
             set_activity_price(unit, ended.id, year, None)
-    elif removed:
+        return
+
+    for ended in removed:
+        if successor_id := successor_ids.get(ended.id):  # it was given another name for this season only
+            end_activity(unit, ended, year, unit.get(Activity, successor_id))
+    if removed := [ended for ended in removed if ended.id not in successor_ids]:
         offered = [unit.get(Activity, id_) for id_ in load_activity_names(session) if id_ in listed_ids]
         remove_activities(unit, removed, offered, year)
 

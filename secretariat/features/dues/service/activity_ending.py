@@ -24,8 +24,6 @@ from secretariat.features.dues.models import (
     ActivityChange,
     ActivityPrice,
     ActivitySuccession,
-    ClassSchedule,
-    ClassSlot,
     Enrolment,
     EnrolmentActivity,
     StoredShare,
@@ -33,8 +31,10 @@ from secretariat.features.dues.models import (
 )
 from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.service.change_approval import ask_to_change_amounts
+from secretariat.features.dues.service.class_schedules import delete_schedules
 from secretariat.features.dues.service.record_following import mark_followed
 from secretariat.features.dues.service.repricing import Repricing
+from secretariat.features.dues.service.waiting_pupils import end_wait
 from secretariat.features.members.models import Activity, FormerChoice, MemberActivity
 from secretariat.features.members.queries.season_members import load_season_members
 
@@ -164,7 +164,9 @@ def _move_waiting_pupils(unit: WriteUnit, activity: Activity, year: int, success
     moved = {}
     for waiting in session.scalars(query.where(WaitingPupil.year >= year).order_by(WaitingPupil.since)).all():
         key = (waiting.party_id, waiting.year)
-        if successor is None or key in taking or key in moved:
+        if successor is None:
+            end_wait(unit, waiting)
+        elif key in taking or key in moved:
             unit.delete(waiting)
         else:
             moved[key] = waiting
@@ -190,11 +192,7 @@ def _delete_activity(unit: WriteUnit, activity: Activity, successor: Activity | 
         else:
             succession.successor_id = successor.id
 
-    for schedule in load_records_by(session, ClassSchedule.activity_id, activity.id):
-        for slot in load_records_by(session, ClassSlot.schedule_id, schedule.id):
-            unit.delete(slot)
-        unit.delete(schedule)
-
+    delete_schedules(unit, activity.id)
     mark_followed(unit)
     message = N_("Some events are meant for “{name}”. Choose another activity in these events first.")
     unit.delete(activity, while_used=UserError(message, name=activity.name))

@@ -13,14 +13,12 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, screen_language
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.questions import ChoiceQuestion, ask_choices
-from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import (
     ActivityChange,
     ActivityPrice,
     ClassSchedule,
-    ClassSlot,
     Enrolment,
     EnrolmentActivity,
     StoredShare,
@@ -36,6 +34,7 @@ from secretariat.features.dues.service.activity_ending import (
 )
 from secretariat.features.dues.service.change_approval import accept_changes
 from secretariat.features.dues.service.choice_backdating import backdating_choices
+from secretariat.features.dues.service.class_schedules import write_schedule
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.members.models import Activity, FormerChoice, Party
 from secretariat.features.members.season_rows import SeasonChoice
@@ -214,23 +213,11 @@ def _merge_schedules(unit: WriteUnit, absorbed_id: int, kept_id: int, first_year
         own = schedules.get(kept_id, Schedule())
         dated = own if own.starts_on or own.ends_on else other
 
-        record = session.scalar(select(ClassSchedule).filter_by(activity_id=kept_id, year=year))
-        record = record or ClassSchedule(activity_id=kept_id, year=year)
-        record.starts_on = dated.starts_on
-        record.ends_on = dated.ends_on
-        record.teacher = own.teacher or other.teacher
-        record.capacity = other.capacity if own.capacity is None else own.capacity
-        unit.add(record)
-        if not load_records_by(session, ClassSlot.schedule_id, record.id):
-            unit.add_all(
-                [
-                    ClassSlot(
-                        schedule_id=record.id,
-                        weekday=slot.weekday,
-                        starts=slot.starts,
-                        ends=slot.ends,
-                        place=slot.place,
-                    )
-                    for slot in own.slots or other.slots
-                ]
-            )
+        merged = Schedule(
+            slots=own.slots or other.slots,
+            starts_on=dated.starts_on,
+            ends_on=dated.ends_on,
+            teacher=own.teacher or other.teacher,
+            capacity=other.capacity if own.capacity is None else own.capacity,
+        )
+        write_schedule(unit, kept_id, year, merged)

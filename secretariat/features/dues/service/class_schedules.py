@@ -20,14 +20,14 @@ def change_schedule(unit: WriteUnit, activity_id: int, year: int, schedule: Sche
     today = load_today(unit)
     latest_season = find_open_next_season(session, today) or load_period(session, today)
     if year < latest_season.year and (following := load_schedules(session, year + 1).get(activity_id)):
-        _write_schedule(unit, activity_id, year + 1, following)
-    _write_schedule(unit, activity_id, year, schedule)
+        write_schedule(unit, activity_id, year + 1, following)
+    write_schedule(unit, activity_id, year, schedule)
 
 
 def copy_schedule(unit: WriteUnit, former_id: int, activity_id: int, year: int) -> None:
     """Give a class the schedule of the one that it replaces in the season that starts in ``year``."""
     if schedule := load_schedules(unit.session, year).get(former_id):
-        _write_schedule(unit, activity_id, year, schedule)
+        write_schedule(unit, activity_id, year, schedule)
 
 
 def delete_schedules(unit: WriteUnit, activity_id: int) -> None:
@@ -38,7 +38,8 @@ def delete_schedules(unit: WriteUnit, activity_id: int) -> None:
         unit.delete(record)
 
 
-def _write_schedule(unit: WriteUnit, activity_id: int, year: int, schedule: Schedule) -> None:
+def write_schedule(unit: WriteUnit, activity_id: int, year: int, schedule: Schedule) -> None:
+    """Save a class's schedule from the season that starts in ``year`` until its next one."""
     record = unit.session.scalar(select(ClassSchedule).filter_by(activity_id=activity_id, year=year))
     if record is not None and load_schedules(unit.session, year)[activity_id] == schedule:
         return

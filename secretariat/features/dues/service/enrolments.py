@@ -26,6 +26,7 @@ from secretariat.features.dues.queries.season_periods import find_open_next_seas
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan
+from secretariat.features.dues.rules.class_changes import LoweringChoice
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.activity_merging import merge_activities
@@ -37,7 +38,7 @@ from secretariat.features.dues.service.new_member_enrolment import enrol_new_mem
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rates import find_season_to_keep, load_season_to_price
 from secretariat.features.dues.service.renewals import renew_members
-from secretariat.features.dues.service.waiting_pupils import add_waits
+from secretariat.features.dues.service.waiting_pupils import add_waits, offer_to_empty_lists
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.models import Activity, Party
 from secretariat.features.members.mutations.bulk_insert import insert_members
@@ -107,6 +108,8 @@ class EnrolmentActions(BaseService):
             snapshot = PaymentsSnapshot(unit, command.year, command.party_ids)
             # The form offers the refund from this quote, which therefore cannot depend on it.
             unrefunded = replace(command, seen_amount=None, refund_method=None, refunded_on=None)
+            if LoweringChoice.WEEKS in command.lowerings.values():
+                unrefunded = replace(unrefunded, changed_on=command.changed_on or command.refunded_on)
             quote = save_enrolment(unit, unrefunded, {}, is_draft=True)
             freed = snapshot.trace_freed_money(self._store.pipeline, lambda: _offer_credits(unit, command, quote))
             return replace(quote, freed=freed)
@@ -143,6 +146,7 @@ class EnrolmentActions(BaseService):
             if plan.enrolment is not None:
                 quote = save_enrolment(unit, plan.enrolment, refundable)
                 _offer_credits(unit, plan.enrolment, quote)
+                offer_to_empty_lists(unit, command.year, plan.enrolment.edits.values())
             if plan.waits:
                 add_waits(unit, command.year, plan.waits, min(command.changed_on or today, today))
                 if quote.after == quote.before:

@@ -3,24 +3,19 @@
 from sqlalchemy import select
 
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.i18n import N_, _
-from secretariat.db.unit_of_work import WriteUnit
+from secretariat.core.i18n import N_
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.dues.models import Enrolment, WaitingPupil
+from secretariat.features.dues.models import WaitingPupil
 from secretariat.features.dues.queries.class_places import (
     load_class_places,
-    load_waiting_newcomer_ids,
     load_waiting_rows,
 )
 from secretariat.features.dues.queries.classes import load_schedules
 from secretariat.features.dues.queries.enrolment_form import load_season_offer
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.rows.class_places import ClassPlaces, WaitingRow
-from secretariat.features.dues.service.record_following import mark_followed
-from secretariat.features.dues.service.waiting_pupils import add_waits
+from secretariat.features.dues.service.waiting_pupils import add_waits, end_wait
 from secretariat.features.members.models import Activity, Party
-from secretariat.features.members.mutations.dues_options import set_activities
-from secretariat.features.members.queries.dues_options import load_taken_activities
 
 
 class WaitingListActions(BaseService):
@@ -70,20 +65,4 @@ class WaitingListActions(BaseService):
             party = unit.get(Party, wait.party_id)
             class_name = unit.get(Activity, wait.activity_id).name
             unit.label(N_("{name} taken off the waiting list of “{activity}”"), name=party.name, activity=class_name)
-            _forget_choice(unit, wait)
-            unit.delete(wait)
-
-            others = select(WaitingPupil.id).where(WaitingPupil.party_id == party.id, WaitingPupil.year >= wait.year)
-            if load_waiting_newcomer_ids(unit.session, [party.id]) and unit.session.scalar(others.limit(1)) is None:
-                party.is_archived = True
-                party.archived_on = self._today(unit)
-                unit.notices.append(_("The record is archived, since this person is not a member."))
-
-
-def _forget_choice(unit: WriteUnit, wait: WaitingPupil) -> None:
-    """Take the class off the record of somebody who only waited, or her renewal would propose it."""
-    enrolments = select(Enrolment.id).where(Enrolment.party_id == wait.party_id, Enrolment.year >= wait.year)
-    if unit.session.scalar(enrolments.limit(1)) is None:
-        activity_ids = load_taken_activities(unit.session, wait.party_id).get(wait.party_id, {}).keys()
-        set_activities(unit, wait.party_id, activity_ids - {wait.activity_id})
-        mark_followed(unit)
+            end_wait(unit, wait)

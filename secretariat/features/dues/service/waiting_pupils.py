@@ -1,11 +1,12 @@
 """Put people on waiting lists and end their waits, within a unit of work (docs/design/members.md#waiting-lists)."""
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from datetime import date
 
 from sqlalchemy import exists, select
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, screen_language
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity, WaitingPupil
@@ -15,12 +16,17 @@ from secretariat.features.dues.queries.class_places import (
     load_waiting_newcomer_ids,
     load_waiting_rows,
 )
+from secretariat.features.dues.queries.class_pupils import load_season_pupils
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.service.record_following import mark_followed
 from secretariat.features.dues.text.place_phrases import format_overfull_class
+from secretariat.features.members.models import Activity, Party
+from secretariat.features.members.mutations.dues_options import set_activities
 from secretariat.features.members.mutations.edit_member import load_latest_membership
 from secretariat.features.members.mutations.membership_states import change_membership_state
+from secretariat.features.members.queries.dues_options import load_taken_activities
 from secretariat.features.members.rules.members import State
 
 
@@ -44,6 +50,54 @@ def add_waits(unit: WriteUnit, year: int, waits: Mapping[int, Collection[int]], 
                 activity=row.class_name,
             )
             unit.notices.append(notice)
+
+
+def end_wait(unit: WriteUnit, wait: WaitingPupil) -> None:
+    """Take somebody off a class's list. A newcomer who waits for nothing else is archived."""
+    party = unit.get(Party, wait.party_id)
+    _forget_choice(unit, wait)
+    unit.delete(wait)
+
+    others = select(WaitingPupil.id).where(WaitingPupil.party_id == party.id, WaitingPupil.year >= wait.year)
+    if load_waiting_newcomer_ids(unit.session, [party.id]) and unit.session.scalar(others.limit(1)) is None:
+        party.is_archived = True
+        party.archived_on = load_today(unit)
+        notice = _("The record is archived, since this person is not a member.")
+        if notice not in unit.notices:
+            unit.notices.append(notice)
+
+
+def _forget_choice(unit: WriteUnit, wait: WaitingPupil) -> None:
+    """Take the class off the record of somebody who only waited, or her renewal would propose it."""
+    enrolments = select(Enrolment.id).where(Enrolment.party_id == wait.party_id, Enrolment.year >= wait.year)
+    if unit.session.scalar(enrolments.limit(1)) is None:
+        activity_ids = load_taken_activities(unit.session, wait.party_id).get(wait.party_id, {}).keys()
+        set_activities(unit, wait.party_id, activity_ids - {wait.activity_id})
+        mark_followed(unit)
+
+
+@screen_language()
+def offer_to_empty_lists(unit: WriteUnit, year: int, edits: Iterable[EnrolmentEdit]) -> None:
+    """Ask whether anybody still waits for a class that some edits have left without pupils, since it may be closed."""
+    removed_ids = {activity_id for edit in edits for activity_id in edit.removed_ids}
+    query = select(WaitingPupil).where(WaitingPupil.year == year, WaitingPupil.activity_id.in_(removed_ids))
+    waits = unit.session.scalars(query).all() if removed_ids else ()
+    pupils = load_season_pupils(unit.session, load_today(unit), year) if waits else {}
+
+    for activity_id in sorted({wait.activity_id for wait in waits}):
+        if activity_id in pupils and pupils[activity_id].enrolled_ids:
+            continue
+        question = ActionQuestion(
+            title=_("Empty the waiting list of “{name}”?", name=unit.get(Activity, activity_id).name),
+            text=_("This class has no pupil left. If it is closed, nobody has a reason to wait."),
+            proposed=_("Keep the list"),
+            alternative=_("Empty the list"),
+            has_default=False,
+        )
+        if chooses_alternative(question):
+            for wait in waits:
+                if wait.activity_id == activity_id:
+                    end_wait(unit, wait)
 
 
 def admit_waiting_newcomers(unit: WriteUnit, party_ids: Collection[int], terms: SeasonTerms, on: date) -> None:

@@ -153,3 +153,44 @@ def test_the_composer_adds_one_class_after_another(window: MainWindow, page: Cla
             settle(window)
 
     assert composer.recipients.all.keys() == {*page.rows[0].pupils, *page.rows[1].pupils}
+
+
+def test_a_whole_class_is_stopped_from_its_row(window: MainWindow, page: ClassesPage) -> None:
+    row = page.rows[0]
+    dues = window.context.opened.dues
+    asked = dues.season_list(row.season.year).totals.asked
+
+    click_action(window, page, "Arrêter le cours")
+    dialog = find_dialog(EnrolmentDialog)
+    settle(window)
+    (question,) = dialog.fields.quote.lowerings
+    dialog.grab().save("/tmp/stops_class.png")
+    dialog.lowerings.boxes[row.id].weeks.click()
+    settle(window)
+    dialog.grab().save("/tmp/stops_class2.png")
+    click_button(dialog.record)
+    settle(window)
+
+    assert question.pupil_count == len(row.pupils)
+    assert not next(other for other in page.rows if other.id == row.id).pupils
+    assert dues.season_list(row.season.year).totals.asked == asked - question.weeks_amount < asked
+
+
+def test_a_class_is_merged_into_another_from_its_row(window: MainWindow, page: ClassesPage) -> None:
+    absorbed, kept, *_others = page.rows
+    dues = window.context.opened.dues
+    asked = dues.season_list(kept.season.year).totals.asked
+    window.context.ask_choices = lambda _parent, question: (None,) * len(question.fields)
+    window.grab().save("/tmp/stops_page.png")
+
+    click_action(window, page, "Fusionner avec un autre cours")
+    dialog = find_dialog(FormDialog)
+    dialog.form.fields["kept_id"].control.set_value(kept.id)
+    dialog.grab().save("/tmp/stops_merge.png")
+    click_button(dialog.record)
+    settle(window)
+
+    pupils = {row.id: row.pupils.keys() for row in page.rows}
+    assert absorbed.id not in pupils
+    assert pupils[kept.id] == absorbed.pupils.keys() | kept.pupils.keys()
+    assert dues.season_list(kept.season.year).totals.asked == asked

@@ -122,6 +122,12 @@ def test_a_stop_shows_each_answer_with_its_amount_and_is_not_saved_without_one(c
     assert dialog.form.invalid_keys() == ("lowerings",)
     assert club.asked() == {2026: 370}
 
+    screen.click(get_choices(dialog).activities.boxes[club.eveil])  # TMP
+    screen.type(box.amount, "\b\b\b\b\b\b\b\b")  # TMP
+    screen.click(box.weeks)  # TMP
+    screen.click(dialog.lowerings.boxes[club.eveil].weeks)  # TMP
+    dialog.grab().save("/tmp/stops_one.png")  # TMP
+    screen.click(get_choices(dialog).activities.boxes[club.eveil])  # TMP
     screen.click(box.nothing)
     screen.click(dialog.record)
     assert club.asked() == {2026: 370}

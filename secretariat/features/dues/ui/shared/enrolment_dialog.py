@@ -29,6 +29,7 @@ from secretariat.features.members.ui.shared.field_widgets import build_headcount
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
@@ -130,7 +131,7 @@ class EnrolmentDialog(FormDialog):
         super().__init__(
             page,
             form,
-            title=_format_title(draft),
+            title=_format_title(draft, stopped_id),
             verb=_("Save"),
             make=self._build_command,
             send=page.context.opened.dues.save_enrolment,
@@ -243,7 +244,8 @@ class EnrolmentDialog(FormDialog):
         self._show_stops()
         self._show_headcount()
         self._show_amount(quote, is_for_one=count == 1)
-        self._show_refund(quote)
+        if self.fields.quote is not None or not self.lowerings.boxes:  # the refund's date may be what is refused
+            self._show_refund(quote)
         self._show_date()
 
     def _show_stops(self) -> None:
@@ -257,9 +259,12 @@ class EnrolmentDialog(FormDialog):
         self.stopped.setVisible(bool(stops))
 
         # A refused sum leaves no quote, and its question must stay.
+        asked_ids = set(self.lowerings.boxes)
         if self.fields.quote is not None:
             self.lowerings.show_questions(self.fields.quote.lowerings)
         self.form.fields["lowerings"].setVisible(bool(self.lowerings.boxes) and not self._is_mistake)
+        if self.lowerings.boxes.keys() - asked_ids:
+            scroll_into_view(self.lowerings)
 
     def _fill_headcount(self) -> None:
         headcount = self.fields.offer.headcount
@@ -347,6 +352,9 @@ class EnrolmentDialog(FormDialog):
     def _build_quoted_command(self, year: int) -> SaveEnrolment:
         edits = self.members.value()
         choices = self._enrolment.seasons[year].choices
+        changed_on = self._read_shown("changed_on")
+        if changed_on is None and self.lowerings.boxes and not self._is_mistake:
+            changed_on = self._read_shown("refunded_on")  # the weeks left depend on it
         return SaveEnrolment(
             party_ids=tuple(edits),
             year=year,
@@ -354,7 +362,7 @@ class EnrolmentDialog(FormDialog):
             is_choice_only=not self._enrols,
             is_renewal=self._enrolment.is_renewal,
             is_mistake=self._is_mistake,
-            changed_on=self._read_shown("changed_on"),
+            changed_on=changed_on,
             lowerings=self.lowerings.value(),
             amount=self._read_shown("amount"),
             headcount=self._read_corrected_headcount(),
@@ -384,7 +392,9 @@ def _explain_unrefunded(quote: EnrolmentQuote, currency: str) -> str:
     )
 
 
-def _format_title(draft: EnrolmentDraft) -> str:
+def _format_title(draft: EnrolmentDraft, stopped_id: int | None) -> str:
+    if stopped_id is not None:
+        return _("Stop the class “{name}”", name=draft.activity_names[stopped_id])
     if draft.is_renewal:
         return _("Renewal")
     if len(draft.names) == 1:
