@@ -128,6 +128,7 @@ FROZEN = {
     "0106_order_lists.py": "4b1147773f4307de",
     "0107_classes.py": "804caa5216ffdb3c",
     "0108_colour_of_papers.py": "f10e6df9277a4268",
+    "0109_enrolment_sheet_fields.py": "d42dfda852b12519",
 }
 
 
