@@ -9,6 +9,7 @@ import pytest
 
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.questions import answering_choices
 from secretariat.core.roles import Role
 from secretariat.features.dues.commands import RecordPayment, StartSeason
 from secretariat.features.dues.models import Enrolment
@@ -222,7 +223,8 @@ PRICED_PIANO_LIST = "Nom;Prénom;Tarif;Activités;Réduction;Montant dû\nRoux;L
 def test_change_approved_at_a_second_import_gives_the_rate_activities_and_discount(club: Club, text: str) -> None:
     club.import_list(CHOIR_LIST, activities=ACTIVITIES)
     club.import_list(text, activities=ACTIVITIES)
-    report = club.import_list(text, changes_protected_dues=True)
+    with answering_choices(lambda _question: (2,)):  # without amounts, it asks; the choir was a mistake
+        report = club.import_list(text, changes_protected_dues=True)
 
     assert club.enrolment() == (["Piano"], Discount(percent=10), 0)
     assert club.dues() == [(189, 70)]

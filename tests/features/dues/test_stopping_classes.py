@@ -114,6 +114,14 @@ def test_the_weeks_are_those_of_the_class_from_the_day_she_started(app: Applicat
     assert read_lines(club, newcomer)[club.jazz] == 70
 
 
+def test_a_list_imported_in_january_does_not_make_its_pupils_start_then(app: Application, club: DanceClub) -> None:
+    content = "Nom;Prénom;Tarif;Activités;Montant dû;Payé\nRoy;Emma;Soutien;Jazz;324;324\n"
+    import_members_list(app, content.encode(), year=2026)
+    emma = next(due.party_id for due in app.dues.enrolled_dues() if due.party_id != club.bea)
+
+    assert ask(club, emma, stop=club.jazz).weeks == Lowering(weeks_off=33, week_count=52)
+
+
 def test_a_stop_moves_no_other_line_and_no_relative_even_at_a_later_repricing(club: DanceClub) -> None:
     app = club.app
     rule = FamilyDiscount(Discount(amount=Decimal(50)))
@@ -233,7 +241,7 @@ def test_the_commands_stop_and_merge_classes(run: Run, tmp_path: Path) -> None:
     members.write_text("Nom;Prénom;Activités\nRoy;Emma;Jazz\nAbel;Lou;Jazz, Danse\n", encoding="utf-8")
     run("new", file, "--name", "Club", "--year-starts", "9", "--rate", "Adhésion=20")
     run("--db", file, "dues", "activities", "Jazz=260", "Danse=260")
-    imported = run("--db", file, "--yes", "members", "import", members)
+    imported = run("--db", file, "--yes", "members", "import", members, "--kind", "enrolments")
     assert imported.code == 0, imported.err
 
     unanswered = run("--db", file, "dues", "stop", "jazz", "0001")

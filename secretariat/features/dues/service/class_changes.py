@@ -178,7 +178,9 @@ class ClassChanges:
                 schedule = schedules.get(change.activity_id, Schedule())
                 last_on = schedule.ends_on or due.ends_on
                 first_on = max(
-                    schedule.starts_on or due.starts_on, repricing.find_first_day(party_id), added_on.get(key, date.min)
+                    schedule.starts_on or due.starts_on,
+                    repricing.prices.find_first_day(member),
+                    added_on.get(key, date.min),
                 )
                 weeks = count_weeks_off(earlier, self._on, first_on, last_on + DAY, is_stop=change.is_stop)
                 if change.is_stop and earlier and not earlier[0].is_stop:

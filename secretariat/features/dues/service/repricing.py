@@ -166,14 +166,6 @@ class Repricing:
         first_on = min((days[party_id] for party_id in party_ids if party_id in days), default=date.max)
         return {party_id for party_id, day in days.items() if day >= first_on}
 
-    def find_first_day(self, party_id: int) -> date:
-        """Return the day from which an enrollee takes part, as far as it is known; it may precede the season."""
-        member = self.members[party_id]
-        enrolment = self._enrolments[party_id]
-        # A member whom a payment renews has often come since the season began.
-        is_paid_renewal = enrolment.is_from_payment or enrolment.payment_id is not None
-        return (member.joined_on if is_paid_renewal else member.enrolled_on) or date.min
-
     def edit(self, member: Enrollee) -> None:
         """Replace an enrollee's rate, headcount, activities, discount or surcharge.
 

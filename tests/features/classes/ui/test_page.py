@@ -160,7 +160,8 @@ def test_a_whole_class_is_stopped_from_its_row(window: MainWindow, page: Classes
     dues = window.context.opened.dues
     asked = dues.season_list(row.season.year).totals.asked
 
-    click_action(window, page, "Arrêter le cours")
+    choose_in_button_menu(page.inspector.more, "Arrêter le cours")
+    settle(window)
     dialog = find_dialog(EnrolmentDialog)
     settle(window)
     (question,) = dialog.fields.quote.lowerings
@@ -181,9 +182,9 @@ def test_a_class_is_merged_into_another_from_its_row(window: MainWindow, page: C
     dues = window.context.opened.dues
     asked = dues.season_list(kept.season.year).totals.asked
     window.context.ask_choices = lambda _parent, question: (None,) * len(question.fields)
-    window.grab().save("/tmp/stops_page.png")
 
-    click_action(window, page, "Fusionner avec un autre cours")
+    choose_in_button_menu(page.inspector.more, "Fusionner avec un autre cours")
+    settle(window)
     dialog = find_dialog(FormDialog)
     dialog.form.fields["kept_id"].control.set_value(kept.id)
     dialog.grab().save("/tmp/stops_merge.png")

@@ -110,8 +110,8 @@ def test_a_stop_shows_each_answer_with_its_amount_and_is_not_saved_without_one(c
     screen.click(get_choices(dialog).activities.boxes[club.jazz])
     box = dialog.lowerings.boxes[club.jazz]
     assert not any(radio.isChecked() for radio in (box.nothing, box.weeks, box.other))
-    assert read_text(box.nothing) == "Rien : 0,00 €"
-    assert read_text(box.weeks).startswith("Les semaines restantes : 190,38 € (33 sur 52")
+    assert read_text(box.nothing) == "Ne rien déduire : 0,00 €"
+    assert read_text(box.weeks).startswith("Déduire les semaines restantes : 190,38 € (33 sur 52")
     assert read_text(box.limit) == "au plus 300,00 €"
     assert not dialog.fields.amount.isVisible()
 
@@ -122,12 +122,6 @@ def test_a_stop_shows_each_answer_with_its_amount_and_is_not_saved_without_one(c
     assert dialog.form.invalid_keys() == ("lowerings",)
     assert club.asked() == {2026: 370}
 
-    screen.click(get_choices(dialog).activities.boxes[club.eveil])  # TMP
-    screen.type(box.amount, "\b\b\b\b\b\b\b\b")  # TMP
-    screen.click(box.weeks)  # TMP
-    screen.click(dialog.lowerings.boxes[club.eveil].weeks)  # TMP
-    dialog.grab().save("/tmp/stops_one.png")  # TMP
-    screen.click(get_choices(dialog).activities.boxes[club.eveil])  # TMP
     screen.click(box.nothing)
     screen.click(dialog.record)
     assert club.asked() == {2026: 370}

@@ -298,6 +298,8 @@ class EnrolmentDialog(FormDialog):
     def _show_refund(self, quote: EnrolmentQuote) -> None:
         self.refund.setText(_("Refund {amount}", amount=format_money(quote.excess, self._enrolment.currency)))
         self.form.fields["is_refunded"].set_help(_explain_unrefunded(quote, self._enrolment.currency))
+        if quote.excess > 0 and self.lowerings.boxes and self.form.fields["is_refunded"].isHidden():
+            scroll_into_view(self.form.fields["is_refunded"])
         self.form.fields["is_refunded"].setVisible(quote.excess > 0)
         self.form.fields["refund_method"].setVisible(self._is_refunded)
         self.form.fields["refunded_on"].setVisible(self._is_refunded)

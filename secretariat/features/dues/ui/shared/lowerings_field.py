@@ -60,16 +60,16 @@ class LoweringBox(QWidget):
             )
         self.heading.setText(heading)
 
-        self.nothing.setText(_("Nothing: {amount}", amount=format_money(ZERO, self._currency)))
+        self.nothing.setText(_("Deduct nothing: {amount}", amount=format_money(ZERO, self._currency)))
         self.weeks.setText(self._format_weeks(question))
-        self.other.setText(_("Another sum") if question.pupil_count == 1 else _("Another sum, for each"))
+        self.other.setText(_("Deduct another sum") if question.pupil_count == 1 else _("Deduct another sum, for each"))
         limit = _("at most {amount}", amount=format_money(question.highest_cost, self._currency))
         if question.pupil_count > 1 and question.chosen_amount is not None and self.other.isChecked():
             limit = _("{amount} in all", amount=format_money(question.chosen_amount, self._currency))
         self.limit.setText(limit)
 
     def _format_weeks(self, question: LoweringQuestion) -> str:
-        subject = _("The weeks left") if question.is_stop else _("The weeks missed")
+        subject = _("Deduct the weeks left") if question.is_stop else _("Deduct the weeks missed")
         amount = format_money(question.weeks_amount, self._currency)
         if question.weeks is None:
             return _("{weeks}, for each: {amount} in all", weeks=subject, amount=amount)
