@@ -13,7 +13,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.member_kind import MemberKind
-from secretariat.core.questions import ActionQuestion, answering
+from secretariat.core.questions import ActionQuestion, answering, answering_choices
 from secretariat.features.association.commands import CreateAssociation, UpdateAssociation
 from secretariat.features.association.rules.enums import MembershipYearKind
 from secretariat.features.dues.commands import (
@@ -677,7 +677,8 @@ def test_an_activity_can_be_dropped_for_the_next_season_but_not_while_somebody_i
 
     # The same name in another case is the same activity, at a new price.
     app.dues.save_activities([PricedActivity(name="piano", amount=Decimal(160))])
-    app.dues.save_activities([], 2027)
+    with answering_choices(lambda _question: (None,)):  # she takes nothing instead
+        app.dues.save_activities([], 2027)
     app.dues.enrol(year=2027)
     assert get_amounts_by_year(app, anne) == {2026: 40 + 160, 2027: 40}
 
