@@ -241,7 +241,7 @@ def test_the_commands_stop_and_merge_classes(run: Run, tmp_path: Path) -> None:
     members.write_text("Nom;Prénom;Activités\nRoy;Emma;Jazz\nAbel;Lou;Jazz, Danse\n", encoding="utf-8")
     run("new", file, "--name", "Club", "--year-starts", "9", "--rate", "Adhésion=20")
     run("--db", file, "dues", "activities", "Jazz=260", "Danse=260")
-    imported = run("--db", file, "--yes", "members", "import", members, "--kind", "enrolments")
+    imported = run("--db", file, "--yes", "members", "import", members, "--kind", "enrolments", "--map", "3=activities")
     assert imported.code == 0, imported.err
 
     unanswered = run("--db", file, "dues", "stop", "jazz", "0001")

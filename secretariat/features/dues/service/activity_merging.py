@@ -176,13 +176,14 @@ def _move_pupils(unit: WriteUnit, absorbed_id: int, kept_id: int, year: int) -> 
 
     for enrolment in dict.fromkeys((*absorbed_links, *changes, *shares)):
         link = absorbed_links.get(enrolment)
-        rows = (*changes[enrolment], *shares[enrolment])
+        rows: list[ActivityChange | StoredShare | EnrolmentActivity] = [*changes[enrolment], *shares[enrolment]]
         if enrolment in kept_links:
             if link is not None:
                 _keep_second_price(unit, enrolment, link, changes[enrolment])
         elif link is not None or all(row.activity_id == absorbed_id for row in rows):
             # If she had stopped the kept activity, that line takes the other's name.
-            for row in (*rows, *filter(None, [link])):
+            rows += [link] if link else []
+            for row in rows:
                 row.activity_id = other_ids[row.activity_id or absorbed_id]
     session.flush()
 

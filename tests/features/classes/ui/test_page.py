@@ -165,10 +165,8 @@ def test_a_whole_class_is_stopped_from_its_row(window: MainWindow, page: Classes
     dialog = find_dialog(EnrolmentDialog)
     settle(window)
     (question,) = dialog.fields.quote.lowerings
-    dialog.grab().save("/tmp/stops_class.png")
     dialog.lowerings.boxes[row.id].weeks.click()
     settle(window)
-    dialog.grab().save("/tmp/stops_class2.png")
     click_button(dialog.record)
     settle(window)
 
@@ -187,7 +185,6 @@ def test_a_class_is_merged_into_another_from_its_row(window: MainWindow, page: C
     settle(window)
     dialog = find_dialog(FormDialog)
     dialog.form.fields["kept_id"].control.set_value(kept.id)
-    dialog.grab().save("/tmp/stops_merge.png")
     click_button(dialog.record)
     settle(window)
 

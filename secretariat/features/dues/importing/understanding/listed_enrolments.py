@@ -249,6 +249,12 @@ class ListedEnrolments:
                     before = self._format(due.before) if due.states else ""
                     after = self._describe_total(due)
                     differences[line.position] = Difference(label=self._label, before=before, after=after)
+
+        # Even if the records already have the list's activities, there is a question to ask.
+        for due in self.dropping:
+            for line in filter(None, map(self.season.lines.get, due.refs)):
+                before = self._format(due.before)
+                differences[line.position] = Difference(label=self._label, before=before, after=_("to be chosen"))
         return differences
 
     def _describe_total(self, due: ListedDue) -> str:

@@ -120,7 +120,7 @@ class EnrolmentFields(QObject):
 
     def _show_total(self, quote: EnrolmentQuote) -> None:
         amount = self._format(quote.after)
-        if quote.is_shared:
+        if quote.is_shared and not (quote.lowerings and len(self.offer.choices) > 1):
             text = _("Household’s total for {year}: {amount}", year=self.offer.period.label, amount=amount)
         else:
             text = _("Total for {year}: {amount}", year=self.offer.period.label, amount=amount)
