@@ -244,6 +244,8 @@ def test_the_commands_stop_and_merge_classes(run: Run, tmp_path: Path) -> None:
     imported = run("--db", file, "--yes", "members", "import", members, "--kind", "enrolments", "--map", "3=activities")
     assert imported.code == 0, imported.err
 
+    run("--db", file, "dues", "enrol", "0001", "0002")
+
     unanswered = run("--db", file, "dues", "stop", "jazz", "0001")
     assert unanswered.code == 1
     assert "--lower weeks" in unanswered.err
