@@ -239,7 +239,8 @@ class DuesListReader:
         for position, difference in enrolments.describe().items():
             self.findings.differences[position].insert(0, difference)
 
-        for ref in self._missing_choices.differences.keys() & enrolments.accepted_refs:
+        dropping_refs = {ref for due in enrolments.dropping for ref in due.refs}
+        for ref in self._missing_choices.differences.keys() & (enrolments.accepted_refs | dropping_refs):
             self.findings.differences[self._lines[ref].position] += self._missing_choices.differences[ref]
             enrolments.ahead_refs.add(ref)
 
