@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from guide_builder.scene import Scene, Subject, picture
 from secretariat.core.routes import MembersRoute
+from secretariat.features.classes.routes import ClassesRoute, PrintClassListsRoute
 from secretariat.features.member_import.ui.shared.import_wizard import open_member_import
 from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members.rules.members import State
@@ -71,7 +72,7 @@ def discount(scene: Scene) -> Subject:
     return scene.dialog
 
 
-@picture("ajouter-adherent", size=(1100, 750))
+@picture("ajouter-adherent", size=(1100, 790))
 def new_member(scene: Scene) -> Subject:
     _open_list(scene)
     scene.click("Nouvel adhérent")
@@ -88,7 +89,7 @@ def member_record(scene: Scene) -> Subject:
     return scene.window
 
 
-@picture("familles")
+@picture("familles", size=(1100, 750))
 def minor(scene: Scene) -> Subject:
     adult = next(row for row in _open_list(scene).model.shown_rows() if not row.guardian_id)
     scene.click("Nouvel adhérent")
@@ -117,6 +118,17 @@ def merge(scene: Scene) -> Subject:
     scene.app.imports.import_file(file)
     merge_records_in_sequence(_open_list(scene), [row.id for row in scene.app.overview.rows()])
     scene.wait()
+    return scene.dialog
+
+
+@picture("cours", size=(1280, 720))
+def classes(scene: Scene) -> Subject:
+    return scene.go_to(ClassesRoute())
+
+
+@picture("liste-cours", size=(1100, 800))
+def teacher_list(scene: Scene) -> Subject:
+    scene.go_to(PrintClassListsRoute(next(iter(scene.app.members.class_names()))))
     return scene.dialog
 
 
