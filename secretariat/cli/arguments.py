@@ -1,14 +1,30 @@
-"""Parse and check the arguments that several commands take: years, numbers and output files."""
+"""Parse and check the arguments that several commands take: years, numbers, names and output files."""
 
 from __future__ import annotations
 
 import argparse
 import re
+from collections.abc import Iterable
 from pathlib import Path
+from typing import Protocol, TypeVar
 
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.lock_preserving_file_reads import check_not_database
+from secretariat.core.text_normalization import normalize
+
+
+class _Named(Protocol):
+    @property
+    def name(self) -> str: ...
+
+
+N = TypeVar("N", bound=_Named)
+
+
+def find_by_name(rows: Iterable[N], name: str) -> N | None:
+    """Return the row, such as an activity, that has a name whatever its case and accents. Not for people's names."""
+    return next((row for row in rows if normalize(row.name) == normalize(name)), None)
 
 
 def parse_year_argument(text: str) -> int:

@@ -8,12 +8,14 @@ from importlib import import_module
 
 import pytest
 
+import secretariat.cli.arguments
 import secretariat.core.name_comparison
 import secretariat.db.sharing.joining_questions
 import secretariat.features.association.export_archive
 import secretariat.features.bank.cli.statements
 import secretariat.features.bank.rules.line_text_parsing
 import secretariat.features.dues.cli.dues
+import secretariat.features.dues.cli.enrolment_sheets
 import secretariat.features.dues.cli.enrolments
 import secretariat.features.dues.cli.never_reduced
 import secretariat.features.dues.cli.scales
@@ -58,13 +60,15 @@ DIRECT_COMPARISON = re.compile(
 # The number of direct comparisons allowed in each module.
 ALLOWED = {
     # Names of domains, categories, activities, fields, lists, scales, accounts, tariffs and sheets.
+    secretariat.cli.arguments: 1,
     secretariat.features.bank.cli.statements: 1,
     secretariat.features.bank.rules.line_text_parsing: 1,
     secretariat.features.members_tab.cli.imports: 2,
     secretariat.features.members_tab.cli.members: 1,
     secretariat.features.dues.cli.dues: 1,
-    secretariat.features.dues.cli.enrolments: 3,
-    secretariat.features.dues.service.activities: 2,
+    secretariat.features.dues.cli.enrolments: 1,
+    secretariat.features.dues.cli.enrolment_sheets: 1,
+    secretariat.features.dues.service.activities: 3,
     secretariat.features.dues.importing.list_repricing: 2,
     secretariat.features.member_import.dues_options: 2,
     secretariat.features.dues.service.rate_saving: 3,

@@ -4,7 +4,7 @@ from argparse import Namespace
 from collections.abc import Sequence
 from datetime import date
 
-from secretariat.cli.arguments import check_document_path, parse_positive_int, parse_year_argument
+from secretariat.cli.arguments import check_document_path, find_by_name, parse_positive_int, parse_year_argument
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, find_weekday, parse_date, parse_time
@@ -57,9 +57,8 @@ def add_commands(commands: Subparsers) -> None:
 
 def find_class(classes: SeasonClasses, name: str) -> ClassRow:
     """Return the class with a name, whatever its case and accents. Raises ``NotFoundError``."""
-    for row in classes.rows:
-        if normalize(row.name) == normalize(name):
-            return row
+    if row := find_by_name(classes.rows, name):
+        return row
     raise NotFoundError(N_("There is no class “{name}” in {year}."), name=name, year=classes.season.label)
 
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 
 from secretariat.application import Application
-from secretariat.cli.arguments import parse_year_argument
+from secretariat.cli.arguments import find_by_name, parse_year_argument
 from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import echo
 from secretariat.core.date_parsing import DateTense, parse_date
@@ -14,7 +14,6 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency, get_currency, parse_amount
 from secretariat.core.questions import ChoiceQuestion, Choices, answering_choices
-from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.commands import MergeActivities, SaveEnrolment
 from secretariat.features.dues.rules.class_changes import LoweringAnswer, LoweringChoice
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
@@ -110,9 +109,9 @@ def merge_classes(context: CommandContext, arguments: Namespace) -> None:
 
 def _find_activity_id(app: Application, name: str, year: int) -> int:
     activities = app.dues.activities(year)
-    for activity in activities:
-        if normalize(activity.name) == normalize(name) and activity.activity_id:
-            return activity.activity_id
+    found = find_by_name(activities, name)
+    if found is not None and found.activity_id:
+        return found.activity_id
     names = ", ".join(activity.name for activity in activities)
     raise NotFoundError(N_("“{name}” does not exist. Choose among: {names}."), name=name, names=names)
 
