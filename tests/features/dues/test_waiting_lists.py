@@ -325,6 +325,14 @@ def test_somebody_who_waits_again_keeps_her_turn(app: Application, club: FullClu
     assert not club.asked(lea)
 
 
+def test_a_class_that_is_waited_for_can_be_removed(app: Application, club: FullClub) -> None:
+    app.dues.add_to_waiting_list(club.bea, club.eveil)
+
+    app.dues.save_activities([item for item in app.dues.activities() if item.activity_id != club.eveil])
+
+    assert not club.list_waiting()
+
+
 def test_the_command_lists_adds_and_removes(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     members = tmp_path / "liste.csv"
