@@ -1,11 +1,13 @@
 """Create a club whose next season is open, and read its enrolment sheets."""
 
 import io
+from contextlib import AbstractContextManager
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
 from secretariat.application import Application
+from secretariat.core.questions import answering_choices
 from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.documents.enrolment_sheets import write_sheets
 from secretariat.features.dues.rows.enrolment_sheets import SheetAudience
@@ -15,6 +17,11 @@ from secretariat.features.members.commands import NewGuardian, SaveCustomField
 from tests.helpers.club import CHOIR_RATES, create_club
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat, texts
+
+
+def taking_nothing_instead() -> AbstractContextManager[None]:
+    """Answer that nothing replaces the classes that a season drops."""
+    return answering_choices(lambda question: (None,) * len(question.fields))
 
 
 def create_school(app: Application) -> dict[str, int]:
@@ -50,9 +57,10 @@ def create_school(app: Application) -> dict[str, int]:
     }
 
     dearer = tuple(replace(rate, amount=rate.amount * 2) for rate in CHOIR_RATES)
-    app.dues.start_season(
-        StartSeason(year=2027, rates=dearer, activities=(replace(piano, amount=Decimal(160)), singing))
-    )
+    with taking_nothing_instead():
+        app.dues.start_season(
+            StartSeason(year=2027, rates=dearer, activities=(replace(piano, amount=Decimal(160)), singing))
+        )
     return ids
 
 

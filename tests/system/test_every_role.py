@@ -25,6 +25,7 @@ _TRIED_OTHERWISE = {
     "db/undo:undo": "tried after each action",
     "db/undo:redo": "tried after each action",
     "association/export_service:write_archive": "changes no table; test_full_export.py checks who is refused",
+    "privacy/erasure_repeating:repeat_erasure": "works on the closed copy of a restore, in which nobody has a role",
     "dues/demo:leave_to_renew": "builds a demonstration, which has no users",
     "ledger/demo:create_demo_book": "builds a demonstration, which has no users",
     "members/demo:save_demo_members": "builds a demonstration, which has no users",

@@ -24,7 +24,7 @@ from secretariat.features.members.rules.members import Channel, Purpose, State
 from secretariat.pdf.front_pages import arrange_two_sided, asks_for_two_sides, read_front_pages
 from tests.helpers.cli.runner import Run
 from tests.helpers.club import CHOIR_RATES, create_club
-from tests.helpers.enrolment_sheets import create_school, print_sheets, read_pdf
+from tests.helpers.enrolment_sheets import create_school, print_sheets, read_pdf, taking_nothing_instead
 from tests.helpers.families import SENDER, add_person, send_emails
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services import dues_sample
@@ -46,7 +46,8 @@ def list_names(app: Application, audience: SheetAudience) -> list[str]:
 def add_classes(app: Application, count: int) -> None:
     """Offer so many classes in 2027-2028, each with two weekly lessons."""
     classes = [PricedActivity(name=f"Danse contemporaine, groupe {rank}", amount=Decimal(200)) for rank in range(count)]
-    app.dues.start_season(StartSeason(year=2027, rates=CHOIR_RATES, activities=tuple(classes)))
+    with taking_nothing_instead():
+        app.dues.start_season(StartSeason(year=2027, rates=CHOIR_RATES, activities=tuple(classes)))
     activities = app.service(EnrolmentSheetService).draft().offer.activities
     with app.store.write("Schedules") as unit:
         for activity in activities:
