@@ -540,7 +540,6 @@ class BulkChange(Struct, frozen=True, kw_only=True):
     custom_field: str = ""
     custom_value: str | float | bool | None = None
     add_activity_ids: tuple[int, ...] = ()
-    remove_activity_ids: tuple[int, ...] = ()
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -549,7 +548,7 @@ class BulkChange(Struct, frozen=True, kw_only=True):
             check.add_error("party_ids", N_("Select the members to change first."))
 
         changes = (self.category_id, self.college_id, self.channel, self.departement)
-        lists = (self.add_domains, self.remove_domains, self.add_activity_ids, self.remove_activity_ids)
+        lists = (self.add_domains, self.remove_domains, self.add_activity_ids)
         if all(value is UNCHANGED for value in changes) and not any(lists) and not self.custom_field:
             check.add_error("category_id", N_("Choose at least one field to change."))
         check.finish()

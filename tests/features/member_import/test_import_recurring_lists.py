@@ -589,8 +589,10 @@ def test_a_skipped_line_is_applied_in_full_when_merged_later(importer: ListImpor
     assert importer["Abeille"].city == "Nice"
 
 
-def test_words_that_only_resemble_a_departure_or_a_remark_exclude_no_member(importer: ListImporter) -> None:
-    importer.import_lines(
+def test_words_that_only_resemble_a_departure_or_a_remark_exclude_no_member(
+    importer: ListImporter, tmp_path: Path
+) -> None:
+    lines = (
         "Adhérents 2026 (hors démissionnaires et radiés);;;;",
         "Société;Statut;CP;Mail;Points",
         "Alpha;Nouveau;64000;;5",
@@ -598,6 +600,8 @@ def test_words_that_only_resemble_a_departure_or_a_remark_exclude_no_member(impo
         "Légende Automobiles;Nouveau;64000;;5",
         "Total encaissé;;;;15",
     )
+    (tmp_path / "points.csv").write_text("\n".join(lines), encoding="utf-8")
+    importer.app.imports.import_file(tmp_path / "points.csv", {"Points": "skip"})
     assert [row.state for row in importer.app.overview.rows()] == [State.ACTIVE] * 3
 
 

@@ -34,8 +34,8 @@ def test_a_list_with_a_ticket_column_is_refused(app: Application, tmp_path: Path
 
 
 def test_a_list_with_a_column_of_raffle_tickets_is_accepted(app: Application, tmp_path: Path) -> None:
-    report = _import_rows(app, tmp_path, ("Nom", "Prénom", "Billets de tombola"), ("Petit", "Léa", "5"))
-    assert report.new == 1
+    file = csv_file(tmp_path / "a.csv", (("Nom", "Prénom", "Billets de tombola"), ("Petit", "Léa", "5")))
+    assert create_association(app).imports.import_file(file, {"Billets de tombola": "skip"}).new == 1
 
 
 def test_an_ape_code_and_a_state_are_read_despite_surrounding_words(app: Application, tmp_path: Path) -> None:
@@ -196,4 +196,4 @@ def test_companies_with_a_description_a_date_and_an_amount_are_members(app: Appl
 
 def test_list_that_looks_like_tickets_can_be_imported_anyway(app: Application, tmp_path: Path) -> None:
     file = csv_file(tmp_path / "a.csv", (("Nom", "Prénom", "Billet"), ("Petit", "Léa", "77")))
-    assert create_association(app).imports.import_file(file, anyway=True).new == 1
+    assert create_association(app).imports.import_file(file, {"Billet": "skip"}, anyway=True).new == 1

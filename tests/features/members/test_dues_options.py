@@ -62,8 +62,6 @@ def test_bulk_change_counts_only_the_members_whose_options_differ(app: Applicati
     assert app.members.bulk_change(command) == 1
     assert list(app.members.member(party_ids[1]).activity_ids) == [piano]
 
-    assert app.members.bulk_change(BulkChange(party_ids=party_ids, remove_activity_ids=(piano,))) == 2
-
 
 def test_member_with_an_activity_and_a_discount_can_be_deleted(app: Application, piano: int) -> None:
     party_id = add_pupil(app, activity_ids=(piano,), discount=Discount(percent=10))

@@ -94,11 +94,6 @@ class _BulkPreview:
         for activity_id in self._command.add_activity_ids:
             ids = [party.id for party in self._parties if activity_id not in taken.get(party.id, ())]
             self._add_line("add_activity_ids", _("Activity added"), self._unit.get(Activity, activity_id).name, ids)
-        for activity_id in self._command.remove_activity_ids:
-            ids = [party.id for party in self._parties if activity_id in taken.get(party.id, ())]
-            self._add_line(
-                "remove_activity_ids", _("Activity removed"), self._unit.get(Activity, activity_id).name, ids
-            )
 
     def build_summary(self) -> BulkSummary:
         return BulkSummary(
@@ -180,7 +175,7 @@ def _change_activities(unit: WriteUnit, command: BulkChange, party_ids: Sequence
     changed = set()
     for party_id in party_ids:
         before = taken.get(party_id, set())
-        after = before.union(command.add_activity_ids).difference(command.remove_activity_ids)
+        after = before.union(command.add_activity_ids)
         if after != before:
             set_activities(unit, party_id, after)
             changed.add(party_id)
