@@ -9,10 +9,13 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
+from secretariat.features.classes.commands import SaveSchedule
+from secretariat.features.classes.service import ClassService
 from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.documents.enrolment_sheets import write_sheets
 from secretariat.features.dues.models import ClassSchedule, ClassSlot
 from secretariat.features.dues.rows.enrolment_sheets import SheetAudience
+from secretariat.features.dues.rules.classes import Slot
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.enrolment_sheets import EnrolmentSheetService
 from secretariat.features.mail.mail_merge import queue_mailing
@@ -279,6 +282,18 @@ def test_queued_letter_is_withdrawn_when_a_price_on_its_sheet_changes(
     else:
         rates = tuple(replace(rate, amount=Decimal(70)) if rate.name == "Couple" else rate for rate in rates)
     app.dues.start_season(StartSeason(year=2027, rates=rates, activities=tuple(activities)))
+
+    assert app.outbox.withdraw_stale_recipients(draft) is None
+
+
+def test_queued_letter_is_withdrawn_when_the_hours_on_its_sheet_change(app: Application, ids: dict[str, int]) -> None:
+    letters = app.dues_letters.prepare_renewals(2027, [ids["Anne"]])
+    mailing_id = queue_mailing(app, letters, {ids["Anne"]: (Channel.EMAIL,)}, enclosures=("sheet",))
+    (draft,) = app.outbox.drafts(mailing_id)
+    assert app.outbox.withdraw_stale_recipients(draft) is not None
+
+    piano_id = app.dues.activities(2027)[0].activity_id
+    app.service(ClassService).save_schedule(SaveSchedule(activity_id=piano_id, year=2027, slots=(Slot(weekday=5),)))
 
     assert app.outbox.withdraw_stale_recipients(draft) is None
 

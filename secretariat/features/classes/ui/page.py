@@ -139,7 +139,7 @@ class ClassesPage(ListPage[ClassRow]):
         go_to = self.context.go_to
         year = row.season.year
         return [
-            (_("Print the list"), partial(go_to, PrintClassListsRoute(row.id, year)), True),
+            (_("Teacher’s list"), partial(go_to, PrintClassListsRoute(row.id, year)), True),
             (_("Enrol a pupil"), partial(self._enrol_pupil, row), Permission.COMMON),
             *([(_("See the waiting list"), partial(open_waiting_dialog, self, row), True)] if row.waiting else ()),
             (_("Edit the schedule and places"), partial(self.edit, row), Permission.COMMON),

@@ -8,7 +8,16 @@ from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.features.association.queries import (
     has_automatic_dues,
 )
-from secretariat.features.dues.models import ActivityPrice, Due, Enrolment, Scale, ScaleLine, ScaleReduction
+from secretariat.features.dues.models import (
+    ActivityPrice,
+    ClassSchedule,
+    ClassSlot,
+    Due,
+    Enrolment,
+    Scale,
+    ScaleLine,
+    ScaleReduction,
+)
 from secretariat.features.dues.queries.balance_sql import select_payments_of_dues
 from secretariat.features.dues.queries.enrolment_plan import load_renewals
 from secretariat.features.dues.queries.household_dues import is_due_of
@@ -102,16 +111,18 @@ def has_renewal_price_changed(outgoing: PendingMessage) -> bool:
 
 
 def has_price_list_changed(outgoing: PendingMessage) -> bool:
-    """Return whether a price of the season changed after the message that lists them was written."""
+    """Return whether a price or a schedule of the season changed after the message that lists them was written."""
     terms = load_season_terms(outgoing.session, outgoing.at.date(), outgoing.mailing.about_id)
     sources = (
         (Scale, Scale.id == terms.scale_id),
         (ScaleLine, ScaleLine.scale_id == terms.scale_id),
         (ScaleReduction, ScaleReduction.scale_id == terms.scale_id),
         (ActivityPrice, ActivityPrice.year <= terms.year),  # a price holds until the next one
+        (ClassSchedule, ClassSchedule.year <= terms.year),
+        (ClassSlot, ClassSlot.schedule_id.in_(select(ClassSchedule.id).where(ClassSchedule.year <= terms.year))),
     )
     is_changed = any(outgoing.has_changed(model, condition) for model, condition in sources)
-    return is_changed or outgoing.has_deleted(ScaleLine, ActivityPrice)
+    return is_changed or outgoing.has_deleted(ScaleLine, ActivityPrice, ClassSlot)
 
 
 def has_other_debt_changed(outgoing: PendingMessage) -> bool:

@@ -92,7 +92,7 @@ def test_a_schedule_is_typed_with_the_keyboard(window: MainWindow, page: Classes
 
 
 def test_the_preview_of_a_list_adds_a_column(window: MainWindow, page: ClassesPage, user: SimulatedUser) -> None:
-    click_action(window, page, "Imprimer la liste")
+    click_action(window, page, "Liste du professeur")
     preview = find_dialog(TeacherListPreview)
     assert "Niveau" not in read_preview(preview)
 
