@@ -69,7 +69,7 @@ class StaleReason(TextChoices):
     ANSWERED = "answered", N_("Not sent: the answer has been received")
     RENEWED = "renewed", N_("Not sent: the membership was renewed since")
     PAPERS = "papers", N_("Not sent: the papers were handed in since")
-    PRICE = "price", N_("Not sent: the price has changed since")
+    PRICE = "price", N_("Not sent: a price or a schedule has changed since")
     LEFT = "left", N_("Not sent: the membership has ended since")
     DECEASED = "deceased", N_("Not sent: the recipient has died")
     ERASED = "erased", N_("Not sent: the recipient’s data was erased")
