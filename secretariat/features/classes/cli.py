@@ -1,8 +1,11 @@
 """Define the ``classes`` commands."""
 
+from __future__ import annotations
+
 from argparse import Namespace
 from collections.abc import Sequence
 from datetime import date
+from typing import TYPE_CHECKING
 
 from secretariat.cli.arguments import check_document_path, find_by_name, parse_positive_int, parse_year_argument
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
@@ -15,12 +18,20 @@ from secretariat.core.text_normalization import normalize
 from secretariat.features.classes.commands import SaveSchedule
 from secretariat.features.classes.rows import ClassRow, SeasonClasses
 from secretariat.features.classes.rules import compute_middle_day
-from secretariat.features.classes.service import ClassService
 from secretariat.features.classes.text import format_class_dates, format_places_taken
 from secretariat.features.dues.rules.classes import Slot
 from secretariat.features.dues.text.class_phrases import format_slots
 from secretariat.features.members.cli import find_member_id
 from secretariat.hookspecs.cli import Subparsers
+
+if TYPE_CHECKING:
+    from secretariat.features.classes.service import ClassService
+
+
+def _get_service(context: CommandContext) -> ClassService:
+    from secretariat.features.classes.service import ClassService  # « --help » loads no database
+
+    return context.app.service(ClassService)
 
 
 def add_commands(commands: Subparsers) -> None:
@@ -63,7 +74,7 @@ def find_class(classes: SeasonClasses, name: str) -> ClassRow:
 
 
 def print_classes(context: CommandContext, arguments: Namespace) -> None:
-    classes = context.app.service(ClassService).classes(arguments.year)
+    classes = _get_service(context).classes(arguments.year)
     if arguments.json:
         echo_json([_build_json_class(row) for row in classes.rows])
     elif classes.rows:
@@ -107,7 +118,7 @@ def _print_table(rows: Sequence[ClassRow]) -> None:
 
 def set_schedule(context: CommandContext, arguments: Namespace) -> None:
     """Change the parts of a class's schedule that the options name, and print the class."""
-    service = context.app.service(ClassService)
+    service = _get_service(context)
     row = find_class(service.classes(arguments.year), arguments.name)
     former = row.schedule
 
@@ -147,7 +158,7 @@ def _parse_slot(text: str) -> Slot:
 def edit_waiting_lists(context: CommandContext, arguments: Namespace) -> None:
     """Add or remove a member if asked, then print the waiting list of a class, or all lists. Raises ``UserError``."""
     app = context.app
-    row = find_class(app.service(ClassService).classes(arguments.year), arguments.name) if arguments.name else None
+    row = find_class(_get_service(context).classes(arguments.year), arguments.name) if arguments.name else None
     if number := arguments.add or arguments.remove:
         if row is None:
             raise UserError(N_("Give the name of the class."))
@@ -174,7 +185,7 @@ def write_lists(context: CommandContext, arguments: Namespace) -> None:
     from secretariat.features.classes.documents import write_teacher_lists
 
     path = check_document_path(arguments.file, ending=".pdf")
-    service = context.app.service(ClassService)
+    service = _get_service(context)
     classes = service.classes(arguments.year)
     activity_ids = [find_class(classes, name).id for name in arguments.names]
 
@@ -189,7 +200,7 @@ def write_week(context: CommandContext, arguments: Namespace) -> None:
     from secretariat.features.classes.documents import write_timetable
 
     path = check_document_path(arguments.file, ending=".pdf")
-    classes = context.app.service(ClassService).classes(arguments.year)
+    classes = _get_service(context).classes(arguments.year)
     _report(arguments.file, write_timetable(path, context.app.association.letterhead(), classes))
 
 

@@ -1,10 +1,12 @@
 """Define the commands that stop, change and merge classes."""
 
+from __future__ import annotations
+
 from argparse import Namespace
 from dataclasses import replace
 from datetime import date
+from typing import TYPE_CHECKING
 
-from secretariat.application import Application
 from secretariat.cli.arguments import find_by_name, parse_year_argument
 from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import echo
@@ -20,6 +22,9 @@ from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.cli import find_member_id
 from secretariat.hookspecs.cli import Subparsers
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
 
 _CHOICES = {"nothing": LoweringChoice.NOTHING, "weeks": LoweringChoice.WEEKS}
 _REFUND_METHODS = (PaymentMethod.TRANSFER, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.CASH)
