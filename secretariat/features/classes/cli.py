@@ -18,7 +18,7 @@ from secretariat.core.text_normalization import normalize
 from secretariat.features.classes.commands import SaveSchedule
 from secretariat.features.classes.rows import ClassRow, SeasonClasses
 from secretariat.features.classes.rules import compute_middle_day
-from secretariat.features.classes.text import format_class_dates, format_places_taken
+from secretariat.features.classes.text import format_class_dates, format_places_taken, format_stop
 from secretariat.features.dues.rules.classes import Slot
 from secretariat.features.dues.text.class_phrases import format_slots
 from secretariat.features.members.cli import find_member_id
@@ -92,6 +92,7 @@ def _build_json_class(row: ClassRow) -> dict[str, object]:
         ],
         "first_day": row.schedule.starts_on,
         "last_day": row.schedule.ends_on,
+        "stopped_on": row.stopped_on,
         "teacher": row.schedule.teacher,
         "places": row.schedule.capacity,
         "pupils": list(row.pupils.values()),
@@ -106,7 +107,7 @@ def _print_table(rows: Sequence[ClassRow]) -> None:
             (
                 row.name,
                 format_slots(row.schedule.slots),
-                format_class_dates(row.schedule),
+                format_stop(row) or format_class_dates(row.schedule),
                 row.schedule.teacher,
                 format_places_taken(row),
                 str(len(row.to_renew)),

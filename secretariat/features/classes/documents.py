@@ -75,6 +75,7 @@ def _build_teacher_sheet(teacher_list: TeacherList) -> GridSheet:
         columns=[column for column, _cells in columns],
         rows=list(zip(*(cells for _column, cells in columns), strict=True)),
         spare_row_count=_SPARE_LINE_COUNT,
+        footnote=_("Yet to renew: {names}", names=", ".join(row.to_renew.values())) if row.to_renew else "",
     )
 
 
@@ -86,7 +87,7 @@ def write_timetable(
 
     Raises ``UserError`` if no class has a weekly lesson.
     """
-    lessons = [(slot, row) for row in classes.rows for slot in row.schedule.slots]
+    lessons = [(slot, row) for row in classes.running_rows for slot in row.schedule.slots]
     if not lessons:
         raise UserError(N_("No class has a day and a time yet. Enter them on the page “Classes”."))
 
@@ -97,13 +98,14 @@ def write_timetable(
     for slot, row in sorted(lessons, key=lambda lesson: (lesson[0].weekday, lesson[0].starts or time.min)):
         cells_by_weekday[slot.weekday].append(_build_lesson_cell(slot, row, with_dates=not common_dates))
 
-    unplanned = ", ".join(row.name for row in classes.rows if not row.schedule.slots)
+    unplanned = ", ".join(row.name for row in classes.running_rows if not row.schedule.slots)
     sheet = GridSheet(
         title=_("Timetable {year}", year=classes.season.label),
         notes=(common_dates, _("Other classes: {names}", names=unplanned) if unplanned else ""),
         columns=[PdfColumn(title=capitalise_first(format_weekday_number(weekday))) for weekday in cells_by_weekday],
         rows=list(zip_longest(*cells_by_weekday.values(), fillvalue=GridCell())),
         size=10.0,
+        fills_page=True,
     )
     return write_grid_sheets(target, letterhead, sheet.title, [sheet], progress=progress)
 

@@ -20,6 +20,7 @@ def _export_classes(archive: ExportArchive) -> None:
             N_("Schedule"): lambda row: format_slots(row.schedule.slots),
             N_("First day"): lambda row: row.schedule.starts_on,
             N_("Last day"): lambda row: row.schedule.ends_on,
+            N_("Stopped on"): lambda row: row.stopped_on,
             N_("Teacher"): lambda row: row.schedule.teacher,
             N_("Number of places"): lambda row: row.schedule.capacity,
             N_("Pupils"): lambda row: len(row.pupils),

@@ -15,10 +15,10 @@ from secretariat.features.classes.rows import ClassRow, ListedPupil, SeasonClass
 from secretariat.features.classes.rules import list_coming_weeks
 from secretariat.features.dues.queries.class_places import load_waiting_rows
 from secretariat.features.dues.queries.class_pupils import load_season_pupils
-from secretariat.features.dues.queries.classes import load_schedules
+from secretariat.features.dues.queries.classes import load_last_pupil_ids, load_schedules, load_stop_days
 from secretariat.features.dues.queries.listed_season import load_listed_day, load_season_labels
 from secretariat.features.dues.queries.rates import load_activity_prices
-from secretariat.features.dues.queries.season_periods import load_period
+from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
 from secretariat.features.dues.rules.classes import NO_PUPILS, NO_SCHEDULE
 from secretariat.features.members.models import CustomField, Party
 from secretariat.features.members.queries.dues_options import load_class_names
@@ -49,10 +49,13 @@ def load_classes(session: Session, today: date, year: int | None = None) -> Seas
         return {id_: names[ranks[id_]].name for id_ in sorted(ids, key=ranks.__getitem__)}
 
     waiting = load_waiting_rows(session, season.year)
+    stop_days = load_stop_days(session, today, season.year)
     rows = []
     for activity_id, name in class_names.items():
         pupils = pupils_by_class.get(activity_id, NO_PUPILS)
         if activity_id in offered_ids or pupils.enrolled_ids:
+            stopped_on = stop_days.get(activity_id)
+            last_ids = load_last_pupil_ids(session, season.year, activity_id, stopped_on) if stopped_on else ()
             row = ClassRow(
                 id=activity_id,
                 name=name,
@@ -61,9 +64,16 @@ def load_classes(session: Session, today: date, year: int | None = None) -> Seas
                 pupils=name_in_order(pupils.enrolled_ids),
                 to_renew=name_in_order(pupils.to_renew_ids),
                 waiting=tuple(wait for wait in waiting if wait.activity_id == activity_id),
+                stopped_on=stopped_on,
+                last_pupil_ids=tuple(sorted(last_ids)),
             )
             rows.append(row)
-    return SeasonClasses(season=season, rows=tuple(rows), season_labels=dict(sorted(labels.items(), reverse=True)))
+    return SeasonClasses(
+        season=season,
+        rows=tuple(rows),
+        season_labels=dict(sorted(labels.items(), reverse=True)),
+        is_next_season_open=find_open_next_season(session, today) is not None,
+    )
 
 
 def load_detail_titles(session: Session) -> dict[str, str]:
@@ -76,12 +86,13 @@ def load_detail_titles(session: Session) -> dict[str, str]:
 def load_teacher_lists(
     session: Session, today: date, year: int | None = None, activity_ids: Collection[int] = (), detail: str = ""
 ) -> list[TeacherList]:
-    """Load the lists of some classes, or else of all. ``detail`` is a key of :func:`load_detail_titles`.
+    """Load the lists of some classes, or else of all that are running.
 
+    ``detail`` is a key of :func:`load_detail_titles`.
     Raises ``NotFoundError`` if the season lacks one of these classes, or has none.
     """
     classes = load_classes(session, today, year)
-    rows = [row for row in classes.rows if row.id in activity_ids or not activity_ids]
+    rows = [row for row in classes.rows if row.id in activity_ids] if activity_ids else classes.running_rows
     if len(rows) < len(set(activity_ids)):
         raise NotFoundError(N_("This is not a class of {year}."), year=classes.season.label)
     if not rows:

@@ -16,6 +16,8 @@ class ClassRow(Struct, frozen=True, kw_only=True):
         id: That of its activity.
         pupils: The names of those who hold a place, by party id, in alphabetical order.
         to_renew: The same for its former pupils who have yet to renew.
+        stopped_on: The day on which the whole class was stopped, if it was.
+        last_pupil_ids: The party ids of those who took it until that day.
     """
 
     id: int
@@ -25,6 +27,8 @@ class ClassRow(Struct, frozen=True, kw_only=True):
     pupils: Mapping[int, str]
     to_renew: Mapping[int, str]
     waiting: tuple[WaitingRow, ...] = ()
+    stopped_on: date | None = None
+    last_pupil_ids: tuple[int, ...] = ()
 
 
 class SeasonClasses(Struct, frozen=True, kw_only=True):
@@ -33,6 +37,12 @@ class SeasonClasses(Struct, frozen=True, kw_only=True):
     season: MembershipPeriod
     rows: tuple[ClassRow, ...]
     season_labels: Mapping[int, str]
+    is_next_season_open: bool = False
+
+    @property
+    def running_rows(self) -> list[ClassRow]:
+        """Return the classes that were not stopped."""
+        return [row for row in self.rows if row.stopped_on is None]
 
 
 class ListedPupil(Struct, frozen=True, kw_only=True):

@@ -113,6 +113,7 @@ class SaveEnrolment:
             two, and new enrolments take its first day.
         lowerings: By activity id, how much less is owed for a class that is stopped, or started in place of another or
             after a stop. Each that costs something needs an answer, unless the enrolments were wrong.
+        closed_id: The activity id of a class that is stopped as a whole, if the edit leaves it no pupil.
         amount: The total of one member's due, or of her household's, instead of the proposed one.
         headcount: The headcount of one member on the day of her call, which replaces that of her due and her record.
         reason: Why it has that amount. With the present amount, it replaces the reason of the last change.
@@ -131,6 +132,7 @@ class SaveEnrolment:
     is_mistake: bool = False
     changed_on: date | None = None
     lowerings: Mapping[int, LoweringAnswer] = field(default_factory=dict)
+    closed_id: int | None = None
     amount: Decimal | None = None
     headcount: int | None = None
     reason: str = ""

@@ -126,7 +126,7 @@ class ActivityPrice(Record):
 class ClassSchedule(Record):
     """A class's dates, teacher and number of places, from the season that starts in ``year`` until its next schedule.
 
-    Read it with ``load_schedules``.
+    Read it with ``load_schedules``. ``stopped_on`` holds for the season of ``year`` only; see ``load_stop_days``.
     """
 
     __tablename__ = "class_schedule"
@@ -139,6 +139,7 @@ class ClassSchedule(Record):
     ends_on: Mapped[date | None] = mapped_column(default=None)
     teacher: Mapped[str] = mapped_column(default="")
     capacity: Mapped[int | None] = mapped_column(default=None)
+    stopped_on: Mapped[date | None] = mapped_column(default=None)
 
 
 class ClassSlot(Record):

@@ -4,6 +4,7 @@ from datetime import date
 from io import BytesIO
 
 import pytest
+from pypdf import PdfReader
 
 from secretariat.core.errors import UserError
 from secretariat.core.locale_formatting import format_phone
@@ -114,3 +115,24 @@ def test_the_timetable_shows_the_days_that_have_lessons_and_names_no_pupil(club:
     assert "Jazz 14 h – 15 h 30 Studio Ana Roy" in text
     assert "Autres cours : Éveil, Licence" in text
     assert "Bea" not in text
+
+
+def test_a_teachers_list_names_those_yet_to_renew(club: DanceClub) -> None:
+    club.open_next_season()
+    club.go_to(date(2027, 9, 6))
+
+    assert "Pas encore réinscrits : Bea Noel" in read_jazz_list(club)
+
+
+def test_a_timetable_of_few_classes_is_set_in_large_type_on_one_page(club: DanceClub) -> None:
+    save_jazz(club, slots=(MONDAY, WEDNESDAY), teacher="Ana Roy")
+    target = BytesIO()
+
+    page_count = write_timetable(target, club.app.association.letterhead(), club.app.service(ClassService).classes())
+
+    sizes = {}
+    PdfReader(target).pages[0].extract_text(
+        visitor_text=lambda text, _page, _line, _font, size: sizes.update({text.strip(): size})
+    )
+    assert page_count == 1
+    assert sizes["Jazz"] >= 20

@@ -25,12 +25,28 @@ def test_a_schedule_is_saved_in_one_undoable_step(club: DanceClub) -> None:
     assert get_class(club).schedule == Schedule(slots=(MONDAY, WEDNESDAY), teacher="Ana Roy", capacity=15)
 
 
-def test_a_new_season_copies_the_schedule_with_its_dates_a_year_later(club: DanceClub) -> None:
+def test_a_new_season_copies_the_schedule_with_its_dates_on_the_same_weekdays(club: DanceClub) -> None:
     save_jazz(club, slots=(WEDNESDAY,), starts_on=date(2026, 9, 9), ends_on=date(2027, 6, 23), capacity=15)
     club.open_next_season()
 
-    expected = Schedule(slots=(WEDNESDAY,), starts_on=date(2027, 9, 9), ends_on=date(2028, 6, 23), capacity=15)
+    expected = Schedule(slots=(WEDNESDAY,), starts_on=date(2027, 9, 8), ends_on=date(2028, 6, 21), capacity=15)
     assert get_class(club, year=2027).schedule == expected
+
+
+@pytest.mark.parametrize(
+    ("days", "moved"),
+    [
+        ((date(2026, 9, 1), date(2027, 8, 31)), (date(2027, 9, 7), date(2028, 8, 29))),
+        ((date(2026, 9, 1), date(2026, 9, 3)), (date(2027, 9, 7), date(2027, 9, 9))),
+        ((date(2026, 8, 29), date(2027, 9, 25)), (date(2027, 8, 28), date(2028, 9, 23))),
+    ],
+)
+def test_a_copied_date_stays_inside_the_season_if_it_was(
+    club: DanceClub, days: tuple[date, date], moved: tuple[date, date]
+) -> None:
+    save_jazz(club, starts_on=days[0], ends_on=days[1])
+
+    assert get_class(club, year=2027).schedule == Schedule(starts_on=moved[0], ends_on=moved[1])
 
 
 @pytest.mark.parametrize(("edited", "other"), [(2026, 2027), (2027, 2026)])

@@ -26,6 +26,7 @@ from secretariat.features.classes.text import (
     format_class_dates,
     format_places_taken,
     format_pupil_count,
+    format_stop,
     format_waiting_pupil,
 )
 from secretariat.features.classes.ui.merge_dialog import open_class_merge_dialog
@@ -62,6 +63,7 @@ class ClassesPage(ListPage[ClassRow]):
         super().__init__(context)
         self.year: int | None = None
         self._season_labels: Mapping[int, str] = {}
+        self._is_next_season_open = False
         self.seasons = with_accessible_name(ComboField(), _("Season"), min_width=180)
         self.seasons.activated.connect(lambda _index: self.show_season(self.seasons.value()))
         self.header.add_filters(self.seasons)
@@ -84,6 +86,7 @@ class ClassesPage(ListPage[ClassRow]):
 
     def _show_classes(self, classes: SeasonClasses) -> None:
         labels = self._season_labels = classes.season_labels
+        self._is_next_season_open = classes.is_next_season_open
         self.seasons.set_options([(year, _("Season {year}", year=text)) for year, text in labels.items()])
         self.seasons.set_value(classes.season.year)
         set_shown(self.seasons, len(labels) > 1)
@@ -123,11 +126,12 @@ class ClassesPage(ListPage[ClassRow]):
 
     def summarize(self, row: ClassRow) -> RecordSummary:
         lessons = (capitalise_first(format_slot(slot)) for slot in row.schedule.slots)
+        dates = "" if row.stopped_on else format_class_dates(row.schedule)
         return RecordSummary(
             row.name,
             [row.schedule.teacher],
             {
-                _("Schedule"): join_texts(*lessons, format_class_dates(row.schedule), separator="\n"),
+                _("Schedule"): join_texts(*lessons, dates, separator="\n"),
                 _("Waiting list"): "\n".join(map(format_waiting_pupil, row.waiting)),
                 format_pupil_count(len(row.pupils)): "\n".join(row.pupils.values()),
                 _("{count} to renew", count=len(row.to_renew)): "\n".join(row.to_renew.values()),
@@ -138,12 +142,13 @@ class ClassesPage(ListPage[ClassRow]):
     def list_actions(self, row: ClassRow) -> list[MenuItem]:
         go_to = self.context.go_to
         year = row.season.year
+        reader_ids = row.pupils or row.last_pupil_ids
         return [
-            (_("Teacher’s list"), partial(go_to, PrintClassListsRoute(row.id, year)), True),
-            (_("Enrol a pupil"), partial(self._enrol_pupil, row), Permission.COMMON),
+            (_("Teacher’s list"), partial(go_to, PrintClassListsRoute(row.id, year)), not row.stopped_on),
+            (_("Enrol a pupil"), partial(self._enrol_pupil, row), not row.stopped_on and Permission.COMMON),
             *([(_("See the waiting list"), partial(open_waiting_dialog, self, row), True)] if row.waiting else ()),
             (_("Edit the schedule and places"), partial(self.edit, row), Permission.COMMON),
-            (_("Write to the pupils"), partial(self._write_to, row.pupils), bool(row.pupils) and Permission.COMMON),
+            (_("Write to the pupils"), partial(self._write_to, reader_ids), bool(reader_ids) and Permission.COMMON),
             (_("See the pupils’ records"), partial(go_to, ActivityMembersRoute(row.id, year)), True),
             (
                 _("Write to those yet to renew"),
@@ -157,7 +162,7 @@ class ClassesPage(ListPage[ClassRow]):
             ),
             (
                 _("Merge with another class"),
-                partial(open_class_merge_dialog, self, row, self.rows, self._season_labels),
+                partial(self._merge, row),
                 len(self.rows) > 1 and Permission.MONEY,
             ),
         ]
@@ -179,11 +184,16 @@ class ClassesPage(ListPage[ClassRow]):
             owner=self,
         )
 
+    def _merge(self, row: ClassRow) -> None:
+        open_class_merge_dialog(self, row, self.rows, self._season_labels, asks_season=self._is_next_season_open)
+
     def _write_to(self, party_ids: Iterable[int]) -> None:
         self.context.go_to(WriteToMembersRoute(tuple(party_ids)))
 
 
 def _format_hours(row: ClassRow) -> str:
+    if row.stopped_on:
+        return format_stop(row)
     return capitalise_first(format_slots(replace(slot, place="") for slot in row.schedule.slots)) or NOTHING
 
 
@@ -197,6 +207,8 @@ def _get_first_lesson(row: ClassRow) -> tuple[int, time]:
 
 
 def _describe_places(row: ClassRow) -> PillSpec | None:
+    if row.stopped_on:
+        return PillSpec(text=format_stop(row), tone="warn")
     if row.schedule.capacity is None:
         return None
 

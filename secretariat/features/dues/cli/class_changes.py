@@ -72,6 +72,7 @@ def stop_class(context: CommandContext, arguments: Namespace) -> None:
         edit=EnrolmentEdit(removed_ids=frozenset({stopped_id}), added_ids=frozenset(filter(None, [taken_id]))),
         is_mistake=arguments.mistake,
         changed_on=on,
+        closed_id=stopped_id if arguments.all else None,
         lowerings={id_: _parse_answer(text, currency) for id_, text in answers.items() if id_ and text},
     )
 
@@ -94,6 +95,8 @@ def stop_class(context: CommandContext, arguments: Namespace) -> None:
 def merge_classes(context: CommandContext, arguments: Namespace) -> None:
     """Merge two activities from a season on. Raises ``UserError`` if somebody takes both and ``--both`` is missing."""
     app = context.app
+    if not arguments.year and app.dues.next_season():
+        raise UserError(N_("Two seasons are open. Add --year to say from which one the activities are merged."))
     period = app.association.period(date(arguments.year, 12, 31) if arguments.year else None)
     command = MergeActivities(
         absorbed_id=_find_activity_id(app, arguments.absorbed, period.year),

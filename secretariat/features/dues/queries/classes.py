@@ -1,4 +1,4 @@
-"""Load the schedules of a season's classes."""
+"""Load the schedules of a season's classes, and which of them were stopped."""
 
 from __future__ import annotations
 
@@ -8,9 +8,10 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_arithmetic import add_months
-from secretariat.features.dues.models import ClassSchedule, ClassSlot
-from secretariat.features.dues.rules.classes import Schedule, Slot, sort_slots
+from secretariat.features.dues.models import ActivityChange, ClassSchedule, ClassSlot, Enrolment
+from secretariat.features.dues.queries.class_pupils import load_season_pupils
+from secretariat.features.dues.queries.season_periods import load_season
+from secretariat.features.dues.rules.classes import NO_PUPILS, Schedule, Slot, move_schedule, sort_slots
 
 
 def load_schedules(session: Session, year: int) -> dict[int, Schedule]:
@@ -32,17 +33,42 @@ def load_schedules(session: Session, year: int) -> dict[int, Schedule]:
             Slot(weekday=slot.weekday, starts=slot.starts, ends=slot.ends, place=slot.place)
         )
 
-    return {
-        activity_id: Schedule(
+    former_years = {record.year for record in latest.values()} - {year}
+    seasons = {one: load_season(session, one) for one in (*former_years, year)} if former_years else {}
+
+    schedules = {}
+    for activity_id, record in latest.items():
+        schedule = Schedule(
             slots=sort_slots(slots_by_schedule[record.id]),
-            starts_on=_add_years(record.starts_on, year - record.year),
-            ends_on=_add_years(record.ends_on, year - record.year),
+            starts_on=record.starts_on,
+            ends_on=record.ends_on,
             teacher=record.teacher,
             capacity=record.capacity,
         )
-        for activity_id, record in latest.items()
-    }
+        is_own = record.year == year
+        schedules[activity_id] = schedule if is_own else move_schedule(schedule, seasons[record.year], seasons[year])
+    return schedules
 
 
-def _add_years(day: date | None, years: int) -> date | None:
-    return add_months(day, 12 * years) if day else None
+def load_stop_days(session: Session, today: date, year: int) -> dict[int, date]:
+    """Load by activity id the day on which each stopped class of the season that starts in ``year`` was stopped.
+
+    A class that has a pupil again is running.
+    """
+    query = select(ClassSchedule.activity_id, ClassSchedule.stopped_on).where(
+        ClassSchedule.year == year, ClassSchedule.stopped_on.is_not(None)
+    )
+    days = {activity_id: day for activity_id, day in session.execute(query) if day}
+    pupils = load_season_pupils(session, today, year) if days else {}
+    return {id_: day for id_, day in days.items() if not pupils.get(id_, NO_PUPILS).enrolled_ids}
+
+
+def load_last_pupil_ids(session: Session, year: int, activity_id: int, stopped_on: date) -> set[int]:
+    """Load the party ids of those who took a class until it was stopped."""
+    query = (
+        select(Enrolment.party_id)
+        .join(ActivityChange)
+        .where(Enrolment.year == year, ActivityChange.activity_id == activity_id)
+        .where(ActivityChange.is_stop, ActivityChange.changed_on >= stopped_on)
+    )
+    return set(session.scalars(query))

@@ -13,7 +13,7 @@ from secretariat.core.locale_formatting import format_phone, format_ridet, forma
 from secretariat.features.association.queries import load_association_detail, load_enabled_features, load_logo
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.queries.class_places import load_waiting_rows
-from secretariat.features.dues.queries.classes import load_schedules
+from secretariat.features.dues.queries.classes import load_schedules, load_stop_days
 from secretariat.features.dues.queries.enrolments import load_members
 from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
@@ -44,6 +44,7 @@ def load_sheet_offer(session: Session, today: date, year: int) -> SheetOffer:
     """Load the prices and the questions of the season that starts in ``year``."""
     prices = SeasonPrices(session, load_season_terms(session, today, year))
     schedules = load_schedules(session, year)
+    stop_days = load_stop_days(session, today, year)
     association = load_association_detail(session)
 
     rates = (
@@ -60,7 +61,7 @@ def load_sheet_offer(session: Session, today: date, year: int) -> SheetOffer:
             schedule=schedules.get(activity.id, Schedule()),
         )
         for activity in session.scalars(select(Activity).order_by(Activity.position, Activity.id))
-        if activity.id in prices.activities
+        if activity.id in prices.activities and activity.id not in stop_days
     )
 
     definitions = {field.name: field for field in load_extra_fields(session)}

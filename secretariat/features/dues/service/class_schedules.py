@@ -1,14 +1,18 @@
 """Write the schedules of classes, within a unit of work (docs/design/members.md#classes)."""
 
+from datetime import date
+
 from sqlalchemy import select
 
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import ClassSchedule, ClassSlot
+from secretariat.features.dues.queries.class_pupils import load_season_pupils
 from secretariat.features.dues.queries.classes import load_schedules
 from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
-from secretariat.features.dues.rules.classes import Schedule
+from secretariat.features.dues.rules.classes import NO_PUPILS, NO_SCHEDULE, Schedule
+from secretariat.features.members.models import Activity
 
 
 def change_schedule(unit: WriteUnit, activity_id: int, year: int, schedule: Schedule) -> None:
@@ -22,6 +26,21 @@ def change_schedule(unit: WriteUnit, activity_id: int, year: int, schedule: Sche
     if year < latest_season.year and (following := load_schedules(session, year + 1).get(activity_id)):
         write_schedule(unit, activity_id, year + 1, following)
     write_schedule(unit, activity_id, year, schedule)
+
+
+def mark_class_stopped(unit: WriteUnit, activity_id: int, year: int, on: date) -> None:
+    """Mark a class as stopped for the rest of the season that starts in ``year``, unless it still has a pupil.
+
+    Its last day stays, because the weeks left are counted up to it and the next season copies it.
+    """
+    session = unit.session
+    session.flush()
+    pupils = load_season_pupils(session, max(on, load_today(unit)), year).get(activity_id, NO_PUPILS)
+    if pupils.enrolled_ids or unit.get(Activity, activity_id).is_supplement:
+        return
+
+    write_schedule(unit, activity_id, year, load_schedules(session, year).get(activity_id, NO_SCHEDULE))
+    session.scalars(select(ClassSchedule).filter_by(activity_id=activity_id, year=year)).one().stopped_on = on
 
 
 def copy_schedule(unit: WriteUnit, former_id: int, activity_id: int, year: int) -> None:

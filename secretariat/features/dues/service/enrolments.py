@@ -22,7 +22,7 @@ from secretariat.features.dues.queries.class_pupils import load_season_pupils
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.enrolment_form import load_enrolment_draft, load_renewal_draft
 from secretariat.features.dues.queries.rates import load_activities
-from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
+from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period, load_season
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan
@@ -30,6 +30,7 @@ from secretariat.features.dues.rules.class_changes import LoweringChoice
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.activity_merging import merge_activities
+from secretariat.features.dues.service.class_schedules import mark_class_stopped
 from secretariat.features.dues.service.credit_use import offer_credits_to_relatives
 from secretariat.features.dues.service.enrolment_saving import save_enrolment
 from secretariat.features.dues.service.freed_money_quotes import PaymentsSnapshot
@@ -147,6 +148,9 @@ class EnrolmentActions(BaseService):
                 quote = save_enrolment(unit, plan.enrolment, refundable)
                 _offer_credits(unit, plan.enrolment, quote)
                 offer_to_empty_lists(unit, command.year, plan.enrolment.edits.values())
+            if command.closed_id is not None and not command.is_mistake:
+                stopped_on = command.changed_on or command.refunded_on or today
+                mark_class_stopped(unit, command.closed_id, command.year, stopped_on)
             if plan.waits:
                 add_waits(unit, command.year, plan.waits, min(command.changed_on or today, today))
                 if quote.after == quote.before:
@@ -181,7 +185,9 @@ class EnrolmentActions(BaseService):
         with self._store.write() as unit:
             absorbed = unit.get(Activity, command.absorbed_id)
             kept = unit.get(Activity, command.kept_id)
-            unit.label(N_("“{absorbed}” merged into “{kept}”"), absorbed=absorbed.name, kept=kept.name)
+            season = load_season(unit.session, command.year)
+            label = N_("“{absorbed}” merged into “{kept}” from {year} on")
+            unit.label(label, absorbed=absorbed.name, kept=kept.name, year=season.label)
             merge_activities(unit, absorbed, kept, command.year)
 
 

@@ -10,7 +10,7 @@ from secretariat.features.dues.queries.class_places import (
     load_class_places,
     load_waiting_rows,
 )
-from secretariat.features.dues.queries.classes import load_schedules
+from secretariat.features.dues.queries.classes import load_schedules, load_stop_days
 from secretariat.features.dues.queries.enrolment_form import load_season_offer
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.rows.class_places import ClassPlaces, WaitingRow
@@ -37,6 +37,7 @@ class WaitingListActions(BaseService):
             for year in (year for year in years if year >= load_period(session, today).year):
                 schedules = load_schedules(session, year)
                 ended_ids = {id_ for id_, schedule in schedules.items() if (schedule.ends_on or today) < today}
+                ended_ids.update(load_stop_days(session, today, year))
                 activity_ids = {row.activity_id for row in load_waiting_rows(session, year)} - ended_ids
                 classes += load_class_places(session, today, year, activity_ids)
             return [places for places in classes if places.has_free_place]

@@ -7,13 +7,16 @@ from pathlib import Path
 from typing import TypeVar
 
 import pytest
-from PySide6.QtWidgets import QApplication, QDialog
+from PySide6.QtWidgets import QApplication, QDialog, QLabel
 
+from secretariat.features.classes.commands import SaveSchedule
 from secretariat.features.classes.routes import ClassesRoute
+from secretariat.features.classes.service import ClassService
 from secretariat.features.classes.ui.page import ClassesPage
 from secretariat.features.classes.ui.printing import TeacherListPreview
 from secretariat.features.classes.ui.pupil_dialog import NewPupilDialog
 from secretariat.features.classes.ui.slots_field import SlotsField
+from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.rules.classes import Slot
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
@@ -173,6 +176,42 @@ def test_a_whole_class_is_stopped_from_its_row(window: MainWindow, page: Classes
     assert question.pupil_count == len(row.pupils)
     assert not next(other for other in page.rows if other.id == row.id).pupils
     assert dues.season_list(row.season.year).totals.asked == asked - question.weeks_amount < asked
+
+    stopped = next(other for other in page.rows if other.id == row.id)
+    conditions = {text: condition for text, _action, condition in page.list_actions(stopped)}
+    assert page.summarize(stopped).status.text.startswith("Arrêté le")
+    assert set(stopped.last_pupil_ids) == set(row.pupils)
+    assert conditions["Écrire aux élèves"]
+    assert not conditions["Inscrire un élève"]
+
+
+def test_with_two_seasons_open_a_merger_asks_from_which_and_counts_the_places(
+    window: MainWindow, page: ClassesPage
+) -> None:
+    absorbed, kept, *_others = page.rows
+    app = window.context.opened
+    year = kept.season.year
+    app.service(ClassService).save_schedule(SaveSchedule(activity_id=kept.id, year=year, capacity=2))
+    app.dues.start_season(StartSeason(year=year + 1, rates=app.dues.rates()))
+    settle(window)
+
+    choose_in_button_menu(page.inspector.more, "Fusionner avec un autre cours")
+    settle(window)
+    dialog = find_dialog(FormDialog)
+    dialog.form.fields["kept_id"].control.set_value(kept.id)
+    assert dialog.form.value("year") is None
+    click_button(dialog.record)
+    settle(window)
+    assert dialog.isVisible()
+
+    dialog.form.fields["year"].control.set_value(year + 1)
+    settle(window)
+    assert any("élèves pour 2" in note.text() for note in dialog.findChildren(QLabel))
+    click_button(dialog.record)
+    settle(window)
+
+    assert absorbed.id in {row.id for row in page.rows}
+    assert absorbed.id not in {row.id for row in app.service(ClassService).classes(year + 1).rows}
 
 
 def test_a_class_is_merged_into_another_from_its_row(window: MainWindow, page: ClassesPage) -> None:

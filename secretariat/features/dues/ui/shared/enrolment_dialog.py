@@ -119,6 +119,7 @@ class EnrolmentDialog(FormDialog):
     ) -> None:
         form = FormWidget(page.context)
         self._enrolment = draft
+        self._closed_id = stopped_id
         self._may_set_dues = not page.context.find_refusal(Permission.MONEY)
         self._shows_more = False
         self.fields = EnrolmentFields(form, draft)
@@ -374,6 +375,7 @@ class EnrolmentDialog(FormDialog):
     def _build_command(self, values: dict[str, Any]) -> SaveEnrolment:
         command = replace(
             self._build_quoted_command(values["season_year"]),
+            closed_id=self._closed_id,
             reason=values["reason"],
             refund_method=self._read_shown("refund_method"),
             refunded_on=self._read_shown("refunded_on"),

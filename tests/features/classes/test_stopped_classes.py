@@ -1,0 +1,73 @@
+"""Test what becomes of a class that is stopped as a whole."""
+
+from datetime import date
+from io import BytesIO
+
+import pytest
+
+from secretariat.features.classes.commands import SaveSchedule
+from secretariat.features.classes.documents import write_timetable
+from secretariat.features.classes.service import ClassService
+from secretariat.features.dues.queries.enrolment_sheets import load_sheet_offer
+from tests.helpers.classes import MONDAY, WEDNESDAY, get_class, save_jazz
+from tests.helpers.dance_club import DanceClub
+from tests.helpers.document_text import extract_lines
+from tests.helpers.families import add_person
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.quick
+
+STOP_DAY = date(2027, 1, 12)
+
+
+def stop_jazz(club: DanceClub) -> None:
+    club.change_bea(stop=club.jazz, closed_id=club.jazz, changed_on=STOP_DAY)
+
+
+def list_sheet_activities(club: DanceClub, year: int) -> list[str]:
+    with club.app.store.read() as unit:
+        return [activity.name for activity in load_sheet_offer(unit.session, club.app.today, year).activities]
+
+
+def test_a_stopped_class_leaves_the_papers_and_offers_no_place(club: DanceClub) -> None:
+    service = club.app.service(ClassService)
+    service.save_schedule(SaveSchedule(activity_id=club.eveil, year=2026, slots=(MONDAY,)))
+    save_jazz(club, slots=(WEDNESDAY,), capacity=1)
+    club.app.dues.add_to_waiting_list(add_person(club.app, "Zoé Zola"), club.jazz)
+
+    assert_undoable(club.app, lambda: stop_jazz(club))
+
+    timetable = BytesIO()
+    write_timetable(timetable, club.app.association.letterhead(), service.classes())
+    assert (get_class(club).stopped_on, get_class(club).last_pupil_ids) == (STOP_DAY, (club.bea,))
+    assert "Jazz" not in " ".join(extract_lines(timetable.getvalue()))
+    assert (
+        [one.row.name for one in service.teacher_lists()] == list_sheet_activities(club, 2026) == ["Éveil", "Licence"]
+    )
+    assert not club.app.dues.awaited_places()
+
+
+def test_a_stopped_class_keeps_its_last_day_and_runs_again_next_season(club: DanceClub) -> None:
+    save_jazz(club, ends_on=date(2027, 6, 26))
+    stop_jazz(club)
+    club.open_next_season()
+    save_jazz(club, ends_on=date(2027, 6, 26), teacher="Ana")
+
+    stopped = get_class(club)
+    following = get_class(club, year=2027)
+    assert (stopped.stopped_on, stopped.schedule.ends_on) == (STOP_DAY, date(2027, 6, 26))
+    assert (following.stopped_on, following.schedule.ends_on) == (None, date(2028, 6, 24))
+    assert "Jazz" in list_sheet_activities(club, 2027)
+
+
+def test_a_class_is_not_stopped_by_its_last_pupil_leaving(club: DanceClub) -> None:
+    club.change_bea(stop=club.jazz)
+
+    assert get_class(club).stopped_on is None
+
+
+def test_a_stopped_class_runs_again_once_it_has_a_pupil(club: DanceClub) -> None:
+    stop_jazz(club)
+    club.change_bea(add=club.jazz, is_mistake=True)
+
+    assert get_class(club).stopped_on is None
