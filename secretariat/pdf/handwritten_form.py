@@ -117,6 +117,7 @@ _ATTEMPTS = (
     (_ROOMY, 1),
     (_MEDIUM, 1),
     (_SNUG, 1),
+    (_SNUG._replace(blank_height=9.0, line_padding=0.5, section_gap=1.8), 1),
     (_ROOMY, 2),
     (_MEDIUM, 2),
     (_SNUG, 2),

@@ -114,6 +114,8 @@ class SaveEnrolment:
         lowerings: By activity id, how much less is owed for a class that is stopped, or started in place of another or
             after a stop. Each that costs something needs an answer, unless the enrolments were wrong.
         closed_id: The activity id of a class that is stopped as a whole, if the edit leaves it no pupil.
+        offers_missed_weeks: ``lowerings`` may also answer for a class that is added, or was waited for, once it has
+            run for a month.
         amount: The total of one member's due, or of her household's, instead of the proposed one.
         headcount: The headcount of one member on the day of her call, which replaces that of her due and her record.
         reason: Why it has that amount. With the present amount, it replaces the reason of the last change.
@@ -133,6 +135,7 @@ class SaveEnrolment:
     changed_on: date | None = None
     lowerings: Mapping[int, LoweringAnswer] = field(default_factory=dict)
     closed_id: int | None = None
+    offers_missed_weeks: bool = False
     amount: Decimal | None = None
     headcount: int | None = None
     reason: str = ""

@@ -158,6 +158,10 @@ class Correspondence(ABC):
         """List the details of the sender that these letters print and that the user has not entered yet."""
         return []
 
+    def find_caution(self, addressees: Sequence[Addressee]) -> tuple[str, Sequence[str]]:
+        """Return what the user should know before writing to some addressees, and the names concerned, if any."""
+        return "", ()
+
     def list_signer_choices(self) -> list[tuple[str, str]]:
         """List the ways to sign as (choice for ``with_signer``, label); the empty choice is the default."""
         return list_signer_choices(self.signers)

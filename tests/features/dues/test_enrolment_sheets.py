@@ -12,11 +12,11 @@ from secretariat.application import Application
 from secretariat.features.classes.commands import SaveSchedule
 from secretariat.features.classes.service import ClassService
 from secretariat.features.dues.commands import StartSeason
-from secretariat.features.dues.documents.enrolment_sheets import write_sheets
+from secretariat.features.dues.documents.enrolment_sheets import BLANK_PERSON, build_sheet_pdf, write_sheets
 from secretariat.features.dues.models import ClassSchedule, ClassSlot
 from secretariat.features.dues.rows.enrolment_sheets import SheetAudience
 from secretariat.features.dues.rules.classes import Slot
-from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.service.enrolment_sheets import EnrolmentSheetService
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import OutgoingMessage
@@ -328,3 +328,16 @@ def test_command_prints_blank_or_prefilled_sheets_and_refuses_an_unknown_field(
     assert run(*command, "--member", "0003").code == 0
     assert "Adhérent n° 0003" in read_pdf(target.read_bytes())
     assert "Pointure" in run(*command, "--prefill", "Pointure").err
+
+
+def test_a_sheet_leaves_out_a_lone_free_rate_and_an_address_that_is_unknown(app: Application) -> None:
+    create_club(app, (Rate(name="Adhésion", amount=Decimal(0)),))
+    app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(155))])
+    offer = app.service(EnrolmentSheetService).draft().offer
+    association = replace(offer.association, email="", street="", postcode="", city="")
+
+    text = read_pdf(build_sheet_pdf(replace(offer, association=association), BLANK_PERSON))
+
+    assert "155,00" in text
+    assert "0,00" not in text
+    assert "autorisation, adressez-vous à l’un de ses responsables." in text

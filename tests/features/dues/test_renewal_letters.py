@@ -31,6 +31,7 @@ from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.backdating import on_day
 from tests.helpers.club import CHOIR_RATES, create_club, give_discount
+from tests.helpers.dance_club import DanceClub
 from tests.helpers.families import SENDER, add_person
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.dues_letters_sample import record_sent_letter
@@ -71,6 +72,25 @@ def find_withdrawal(app: Application, mailing_id: int, party_id: int) -> StaleRe
 
 def create_called_association(app: Application) -> None:
     InitialSetup(CreateAssociation(name="Amicale", member_kind=MemberKind.BOTH), CHOIR_RATES).perform(app)
+
+
+def test_a_pupil_left_without_a_class_is_asked_to_choose_one(app: Application, tmp_path: Path) -> None:
+    club = DanceClub(app)
+    with answering(lambda _question: True):
+        app.dues.save_activities([replace(one, is_supplement=one.name == "Licence") for one in app.dues.activities()])
+    friend = add_person(app, "Emma Roy", activity_ids=(club.licence,))
+    club.change_bea(stop=club.jazz, lowerings={club.jazz: Decimal(0)})
+    club.open_next_season()
+
+    letters = app.dues_letters.prepare_renewals(2027)
+
+    text = read_letter(letters, club.bea, tmp_path)
+    assert "est de 70,00 €, plus le prix du cours à choisir" in text
+    assert "Aucun cours n’est encore prévu pour Bea Noel" in text
+    assert "Hors cours à choisir 70,00 €" in text
+    assert "Montant 70,00" not in text
+    assert "choisir" not in read_letter(letters, friend, tmp_path)
+    assert letters.find_caution(letters.addressees) == ("1 adhérent a un cours à choisir", ["Bea Noel"])
 
 
 def test_each_household_is_invited_once_with_its_amount(app: Application, ids: dict[str, int], tmp_path: Path) -> None:

@@ -7,23 +7,25 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.core.questions import ChoiceQuestion, Choices, answering, answering_choices
 from secretariat.features.dues.commands import SaveEnrolment, StartSeason
-from secretariat.features.dues.models import ClassSchedule
+from secretariat.features.dues.models import ClassSchedule, ClassSlot
 from secretariat.features.dues.queries.due_shares import load_due_shares
 from secretariat.features.dues.rows.enrolment_form import LoweringQuestion
 from secretariat.features.dues.rules.class_changes import Lowering, LoweringAnswer, LoweringChoice
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.family_discount import FamilyDiscount
+from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.cli.runner import Run
 from tests.helpers.dance_club import DanceClub
 from tests.helpers.due_amounts import set_due_amount
-from tests.helpers.enrolments import load_enrolment
+from tests.helpers.enrolments import load_enrolment, set_prorata
 from tests.helpers.families import add_person
 from tests.helpers.services.online_orders import import_members_list
 
@@ -112,6 +114,69 @@ def test_the_weeks_are_those_of_the_class_from_the_day_she_started(app: Applicat
     app.dues.save_enrolment(build_change((club.bea, newcomer), stop=club.jazz, lowerings={club.jazz: WEEKS}))
     assert read_lines(club, club.bea)[club.jazz] == Decimal("127.50")
     assert read_lines(club, newcomer)[club.jazz] == 70
+
+
+def schedule_class(club: DanceClub, activity_id: int, *weekdays: int) -> None:
+    """Let a class run from Wednesday 9 September to Wednesday 23 June."""
+    with club.app.store.write("Schedule") as unit:
+        dates = {"starts_on": date(2026, 9, 9), "ends_on": date(2027, 6, 23)}
+        schedule = unit.add(ClassSchedule(activity_id=activity_id, year=2026, **dates))
+        unit.add_all([ClassSlot(schedule_id=schedule.id, weekday=weekday, place="") for weekday in weekdays])
+
+
+@pytest.mark.parametrize(
+    ("weekdays", "left", "total"), [((2,), 23, 42), ((), 23, 42), ((0, 2), 23, 42), ((0,), 23, 41), ((5,), 23, 41)]
+)
+def test_the_weeks_are_those_that_hold_a_lesson(
+    club: DanceClub, weekdays: tuple[int, ...], left: int, total: int
+) -> None:
+    schedule_class(club, club.jazz, *weekdays)
+    club.go_to(date(2027, 1, 16))
+
+    assert ask(club, club.bea, stop=club.jazz).weeks == Lowering(weeks_off=left, week_count=total)
+
+
+def test_a_class_added_late_costs_its_whole_price_unless_the_weeks_missed_are_deducted(club: DanceClub) -> None:
+    schedule_class(club, club.eveil, 2)
+    set_price(club, "Éveil", 210)
+    command = build_change((club.bea,), add=club.eveil, offers_missed_weeks=True)
+    assert club.app.dues.quote_enrolment(command).after == 370 + 210
+
+    club.app.dues.save_enrolment(replace(command, lowerings={club.eveil: WEEKS}))
+
+    assert club.asked() == {2026: 370 + 115}
+    assert club.renewal() == 370 + 210
+
+
+def test_no_missed_weeks_are_offered_in_the_first_month_or_beside_a_rule_for_late_joining(club: DanceClub) -> None:
+    command = build_change((club.bea,), add=club.eveil, offers_missed_weeks=True)
+    assert not club.app.dues.quote_enrolment(replace(command, changed_on=date(2026, 9, 30))).lowerings
+    assert not club.app.dues.quote_enrolment(replace(command, offers_missed_weeks=False)).lowerings
+
+    set_prorata(club.app, Prorata.MONTH)
+    assert not club.app.dues.quote_enrolment(command).lowerings
+
+
+def test_a_newcomer_from_the_waiting_list_pays_only_the_weeks_that_she_takes(app: Application, club: DanceClub) -> None:
+    set_price(club, "Jazz", 210)
+    schedule_class(club, club.jazz, 2)
+    with app.store.write("Places") as unit:
+        unit.session.scalars(select(ClassSchedule)).one().capacity = 1
+    with answering(lambda _question: True):
+        emma = add_person(app, "Emma Roy", season_year=2026, activity_ids=(club.jazz,))
+    assert club.asked(emma) == {}
+    club.change_bea(stop=club.jazz)
+
+    app.dues.save_enrolment(build_change((emma,), offers_missed_weeks=True, lowerings={club.jazz: WEEKS}))
+    assert club.asked(emma) == {2026: 20 + 115}
+
+    club.go_to(date(2027, 2, 5))
+    app.dues.save_enrolment(build_change((emma,), stop=club.jazz, lowerings={club.jazz: WEEKS}))
+    assert club.asked(emma) == {2026: 20 + 15}
+
+    club.go_to(date(2027, 2, 19))
+    app.dues.save_enrolment(build_change((emma,), add=club.jazz, lowerings={club.jazz: WEEKS}))
+    assert club.asked(emma) == {2026: 20 + 105}
 
 
 def test_a_list_imported_in_january_does_not_make_its_pupils_start_then(app: Application, club: DanceClub) -> None:

@@ -263,6 +263,9 @@ def list_prices(offer: SheetOffer, member: SheetMember) -> dict[str, tuple[TickL
         TickLine(format_rate_label(rate), "", format_rate_price(rate, offer), _is_own_rate(rate, member))
         for rate in _list_offered_rates(offer, member)
     ]
+    if offer.activities and len(offer.rates) == 1 and not offer.rates[0].line.amount:
+        rates = []  # there is nothing to choose and nothing to pay
+
     classes: list[TickLine] = []
     supplements: list[TickLine] = []
     for activity in offer.activities:
@@ -349,6 +352,11 @@ def _list_signature_parts(offer: SheetOffer, member: SheetMember) -> tuple[FormP
         "withdraw a consent, write to: {address}.",
         address=association.email or address,
     )
+    if not association.email and not format_registered_address(association):
+        privacy = _(
+            "The association uses this information to manage your membership. To see it, correct it, have it erased "
+            "or withdraw a consent, ask one of its officers."
+        )
     return (
         SmallPrint(
             _("I apply for membership for {year}, and accept the association’s statutes.", year=offer.season.label)

@@ -33,6 +33,7 @@ class RenewalCorrespondence(LetterCorrespondence):
     Attributes:
         sheet_key: Enclosure key of the sheets.
         renewals: What each reader would owe, by her party id.
+        classless_ids: Those who had a class and would renew with none, so that their price is not known yet.
         offers: By starting year. With rolling years, some members still renew for the previous season.
         sheet_members: By party id, all those whom the renewals enrol.
         has_sheet: Whether the sheets are enclosed, so that the text can mention them.
@@ -41,6 +42,7 @@ class RenewalCorrespondence(LetterCorrespondence):
     sheet_key: ClassVar[str] = "sheet"
 
     renewals: Mapping[int, PlannedDue]
+    classless_ids: frozenset[int]
     offers: Mapping[int, SheetOffer]
     sheet_members: Mapping[int, SheetMember]
     has_sheet: bool = False

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import Any
 
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money
 from secretariat.features.dues.documents.letter_blocks import (
     MAX_REFERENCE_LENGTH,
@@ -54,11 +54,19 @@ class RenewalLetters(RenewalCorrespondence):
         met = [(condition, True) for condition in self._varying_conditions if evaluate_condition(condition, values)]
         return describe_condition_results(met) or _("Usual letter")
 
+    def find_caution(self, addressees: Sequence[Addressee]) -> tuple[str, Sequence[str]]:
+        """Name those whose letter asks them to choose a class."""
+        names = self._list_classless_names([due for addressee in addressees for due in self._list_dues(addressee)])
+        return ngettext(
+            "{count} member has a class to choose", "{count} members have a class to choose", len(names)
+        ), names
+
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the table of the lines if there are several, or the payment instructions."""
         association = self.stationery.association
         dues = self._list_dues(addressee)
         credit = self._sum_credit(dues)
+        classless_names = self._list_classless_names(dues)
 
         # A text that does not give the total may ask the reader to add the arrears herself.
         arrears = self._sum_arrears(dues) if may_use_field(self.body, "total_to_pay") else ZERO
@@ -70,20 +78,27 @@ class RenewalLetters(RenewalCorrespondence):
             shares.append(_build_family_discount_line(dues, family_discount))
         if placeholder == SHARES_TABLE and (len(shares) > 1 or arrears):
             deductions = [(_("Amount paid in advance"), credit), (_("Previous dues"), -arrears)]
-            return build_shares_table(shares, association.currency, deductions)
+            table = build_shares_table(shares, association.currency, deductions)
+            if not classless_names or not table.total:
+                return table
+            rows = (*table.rows, *((name, _("Class to choose"), "") for name in classless_names))
+            return replace(table, rows=rows, total=(_("Total"), _("Without the class to choose"), table.total[-1]))
 
         if placeholder != PAYMENT_INSTRUCTIONS:
             return None
 
         to_pay = sum((due.owed for due in dues), ZERO) - credit + arrears
-        if to_pay <= 0:
+        if to_pay <= 0 and not classless_names:
             return build_enrolment_link(association)
 
         # No due exists yet, so the reference is the season and the members' names.
         subject = pgettext("column", "Dues {year}", year=dues[0].label)
         names = ", ".join(due.enrollees[0].name for due in dues)
         return build_payment_instructions(
-            association, to_pay, f"{subject} {names}"[:MAX_REFERENCE_LENGTH], with_link=True
+            association,
+            None if classless_names else to_pay,
+            f"{subject} {names}"[:MAX_REFERENCE_LENGTH],
+            with_link=True,
         )
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
@@ -100,6 +115,13 @@ class RenewalLetters(RenewalCorrespondence):
         if len(members) > 1 or members[0].is_minor or self.readers[addressee.party_id].is_organisation:
             membership = _("the membership of {member}", member=format_list([member.name for member in members]))
 
+        classless_names = self._list_classless_names(dues)
+
+        def format_total(total: Decimal) -> str:
+            # The amount itself says so, since an association's own text may not mention the class.
+            amount = format_money(total, currency)
+            return _("{amount}, plus the price of the class to choose", amount=amount) if classless_names else amount
+
         family_discount = self._sum_family_discount(dues)
         discounts = {format_applied_discount(due.enrollees, due.reduction, currency) for due in dues}
         return {
@@ -108,8 +130,9 @@ class RenewalLetters(RenewalCorrespondence):
             "membership": membership,
             "enrolment_link": self.stationery.association.enrolment_url,
             "has_sheet": self.has_sheet,
-            "expected": format_money(expected, currency),
-            "total_to_pay": format_money(expected - credit + debt, currency),
+            "expected": format_total(expected),
+            "total_to_pay": format_total(expected - credit + debt),
+            "without_class": format_list(classless_names) if classless_names else "",
             "earlier_debt": format_money(debt, currency) if debt else "",
             "credit": format_money(credit, currency) if credit else "",
             "activities": format_activities_phrase(members, self.activity_names, self.supplement_ids),
@@ -119,6 +142,9 @@ class RenewalLetters(RenewalCorrespondence):
 
     def _list_dues(self, addressee: Addressee) -> list[PlannedDue]:
         return [self.renewals[party_id] for party_id in addressee.joint_ids or (addressee.party_id,)]
+
+    def _list_classless_names(self, dues: Sequence[PlannedDue]) -> list[str]:
+        return [member.name for due in dues for member in due.enrollees if member.party_id in self.classless_ids]
 
     def _sum_arrears(self, dues: Sequence[PlannedDue]) -> Decimal:
         debts = {due_id: amount for due in dues for due_id, amount in self.earlier_debts[due.party_id].items()}

@@ -13,9 +13,15 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.due_states import DueState, load_due_states
-from secretariat.features.dues.queries.enrolments import is_not_enrolled, load_later_joiner_ids, load_members
+from secretariat.features.dues.queries.enrolments import (
+    is_not_enrolled,
+    load_enrollees,
+    load_later_joiner_ids,
+    load_members,
+)
 from secretariat.features.dues.queries.family_reductions import Companions, FamilyPlanner
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
+from secretariat.features.dues.queries.rates import load_activity_prices
 from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.campaigns import UncallableMember
@@ -26,7 +32,12 @@ from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.rules.shares import build_shares, list_priced_amounts
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember, Membership, Party
-from secretariat.features.members.queries.season_members import MAX_FILTERED_PARTIES, load_season_members
+from secretariat.features.members.queries.dues_options import load_class_names
+from secretariat.features.members.queries.season_members import (
+    MAX_FILTERED_PARTIES,
+    load_season_members,
+    narrow_to_parties,
+)
 from secretariat.features.members.rules.members import State
 
 
@@ -143,6 +154,22 @@ def load_lapsed_ids(session: Session, terms: SeasonTerms, renewals: Collection[P
     members = load_season_members(session, previous_year, {party_id for due in dues for party_id in due.party_ids})
     lapsed = (due for due in dues if all(members[party_id].is_to_renew for party_id in due.party_ids))
     return frozenset(party_id for due in lapsed for party_id in due.party_ids)
+
+
+def load_classless_ids(session: Session, terms: SeasonTerms, renewals: Collection[PlannedDue]) -> frozenset[int]:
+    """Load the ids of those who had a class the season before and would renew with none, though some are offered."""
+    class_ids = load_class_names(session).keys()
+    classless_ids: set[int] = set()
+    for year in {due.year for due in renewals}:
+        members = (member for due in renewals if due.year == year for member in due.enrollees)
+        party_ids = {member.party_id for member in members if class_ids.isdisjoint(member.activities)}
+        if not party_ids or class_ids.isdisjoint(load_activity_prices(session, year)):
+            continue
+
+        is_previous = (Enrolment.year == year - 1, narrow_to_parties(Enrolment.party_id, party_ids))
+        former = load_enrollees(session, terms.today, *is_previous).values()
+        classless_ids |= party_ids & {one.party_id for one in former if class_ids & one.charged_activities.keys()}
+    return frozenset(classless_ids)
 
 
 def _load_members_to_enrol(

@@ -66,25 +66,28 @@ class FreedMoney(Struct, frozen=True, kw_only=True):
 
     Attributes:
         refundable: By payment id, what is left once ``passed_on`` and ``offered`` are spent.
+        refunds: The same sums, by the name of whom they go to.
         passed_on: By debtor's name, what goes to other debts without a question.
         offered: By debtor's name, what saving asks to spend on relatives' debts.
         spent_unless_refunded: By member's name, the part of ``refundable`` that would pay her own other dues.
     """
 
     refundable: Mapping[int, Decimal] = msgspec.field(default_factory=dict)
+    refunds: Mapping[str, Decimal] = msgspec.field(default_factory=dict)
     passed_on: Mapping[str, Decimal] = msgspec.field(default_factory=dict)
     offered: Mapping[str, Decimal] = msgspec.field(default_factory=dict)
     spent_unless_refunded: Mapping[str, Decimal] = msgspec.field(default_factory=dict)
 
 
 class LoweringQuestion(Struct, frozen=True, kw_only=True):
-    """The question by how much dues are lowered for a class that pupils stop, or start in place of another.
+    """The question by how much dues are lowered for a class that pupils stop, or start during the season.
 
     Attributes:
         cost: What the class costs all those pupils after discounts. The other amounts are totals too.
         highest_cost: The largest sum that may be typed for each pupil.
         weeks: The weeks that each does not take between ``first_on`` and ``last_on``; None if they differ.
         chosen_amount: What the user's answer takes off; None without an answer.
+        is_optional: The class is simply added, so it costs its whole price unless the user says otherwise.
     """
 
     activity_id: int
@@ -98,6 +101,7 @@ class LoweringQuestion(Struct, frozen=True, kw_only=True):
     first_on: date
     last_on: date
     chosen_amount: Decimal | None
+    is_optional: bool = False
 
 
 class EnrolmentQuote(Struct, frozen=True, kw_only=True):

@@ -5,11 +5,12 @@ See docs/design/money.md#stopping-a-class.
 
 import enum
 from collections.abc import Collection, Sequence
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 
 from secretariat.core.money import Currency, round_half_up
 from secretariat.core.structs import Struct
+from secretariat.features.dues.rules.classes import Schedule
 from secretariat.features.ledger.rules.kinds import ZERO
 
 _DAYS_PER_WEEK = 7
@@ -41,7 +42,7 @@ class Lowering(Struct, frozen=True, kw_only=True):
 
 
 class ClassChange(Struct, frozen=True, kw_only=True):
-    """The stop of a class, or its start in place of another or after a stop. ``price`` is before any discount."""
+    """The stop of a class, or its late start, even in place of another or after a stop. ``price`` is undiscounted."""
 
     activity_id: int
     changed_on: date
@@ -84,7 +85,7 @@ def drop_last_change(changes: Sequence[ClassChange], activity_ids: Collection[in
 
 
 def count_weeks_off(
-    earlier: Sequence[ClassChange], on: date, first_on: date, end_on: date, *, is_stop: bool
+    earlier: Sequence[ClassChange], on: date, first_on: date, end_on: date, schedule: Schedule, *, is_stop: bool
 ) -> Lowering:
     """Return the share of a class's weeks that a pupil does not take because she stops or starts it on a day.
 
@@ -95,24 +96,38 @@ def count_weeks_off(
         first_on: The day on which the class began for her, unless it began with one of those changes.
         end_on: The day after the class's last.
     """
+    lesson_days = _list_week_openings(schedule, first_on, end_on)
 
-    def clamp(day: date) -> date:
-        return min(max(day, first_on), end_on)
+    def count_left(day: date) -> int:
+        if lesson_days is not None:
+            return sum(lesson_on >= day for lesson_on in lesson_days)
+        return round(max((end_on - max(day, first_on)).days, 0) / _DAYS_PER_WEEK)
 
-    taken_days = 0
+    taken_count = 0
     since = first_on
     for change in earlier:
         if change.is_stop:
-            taken_days += (clamp(change.changed_on) - since).days
-        since = clamp(change.changed_on)
+            taken_count += count_left(since) - count_left(change.changed_on)
+        since = change.changed_on
 
-    days_left = (end_on - clamp(on)).days
     if is_stop:
-        days_off = days_left
-        day_count = taken_days + (end_on - since).days
-    else:
-        day_count = (end_on - first_on).days
-        days_off = day_count - taken_days - days_left
-    if day_count <= 0:
-        return Lowering()
-    return Lowering(weeks_off=round(days_off / _DAYS_PER_WEEK), week_count=round(day_count / _DAYS_PER_WEEK))
+        return Lowering(weeks_off=count_left(on), week_count=taken_count + count_left(since))
+    week_count = count_left(first_on)
+    return Lowering(weeks_off=week_count - taken_count - count_left(on), week_count=week_count)
+
+
+def _list_week_openings(schedule: Schedule, first_on: date, end_on: date) -> list[date] | None:
+    """List the first lesson of each week that has one before ``end_on``; None if the class's days are unknown."""
+    weekdays = {slot.weekday for slot in schedule.slots}
+    if not weekdays:
+        known_on = schedule.starts_on or schedule.ends_on
+        if known_on is None:
+            return None
+        weekdays = {known_on.weekday()}
+
+    by_monday: dict[date, date] = {}
+    for offset in range((end_on - first_on).days):
+        day = first_on + timedelta(offset)
+        if day.weekday() in weekdays:
+            by_monday.setdefault(day - timedelta(day.weekday()), day)
+    return list(by_monday.values())

@@ -8,9 +8,11 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from functools import cached_property
 
 from sqlalchemy import select
 
+from secretariat.core.date_arithmetic import add_months
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
@@ -27,9 +29,11 @@ from secretariat.features.dues.rules.class_changes import (
     LoweringChoice,
     count_weeks_off,
     find_stops,
+    find_substitute_ids,
 )
 from secretariat.features.dues.rules.classes import Schedule
 from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, list_priced_amounts, sum_shares
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.field_checks import check_field_amount
@@ -48,6 +52,7 @@ class _PupilChange(Struct, frozen=True, kw_only=True):
     weeks: Lowering
     first_on: date
     last_on: date
+    is_optional: bool
 
 
 class ClassChanges:
@@ -63,6 +68,7 @@ class ClassChanges:
         self._currency = repricing.prices.currency
         self._activities = {activity.id: activity for activity in unit.session.scalars(select(Activity))}
         self._changes: dict[int, list[ClassChange]] = {}  # by party id
+        self._late_keys: set[ShareKey] = set()
         self._by_activity: dict[int, list[_PupilChange]] | None = None
 
     def set_aside(self, edited: Enrollee) -> Enrollee:
@@ -90,6 +96,29 @@ class ClassChanges:
         taken_ids = (edited.activities.keys() | stopped_ids) - started_ids
         return replace(edited, activities={id_: prices[id_] for id_ in sorted(taken_ids)})
 
+    def offer_missed_weeks(self, party_id: int, activity_ids: Collection[int]) -> None:
+        """Ask also about some classes that an enrollee has just been given, if they began a month ago or more.
+
+        These questions need no answer. A season with its own rule for late joining has none.
+        """
+        repricing = self._repricing
+        if repricing.prices.late_joining.prorata is not Prorata.NONE:
+            return
+
+        member = repricing.members[party_id]
+        for activity_id in sorted(member.activities.keys() & activity_ids):
+            starts_on = self._schedules.get(activity_id, Schedule()).starts_on or repricing.terms.starts_on
+            if self._activities[activity_id].is_supplement or self._on < add_months(starts_on, 1):
+                continue
+            price = member.activities[activity_id]
+            start = ClassChange(activity_id=activity_id, changed_on=self._on, is_stop=False, price=price)
+            self._changes.setdefault(party_id, []).append(start)
+            self._late_keys.add(ShareKey(party_id, activity_id))
+
+    @cached_property
+    def _schedules(self) -> Mapping[int, Schedule]:
+        return load_schedules(self._unit.session, self._repricing.terms.year)
+
     def _check_order(self, member: Enrollee, activity_ids: Collection[int]) -> None:
         for change in reversed(member.changes):
             if change.activity_id in activity_ids and change.changed_on > self._on:
@@ -107,6 +136,8 @@ class ClassChanges:
         for activity_id, pupils in self._get_pupil_changes().items():
             if not any(pupil.cost for pupil in pupils):
                 continue
+            is_optional = all(pupil.is_optional for pupil in pupils)
+            answer = answers.get(activity_id, LoweringChoice.NOTHING if is_optional else None)
             first = pupils[0]
             has_same_weeks = len({(pupil.weeks, pupil.first_on, pupil.last_on) for pupil in pupils}) == 1
             question = LoweringQuestion(
@@ -120,7 +151,8 @@ class ClassChanges:
                 weeks=first.weeks if has_same_weeks else None,
                 first_on=first.first_on,
                 last_on=first.last_on,
-                chosen_amount=self._sum_lowerings(pupils, answers[activity_id]) if activity_id in answers else None,
+                chosen_amount=None if answer is None else self._sum_lowerings(pupils, answer),
+                is_optional=is_optional,
             )
             questions.append(question)
         return tuple(sorted(questions, key=lambda question: not question.is_stop))
@@ -136,7 +168,8 @@ class ClassChanges:
             if isinstance(answer, Decimal):
                 self._check_sum(answer, max(pupil.cost for pupil in pupils), activity_id)
             for pupil in pupils:
-                by_party[pupil.party_id].append(replace(pupil.change, lowering=_build_lowering(pupil, answer)))
+                if not pupil.is_optional or answer is not LoweringChoice.NOTHING:
+                    by_party[pupil.party_id].append(replace(pupil.change, lowering=_build_lowering(pupil, answer)))
 
         members = self._repricing.members
         self._repricing.change_classes([members[party_id].add_changes(added) for party_id, added in by_party.items()])
@@ -162,7 +195,6 @@ class ClassChanges:
     def _list_pupil_changes(self) -> list[_PupilChange]:
         repricing = self._repricing
         repricing.update_family_reductions()
-        schedules = load_schedules(self._unit.session, repricing.terms.year)
         added_on = self._load_addition_dates()
         agreed_costs = self._load_agreed_costs()
 
@@ -175,14 +207,13 @@ class ClassChanges:
             for change in changes:
                 key = ShareKey(party_id, change.activity_id)
                 earlier = [other for other in member.changes if other.activity_id == change.activity_id]
-                schedule = schedules.get(change.activity_id, Schedule())
+                schedule = self._schedules.get(change.activity_id, Schedule())
                 last_on = schedule.ends_on or due.ends_on
-                first_on = max(
-                    schedule.starts_on or due.starts_on,
-                    repricing.prices.find_first_day(member),
-                    added_on.get(key, date.min),
-                )
-                weeks = count_weeks_off(earlier, self._on, first_on, last_on + DAY, is_stop=change.is_stop)
+                first_on = schedule.starts_on or due.starts_on
+                # The weeks that she missed before a late start are part of what the whole price pays for.
+                if key not in self._late_keys and not _has_started_late(member, earlier):
+                    first_on = max(first_on, repricing.prices.find_first_day(member), added_on.get(key, date.min))
+                weeks = count_weeks_off(earlier, self._on, first_on, last_on + DAY, schedule, is_stop=change.is_stop)
                 if change.is_stop and earlier and not earlier[0].is_stop:
                     first_on = max(first_on, earlier[0].changed_on)
 
@@ -193,7 +224,13 @@ class ClassChanges:
                     weeks = replace(weeks, amount_off=weeks.compute(cost, self._currency))
                 pupils.append(
                     _PupilChange(
-                        party_id=party_id, change=change, cost=cost, weeks=weeks, first_on=first_on, last_on=last_on
+                        party_id=party_id,
+                        change=change,
+                        cost=cost,
+                        weeks=weeks,
+                        first_on=first_on,
+                        last_on=last_on,
+                        is_optional=key in self._late_keys,
                     )
                 )
         return pupils
@@ -233,6 +270,13 @@ class ClassChanges:
         if not total or kept >= total:
             return lines
         return {key: round_half_up(amount * max(kept, ZERO) / total, self._currency) for key, amount in lines.items()}
+
+
+def _has_started_late(member: Enrollee, changes: Sequence[ClassChange]) -> bool:
+    """Return whether her changes of one class begin with a start that replaced no other class."""
+    return (
+        bool(changes) and not changes[0].is_stop and changes[0].activity_id not in find_substitute_ids(member.changes)
+    )
 
 
 def _build_lowering(pupil: _PupilChange, answer: LoweringAnswer) -> Lowering:

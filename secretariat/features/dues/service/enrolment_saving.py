@@ -12,12 +12,13 @@ from sqlalchemy import func, select
 
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.field_copying import Unchanged
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, ngettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.commands import SaveEnrolment
+from secretariat.features.dues.queries.class_places import load_waiting_rows
 from secretariat.features.dues.queries.enrolment_form import load_season_offer
 from secretariat.features.dues.queries.season_periods import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
@@ -29,17 +30,19 @@ from secretariat.features.dues.service.class_changes import ClassChanges
 from secretariat.features.dues.service.collection import change_due_amount
 from secretariat.features.dues.service.enrolling import check_can_enrol
 from secretariat.features.dues.service.enrolment_quotes import DuesSnapshot, quote_unenrolled
+from secretariat.features.dues.service.freed_money_quotes import name_refunds
 from secretariat.features.dues.service.later_seasons import offer_added_activities
 from secretariat.features.dues.service.record_following import list_open_years, mark_followed
 from secretariat.features.dues.service.renewal_choices import save_renewal_choices
 from secretariat.features.dues.service.renewals import renew_members
 from secretariat.features.dues.service.repricing import Repricing
+from secretariat.features.dues.text.payment_phrases import format_refunds
 from secretariat.features.ledger.field_checks import check_field_amount
 from secretariat.features.ledger.locked_dates import build_locked_date_error
 from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.reversals import refund_on_typed_date
-from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.models import Category, Headcount, Party
 from secretariat.features.members.mutations.dues_options import check_discount
 from secretariat.features.members.mutations.edit_member import set_headcount
@@ -69,7 +72,9 @@ def save_enrolment(
         on = _find_change_date(unit, command, offer, needs_date=not is_draft)
         questions = _change_enrolments(unit, command, offer, on, is_draft=is_draft)
     elif enrols:
+        joined_ids = _list_joined_classes(unit, command, offer)
         waiting_ids -= _enrol(unit, command)
+        questions = _deduct_missed_weeks(unit, command, joined_ids)
     else:
         _record_headcount(unit, command, load_today(unit))
         unit.label(N_("Choices for {year} saved"), year=offer.period.label)
@@ -214,6 +219,8 @@ def _edit_enrollees(
         repricing.change(class_changes.set_aside(changed) if class_changes else changed)
         if command.amount is not None:
             repricing.set_total(party_id, command.amount, command.reason)
+        elif class_changes and command.offers_missed_weeks:
+            class_changes.offer_missed_weeks(party_id, choice.activity_ids - member.charged_activities.keys())
         if choice != offer.choices[party_id]:
             unit.touch(unit.get(Party, party_id))  # for her history
 
@@ -232,6 +239,38 @@ def _enrol(unit: WriteUnit, command: SaveEnrolment) -> set[int]:
         (party_id,) = command.party_ids
         set_enrolment_amount(unit, party_id, plan.by_party[party_id].year, command.amount, on, command.reason)
     return set(plan.by_party)
+
+
+def _list_joined_classes(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> dict[int, set[int]]:
+    """List by party id the classes of new enrolments whose missed weeks may be deducted: those added or waited for."""
+    if not command.offers_missed_weeks or command.amount is not None or (offer.is_over and not command.changed_on):
+        return {}
+
+    joined_ids = {party_id: set(edit.added_ids) for party_id, edit in command.edits.items()}
+    for wait in load_waiting_rows(unit.session, command.year):
+        if wait.party_id in joined_ids:
+            joined_ids[wait.party_id].add(wait.activity_id)
+    return {party_id: activity_ids for party_id, activity_ids in joined_ids.items() if activity_ids}
+
+
+def _deduct_missed_weeks(
+    unit: WriteUnit, command: SaveEnrolment, joined_ids: Mapping[int, Collection[int]]
+) -> tuple[LoweringQuestion, ...]:
+    """Lower new enrolments by the answers about the classes that they join late, and return those questions."""
+    if not joined_ids:
+        return ()
+
+    on = command.changed_on or load_today(unit)
+    repricing = _start_repricing(unit, command.year, joined_ids.keys(), on)
+    class_changes = ClassChanges(unit, repricing, on)
+    for party_id in sorted(joined_ids.keys() & repricing.members.keys()):
+        class_changes.offer_missed_weeks(party_id, joined_ids[party_id])
+
+    questions = class_changes.list_questions(command.lowerings)
+    if any(question.chosen_amount for question in questions):
+        class_changes.apply(command.lowerings)
+        repricing.apply(accept_changes, is_quiet=True)
+    return questions
 
 
 def _record_headcount(unit: WriteUnit, command: SaveEnrolment, called_on: date) -> None:
@@ -264,8 +303,11 @@ def _refund(unit: WriteUnit, refundable: Mapping[int, Decimal], on: date, method
     unit.require_permission(Permission.MONEY)
     for payment_id, amount in excess.items():
         refund_on_typed_date(unit, payment_id, amount, on, method)
-    total = format_money(sum(excess.values(), ZERO), load_currency(unit.session))
-    unit.notices.append(_("A refund of {amount} was recorded.", amount=total))
+    refunds = name_refunds(unit, excess)
+    listed = format_refunds(refunds, load_currency(unit.session).code)
+    unit.notices.append(
+        ngettext("Refund recorded: {refunds}.", "Refunds recorded: {refunds}.", len(refunds), refunds=listed)
+    )
 
 
 def _pass_on_choices(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer, waiting_ids: set[int]) -> None:

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping
 from decimal import Decimal
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.pipeline import Pipeline
@@ -62,8 +62,10 @@ class PaymentsSnapshot:
         left = _sum_credits(answered)
         excess = spent + min(gain, sum(left.values(), ZERO))
 
+        refundable = _share_refund(excess, _subtract(_sum_credits(changed), credits), left)
         return FreedMoney(
-            refundable=_share_refund(excess, _subtract(_sum_credits(changed), credits), left),
+            refundable=refundable,
+            refunds=name_refunds(self._unit, refundable),
             passed_on=self._name_debtors(passed_on),
             offered=self._name_debtors(_subtract(_sum_by_debt(answered), _sum_by_debt(settled))),
             spent_unless_refunded=self._name_debtors(own_dues),
@@ -88,6 +90,17 @@ class PaymentsSnapshot:
             name = debt.counterparty if debt.party_id is None else self._unit.get(Party, debt.party_id).name
             amounts[name] = amounts.get(name, ZERO) + part
         return amounts
+
+
+def name_refunds(unit: WriteUnit, amounts: Mapping[int, Decimal]) -> dict[str, Decimal]:
+    """Add up refunds, given by payment id, by the name of who paid."""
+    name = func.coalesce(func.nullif(Payment.payer_name, ""), Party.name, Payment.payer)
+    payers = select(Payment.id, name).outerjoin(Party, Party.id == Payment.party_id)
+    refunds = defaultdict[str, Decimal](Decimal)
+    for payment_ids in chunk_ids(amounts.keys()):
+        for payment_id, payer in unit.session.execute(payers.where(Payment.id.in_(payment_ids))):
+            refunds[payer] += amounts[payment_id]
+    return dict(sorted(refunds.items()))
 
 
 def _share_refund(amount: Decimal, freed: Mapping[int, Decimal], left: Collection[int]) -> dict[int, Decimal]:

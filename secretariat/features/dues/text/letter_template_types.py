@@ -168,6 +168,12 @@ RENEWAL = TemplateType(
                 if_not=N_("the family discount does not apply"),
                 is_personal=True,
             ),
+            "without_class": MergeField(
+                label=N_("Members with a class to choose"),
+                if_so=N_("a class must be chosen"),
+                if_not=N_("no class must be chosen"),
+                is_personal=True,
+            ),
             "expected": MergeField(label=N_("Amount expected"), is_personal=True),
             "total_to_pay": MergeField(label=N_("Total to pay"), is_personal=True),
             "credit": _CREDIT,

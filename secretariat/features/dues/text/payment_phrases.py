@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
+from decimal import Decimal
 
 from secretariat.core.i18n import N_, _, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import (
@@ -154,3 +155,9 @@ def format_refund_label(how: str) -> str:
     """Format a label such as « Remboursement par virement » from a formatted method, which may be empty."""
     noun = pgettext("payment", "Refund")
     return f"{noun} {how}".strip()
+
+
+def format_refunds(refunds: Mapping[str, Decimal], currency: str) -> str:
+    """Say who gets how much, from the sums by name."""
+    parts = [_("{amount} to {name}", amount=format_money(part, currency), name=name) for name, part in refunds.items()]
+    return format_list(parts)

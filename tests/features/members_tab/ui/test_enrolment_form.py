@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from datetime import date
+from decimal import Decimal
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
@@ -11,7 +12,12 @@ from PySide6.QtWidgets import QApplication, QLabel, QWidget
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.dues.ui.shared.choice_fields import ChoiceFields
-from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog, open_enrolment_dialog
+from secretariat.features.dues.ui.shared.enrolment_dialog import (
+    EnrolmentDialog,
+    open_enrolment_dialog,
+    open_stopping_dialog,
+)
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members_tab.ui.editor import MemberEditor
 from secretariat.features.members_tab.ui.page import MembersPage
@@ -164,6 +170,40 @@ def test_the_main_button_charges_an_added_class_this_season(club: DanceClub, scr
     screen.click(dialog.record)
     assert club.asked() == {2026: 370 + 200}
     assert club.renewal() == 370 + 200
+
+
+def test_a_class_added_in_january_offers_to_deduct_the_weeks_missed(club: DanceClub, screen: Screen) -> None:
+    dialog = screen.open_first_member()
+    screen.click(get_choices(dialog).activities.boxes[club.eveil])
+    box = dialog.lowerings.boxes[club.eveil]
+    assert box.nothing.isChecked()
+    assert dialog.fields.amount.isVisible()
+
+    screen.click(box.weeks)
+    screen.click(dialog.record)
+    assert club.asked() == {2026: 370 + Decimal("126.92")}
+
+
+def test_closing_a_class_asks_only_the_date_and_the_deduction_and_names_each_refund(
+    club: DanceClub, screen: Screen
+) -> None:
+    emma = add_person(club.app, "Emma Roy", activity_ids=(club.jazz,))
+    club.app.dues.mark_paid([emma], PaymentMethod.CASH, club.app.today)
+    open_stopping_dialog(screen.page, club.jazz, 2026)
+    screen.wait()
+    screen.wait()
+    dialog = QApplication.activeModalWidget()
+    assert {key for key, field in dialog.form.fields.items() if field.isVisible()} == {"changed_on", "lowerings"}
+
+    screen.click(dialog.lowerings.boxes[club.jazz].weeks)
+    screen.click(dialog.refund)
+    texts = " ".join(map(read_text, dialog.form.fields["is_refunded"].findChildren(QLabel)))
+    assert "190,38 € à Bea Noel et 190,38 € à Emma Roy" in texts
+
+    screen.click(dialog.record)
+    assert [refund.amount for payment in club.app.dues.payments() for refund in payment.refunds] == [
+        Decimal("190.38")
+    ] * 2
 
 
 def stop_jazz_for_next_season(club: DanceClub, screen: Screen) -> EnrolmentDialog:

@@ -12,13 +12,13 @@ from PySide6.QtWidgets import QCheckBox
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_list, format_money, format_short_date
+from secretariat.core.locale_formatting import format_list, format_money, format_short_date, join_texts
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
-from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text.payment_phrases import PAYMENT_METHOD_LABELS, format_refunds
 from secretariat.features.dues.ui.shared.enrolment_fields import EnrolmentFields
 from secretariat.features.dues.ui.shared.enrolment_rows import EnrolmentRows
 from secretariat.features.dues.ui.shared.lowerings_field import LoweringsField
@@ -127,6 +127,8 @@ class EnrolmentDialog(FormDialog):
         self._add_fields(form, get_category_title(page.context.member_kind))
         if stopped_id is not None:
             self.members.rows[0].unfold().show_edit(EnrolmentEdit(removed_ids=frozenset({stopped_id})))
+            form.fields["season_year"].hide()
+            form.fields["members"].hide()
 
         members = (stopped_id or 0, *draft.names, *sorted(draft.renewed_ids or ()))
         super().__init__(
@@ -137,7 +139,7 @@ class EnrolmentDialog(FormDialog):
             make=self._build_command,
             send=page.context.opened.dues.save_enrolment,
             then=then,
-            size=QSize(800, 660),
+            size=QSize(800, 520 if self._stops_class else 660),
             draft_name=f"enrolment:{draft.year}:{hash(members)}",
             over=over,
         )
@@ -176,7 +178,8 @@ class EnrolmentDialog(FormDialog):
         form.add_widget(wrap_layout(row(self.give_up, self.more, None)))
 
         self.cause = RadioField({ChangeCause.MISTAKE: _("Entry mistake"), ChangeCause.NEW_FACT: _("Change on…")})
-        form.add("cause", _("Kind of change"), self.cause, 6, value=ChangeCause.NEW_FACT)
+        cause_span = COLUMNS if self._stops_class else 6  # hidden, it would leave a gap before the date
+        form.add("cause", _("Kind of change"), self.cause, cause_span, value=ChangeCause.NEW_FACT)
         if not is_renewal:
             form.add_date("changed_on", _("Date of the change"), tense=DateTense.PAST, span=6)
         self.lowerings = LoweringsField(get_currency(self._enrolment.currency))
@@ -199,13 +202,17 @@ class EnrolmentDialog(FormDialog):
         if self._enrolment.is_renewal:
             self.record.setFocus()
         else:
-            self.form.focus("members")
+            self.form.focus("changed_on" if self._stops_class else "members")
 
     def show_error(self, error: UserError) -> None:
         super().show_error(error)
         self.fields.reload_total()
 
     # What the form is doing
+
+    @property
+    def _stops_class(self) -> bool:
+        return self._closed_id is not None
 
     @property
     def _is_change(self) -> bool:
@@ -257,12 +264,15 @@ class EnrolmentDialog(FormDialog):
             for activity_id, day in self.fields.offer.stopped_on.items()
         ]
         self.stopped.setText(" ".join(stops))
-        self.stopped.setVisible(bool(stops))
+        self.stopped.setVisible(bool(stops) and not self._stops_class)
 
         # A refused sum leaves no quote, and its question must stay.
         asked_ids = set(self.lowerings.boxes)
         if self.fields.quote is not None:
             self.lowerings.show_questions(self.fields.quote.lowerings)
+        only_adds = all(box.is_optional for box in self.lowerings.boxes.values())
+        title = _("The lessons have already begun") if only_adds else _("By how much is the due lowered?")
+        self.form.fields["lowerings"].title.setText(title)
         self.form.fields["lowerings"].setVisible(bool(self.lowerings.boxes) and not self._is_mistake)
         if self.lowerings.boxes.keys() - asked_ids:
             scroll_into_view(self.lowerings)
@@ -281,14 +291,14 @@ class EnrolmentDialog(FormDialog):
         """Show the headcount of the call, if the member's rate has brackets."""
         offer = self.fields.offer
         field = self.form.fields["headcount"]
-        field.setVisible(offer.depends_on_headcount(self.members.value()))
+        field.setVisible(offer.depends_on_headcount(self.members.value()) and not self._stops_class)
         if offer.headcount is not None:
             field.title.setText(_("Headcount on {date}", date=format_short_date(offer.headcount.counted_on)))
 
     def _show_amount(self, quote: EnrolmentQuote, *, is_for_one: bool) -> None:
         is_typed = bool(self.fields.amount.text())
         is_offered = is_for_one and self._may_set_dues and (self._is_change or (self._enrols and self._shows_more))
-        is_offered = is_offered and not self.lowerings.boxes
+        is_offered = is_offered and not self.lowerings.sets_amount and not self._stops_class
         self.form.fields["amount"].setVisible(is_offered or (is_typed and is_for_one))
         self.form.fields["reason"].setVisible(is_typed and is_for_one)
 
@@ -298,7 +308,7 @@ class EnrolmentDialog(FormDialog):
 
     def _show_refund(self, quote: EnrolmentQuote) -> None:
         self.refund.setText(_("Refund {amount}", amount=format_money(quote.excess, self._enrolment.currency)))
-        self.form.fields["is_refunded"].set_help(_explain_unrefunded(quote, self._enrolment.currency))
+        self.form.fields["is_refunded"].set_help(_explain_refund(quote, self._enrolment.currency))
         if quote.excess > 0 and self.lowerings.boxes and self.form.fields["is_refunded"].isHidden():
             scroll_into_view(self.form.fields["is_refunded"])
         self.form.fields["is_refunded"].setVisible(quote.excess > 0)
@@ -306,7 +316,7 @@ class EnrolmentDialog(FormDialog):
         self.form.fields["refunded_on"].setVisible(self._is_refunded)
 
     def _show_date(self) -> None:
-        self.form.fields["cause"].setVisible(self._is_change)
+        self.form.fields["cause"].setVisible(self._is_change and not self._stops_class)
         field = self.form.fields["changed_on"]
         if self._is_change:
             field.title.setText(_("Date of the change"))
@@ -367,6 +377,7 @@ class EnrolmentDialog(FormDialog):
             is_mistake=self._is_mistake,
             changed_on=changed_on,
             lowerings=self.lowerings.value(),
+            offers_missed_weeks=not self._enrolment.is_renewal,
             amount=self._read_shown("amount"),
             headcount=self._read_corrected_headcount(),
             over={party_id: choices[party_id] for party_id in edits if party_id in choices},
@@ -383,6 +394,12 @@ class EnrolmentDialog(FormDialog):
         if self.fields.quote is not None and command.amount is None:
             command = replace(command, seen_amount=self.fields.quote.after)
         return command
+
+
+def _explain_refund(quote: EnrolmentQuote, currency: str) -> str:
+    refunds = quote.freed.refunds
+    listed = _("That is {refunds}.", refunds=format_refunds(refunds, currency)) if refunds else ""
+    return join_texts(listed, _explain_unrefunded(quote, currency))
 
 
 def _explain_unrefunded(quote: EnrolmentQuote, currency: str) -> str:

@@ -1,4 +1,4 @@
-"""Ask, in the form of an enrolment, by how much the due is lowered for each class that is stopped or changed."""
+"""Ask, in the form of an enrolment, by how much the due is lowered for each class that is stopped or started."""
 
 from collections.abc import Sequence
 
@@ -18,13 +18,14 @@ _AMOUNT_WIDTH = 110
 
 
 class LoweringBox(QWidget):
-    """The three answers for one class, of which none is chosen at first."""
+    """The three answers for one class, of which none is chosen at first unless the question is optional."""
 
     changed = Signal()
 
-    def __init__(self, currency: Currency) -> None:
+    def __init__(self, currency: Currency, *, is_optional: bool) -> None:
         super().__init__()
         self._currency = currency
+        self.is_optional = is_optional
         self.heading = label("", "strong", wrap=True)
         self.nothing = QRadioButton()
         self.weeks = QRadioButton()
@@ -34,6 +35,7 @@ class LoweringBox(QWidget):
 
         typed = row(self.other, self.amount, self.limit, None)
         self.setLayout(column(self.heading, self.nothing, self.weeks, typed, spacing=2))
+        self.nothing.setChecked(is_optional)
         for radio in (self.nothing, self.weeks, self.other):
             radio.clicked.connect(self.changed)
         self.other.clicked.connect(self.amount.setFocus)
@@ -74,7 +76,7 @@ class LoweringBox(QWidget):
         if question.weeks is None:
             return _("{weeks}, for each: {amount} in all", weeks=subject, amount=amount)
         return _(
-            "{weeks}: {amount} ({count} out of {total}, from {first} to {last})",
+            "{weeks}: {amount} ({count} out of {total}; the {total} weeks run from {first} to {last})",
             weeks=subject,
             amount=amount,
             count=question.weeks.weeks_off,
@@ -86,7 +88,7 @@ class LoweringBox(QWidget):
     def read_answer(self) -> LoweringAnswer | None:
         """Return the answer; None until one is chosen, or while the typed sum is not an amount."""
         if self.nothing.isChecked():
-            return LoweringChoice.NOTHING
+            return None if self.is_optional else LoweringChoice.NOTHING
         if self.weeks.isChecked():
             return LoweringChoice.WEEKS
         return self.amount.value() if self.other.isChecked() else None
@@ -110,7 +112,8 @@ class LoweringsField(QWidget):
 
     def show_questions(self, questions: Sequence[LoweringQuestion]) -> None:
         """Show these questions only. The answer to one that is no longer asked is forgotten."""
-        for activity_id in self.boxes.keys() - {question.activity_id for question in questions}:
+        asked = {(question.activity_id, question.is_optional) for question in questions}
+        for activity_id in [id_ for id_, box in self.boxes.items() if (id_, box.is_optional) not in asked]:
             box = self.boxes.pop(activity_id)
             self._column.removeWidget(box)
             box.hide()
@@ -118,10 +121,15 @@ class LoweringsField(QWidget):
 
         for rank, question in enumerate(questions):
             if question.activity_id not in self.boxes:
-                box = self.boxes[question.activity_id] = LoweringBox(self._currency)
+                box = self.boxes[question.activity_id] = LoweringBox(self._currency, is_optional=question.is_optional)
                 self._column.insertWidget(rank, box)
                 box.changed.connect(self.value_changed)
             self.boxes[question.activity_id].show_question(question)
+
+    @property
+    def sets_amount(self) -> bool:
+        """Return whether an answer is needed or was given, so that no total may be typed beside it."""
+        return any(not box.is_optional or not box.nothing.isChecked() for box in self.boxes.values())
 
     def value(self) -> dict[int, LoweringAnswer]:
         """Return the answers given so far, by activity id."""

@@ -107,10 +107,12 @@ class ComposerOptionsPanel(QFrame):
         self.test_check = SendChecklistItem()
         self.bounces_check = SendChecklistItem()
         self.pages_check = SendChecklistItem()
+        self.caution_check = SendChecklistItem()
         self.show_deliveries((), ())
 
         body = self._build_body()
         self.show_letter_warnings((), 0, 0, ())
+        self.show_caution("", ())
         self.setLayout(row(divider_line(vertical=True), (ScrollColumn(body), 1), spacing=0))
 
     def _create_message_options(self) -> None:
@@ -164,6 +166,7 @@ class ComposerOptionsPanel(QFrame):
             divider_line(),
             proof,
             self.streets_check,
+            self.caution_check,
             self.bounces_check,
             self.pages_check,
             self.duplicates_check,
@@ -316,6 +319,12 @@ class ComposerOptionsPanel(QFrame):
             self.test_check.set_status("ok", _("Test sent at {time}", time=test_sent_at), _("Check it in your inbox."))
         else:
             self.test_check.set_status("wait", _("No test sent yet"), _("Send yourself a test to check the message."))
+
+    def show_caution(self, text: str, names: Sequence[str]) -> None:
+        """Show what this kind of letter has to say about some recipients; nothing without names."""
+        self.caution_check.set_status("warn", text, format_shortened_names(names, _MAX_NAMES))
+        self.caution_check.setToolTip("\n".join(names[:_MAX_TOOLTIP_LINES]))
+        set_shown(self.caution_check, bool(names))
 
     def show_letter_warnings(
         self, bounced: Sequence[str], letter_count: int, page_count: int, longer: Sequence[str]

@@ -464,6 +464,9 @@ class MailComposerPage(BaseComposerPage):
         self.options.show_letter_warnings(
             bounced_names, letter_count, self.page_counter.pages, self.page_counter.longer
         )
+        if self.correspondence is not None:
+            addressees = [recipient.addressee for recipient in self.recipients.selected()]
+            self.options.show_caution(*self.correspondence.find_caution(addressees))
 
     def current_recipient(self) -> ComposerRecipient | None:
         """Return the recipient selected in the list, or the sole recipient, or None."""
