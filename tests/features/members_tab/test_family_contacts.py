@@ -7,7 +7,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.features.events.commands.events import RegisterParticipant
-from secretariat.features.events.documents.attendance_sheet import build_event_attendance_sheet
+from secretariat.features.events.ui.participant_lists import build_organiser_list
 from secretariat.features.members.commands import EditMember
 from secretariat.formats.table_writer import write_table
 from tests.helpers.club import create_club
@@ -71,9 +71,11 @@ def test_an_added_sibling_has_the_email_and_phone_of_a_brother_without_guardian(
     assert (row.email, row.phone_or_mobile) == ("petit@example.org", "+33639981002")
 
 
-def test_an_events_sheet_says_how_a_childs_parent_is_reached(app: Application, families: Families) -> None:
+def test_an_organisers_list_says_how_a_childs_parent_is_reached(app: Application, families: Families) -> None:
     event_id = app.events.create_event(draft())
     app.events.register(RegisterParticipant(event_id=event_id, person_id=families.hugo))
 
-    (line,) = build_event_attendance_sheet(app.association.detail(), None, app.events.detail(event_id)).rows
-    assert " ".join(line.detail.split()) == "06 39 98 10 00 · sophie@example.org"
+    table = build_organiser_list(app.events.detail(event_id))
+    (row,) = table.rows
+    cells = [" ".join(column.text(row).split()) for column in table.columns[1:]]
+    assert cells == ["06 39 98 10 00", "sophie@example.org"]

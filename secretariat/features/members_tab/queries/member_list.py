@@ -149,7 +149,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
     mailboxes = MemberEmailResolver(session, on)
     tags = load_party_domains(session)
     activity_names = load_activity_names(session)
-    supplement_ids = load_supplement_ids(session)
+    supplement_ids = load_supplement_ids(session) if activity_names else frozenset()
     class_names = {id_: name for id_, name in activity_names.items() if id_ not in supplement_ids}
     dues_statuses = load_dues_statuses(session, on, known_members=members)
     households = load_household_names(session)
