@@ -107,6 +107,8 @@ PERSONAL_DATA_SPECS = (
             erased_column(TaxReceipt.postcode, N_("Address")),
             erased_column(TaxReceipt.city, N_("Address")),
             kept_column(TaxReceipt.country),
+            kept_column(TaxReceipt.colour),
+            kept_column(TaxReceipt.logo_digest),
             erased_column(TaxReceipt.email, N_("E-mail")),
             kept_column(TaxReceipt.issuer),
             kept_column(TaxReceipt.cancelled_on, N_("Cancelled on")),

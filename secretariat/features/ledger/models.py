@@ -441,6 +441,8 @@ PERSONAL_DATA_SPECS = (
             erased_column(Invoice.order_reference, N_("Reference")),
             erased_column(Invoice.reason, N_("Reason")),
             pseudonym_column(Invoice.particulars),
+            kept_column(Invoice.colour),
+            kept_column(Invoice.logo_digest),
         ),
         whose=(Invoice.party_id,),
         law=LegalRetention.VOUCHER,

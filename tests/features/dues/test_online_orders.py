@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
+from secretariat.core.questions import answering_choices
 from secretariat.core.roles import Role
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
@@ -354,7 +355,8 @@ def test_reimporting_a_known_order_does_not_revert_later_changes(club: Club) -> 
     club.import_members(order)
 
     later = "Nom;Prénom;Tarif;Activités\nCazenave;Eva;Enfant;aucune\n".encode()
-    import_members_list(club.app, later, changes_protected_dues=True)
+    with answering_choices(lambda _question: (2,)):  # the piano was a mistake
+        import_members_list(club.app, later, changes_protected_dues=True)
     assert club.dues()["Eva"] == (80, 80)
 
     report = club.import_members(order, build_adult_order(2, "Hugo Blanc"), changes_protected_dues=True)
