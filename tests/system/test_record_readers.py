@@ -44,6 +44,7 @@ ALLOWED = {
         "dues/queries/seasons.py",
         "dues/queries/stale_letters.py",
         "dues/service/activities.py",
+        "dues/service/activity_ending.py",
         "dues/service/agreed_amounts.py",
         "dues/service/corrected_renewals.py",
         "dues/service/enrolment_merging.py",
@@ -53,7 +54,6 @@ ALLOWED = {
         "dues/service/letters.py",  # who would be called on a rate with brackets
         "dues/importing/known_dues.py",
         "dues/importing/list_repricing.py",
-        "dues/importing/member_list_dues.py",
         "dues/importing/member_list_family_discount.py",
         "dues/service/rate_saving.py",
         "dues/service/rates.py",
@@ -61,6 +61,7 @@ ALLOWED = {
         "dues/service/renaming.py",
         "dues/service/renewal_choices.py",
         "dues/service/waiting_lists.py",
+        "dues/service/waiting_pupils.py",
     ),
     "storing, editing, importing and merging the record": (
         "member_import/dues_options.py",
