@@ -16,7 +16,14 @@ from secretariat.core.progress import Progress
 from secretariat.core.questions import answering
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.campaign_todos import iter_newcomer_call_todos
-from secretariat.features.dues.commands import CallDues, MarkCallsSent, SaveScale, SimulateScale, StartSeason
+from secretariat.features.dues.commands import (
+    CallDues,
+    MarkCallsSent,
+    RecordPayment,
+    SaveScale,
+    SimulateScale,
+    StartSeason,
+)
 from secretariat.features.dues.routes import SendDuesCallRoute
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
@@ -91,6 +98,20 @@ def test_a_pupil_left_without_a_class_is_asked_to_choose_one(app: Application, t
     assert "Montant 70,00" not in text
     assert "choisir" not in read_letter(letters, friend, tmp_path)
     assert letters.find_caution(letters.addressees) == ("1 adhérent a un cours à choisir", ["Bea Noel"])
+
+
+def test_a_pupil_who_must_choose_a_class_is_told_her_whole_advance(app: Application, tmp_path: Path) -> None:
+    club = DanceClub(app)
+    with answering(lambda _question: True):
+        app.dues.save_activities([replace(one, is_supplement=one.name == "Licence") for one in app.dues.activities()])
+    club.change_bea(stop=club.jazz, lowerings={club.jazz: Decimal(0)})
+    owed = sum(due.balance for due in app.dues.member_dues(club.bea))
+    app.dues.record_payment(RecordPayment(party_id=club.bea, paid_on=app.today, amount=owed + 115, keep_credit=True))
+    club.open_next_season()
+
+    text = read_letter(app.dues_letters.prepare_renewals(2027), club.bea, tmp_path)
+
+    assert "Vous avez versé 115,00 € d’avance" in text
 
 
 def test_each_household_is_invited_once_with_its_amount(app: Application, ids: dict[str, int], tmp_path: Path) -> None:

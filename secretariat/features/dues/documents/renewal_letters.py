@@ -154,8 +154,15 @@ class RenewalLetters(RenewalCorrespondence):
         return sum((sum_shares(self.shares[due.party_id]) - due.owed for due in dues), ZERO)
 
     def _sum_credit(self, dues: Sequence[PlannedDue]) -> Decimal:
-        """Return the credit that enrolling would use. A member's credit pays only her own due."""
-        return sum((min(self.credits[due.party_id], due.owed) for due in dues), ZERO)
+        """Return the credit that enrolling would use. A member's credit pays only her own due.
+
+        All of it counts for a due that lacks a class, since the reader adds that price herself.
+        """
+        total = ZERO
+        for due in dues:
+            credit = self.credits[due.party_id]
+            total += credit if self._list_classless_names([due]) else min(credit, due.owed)
+        return total
 
 
 def _build_family_discount_line(dues: Sequence[PlannedDue], amount: Decimal) -> NamedShare:
