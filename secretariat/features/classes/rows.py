@@ -56,7 +56,7 @@ class ListedPupil(Struct, frozen=True, kw_only=True):
 
 
 class TeacherList(Struct, frozen=True, kw_only=True):
-    """What a teacher is given about a class.
+    """The list of a class for its teacher.
 
     Attributes:
         weeks: The date that heads the column of each coming week.

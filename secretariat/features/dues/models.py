@@ -169,7 +169,7 @@ class WaitingPupil(Record):
 
 
 class ActivitySuccession(Record):
-    """What renewals take in place of an activity that ended before the season that starts in ``year``."""
+    """The replacement, in renewals, of an activity that ended before the season that starts in ``year``."""
 
     __tablename__ = "activity_succession"
     __extra__ = (UniqueConstraint("activity_id", "year"),)

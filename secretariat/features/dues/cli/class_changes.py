@@ -117,9 +117,9 @@ def merge_classes(context: CommandContext, arguments: Namespace) -> None:
 
 def _find_activity_id(app: Application, name: str, year: int) -> int:
     activities = app.dues.activities(year)
-    found = find_by_name(activities, name)
-    if found is not None and found.activity_id:
-        return found.activity_id
+    activity = find_by_name(activities, name)
+    if activity is not None and activity.activity_id:
+        return activity.activity_id
     names = ", ".join(activity.name for activity in activities)
     raise NotFoundError(N_("“{name}” does not exist. Choose among: {names}."), name=name, names=names)
 

@@ -34,12 +34,12 @@ def load_waiting_rows(session: Session, year: int) -> tuple[WaitingRow, ...]:
         .where(WaitingPupil.year == year, ~Party.is_archived, Party.id.not_in(leaver_ids), ~Activity.is_supplement)
         .order_by(Activity.position, Activity.id, WaitingPupil.since, WaitingPupil.id)
     )
-    found = session.execute(query).all()
-    offered_ids = load_activity_prices(session, year).keys() if found else ()
+    waits = session.execute(query).all()
+    offered_ids = load_activity_prices(session, year).keys() if waits else ()
 
     rows = []
     counts: Counter[int] = Counter()
-    for wait, name, class_name in found:
+    for wait, name, class_name in waits:
         if wait.activity_id in offered_ids:
             counts[wait.activity_id] += 1
             row = WaitingRow(

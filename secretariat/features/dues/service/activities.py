@@ -124,8 +124,8 @@ def _check_activities(
     currency = load_currency(session)
     listed_ids = {activity.activity_id for activity in activities}
     indexes = [index for index, activity in enumerate(activities) if activity.activity_id not in absorbed_ids]
-    found = find_activity_errors([activities[index] for index in indexes])
-    errors = {f"activities.{indexes[rank]}": error for rank, error in found.items()}
+    errors_by_rank = find_activity_errors([activities[index] for index in indexes])
+    errors = {f"activities.{indexes[rank]}": error for rank, error in errors_by_rank.items()}
 
     for index, activity in enumerate(activities):
         namesake_id = ids_by_name.get(normalize(activity.name), activity.activity_id)

@@ -55,7 +55,7 @@ class SimilarPayment(NamedTuple):
 
 
 class KnownDues(Struct, frozen=True, kw_only=True):
-    """What the association has before a list is imported. Every year is the starting year of a season.
+    """The dues and prices stored before a list is imported. Every year is the starting year of a season.
 
     Attributes:
         open_on: The first day that is not locked, on which earlier payments are recorded.
@@ -103,7 +103,7 @@ class KnownDues(Struct, frozen=True, kw_only=True):
 
 
 class KnownOrders(Struct, frozen=True, kw_only=True):
-    """What is stored of online orders, and of their members' enrolments for the list's season.
+    """The stored online orders, and their members' enrolments for the list's season.
 
     Attributes:
         orders: Every stored order, by reference.

@@ -22,7 +22,7 @@ from secretariat.features.member_import.rows import Difference
 
 
 class _GiftPart(NamedTuple):
-    """What one payment of a line brings as a gift. The entry's own amount is only that of the dues."""
+    """The gift in one payment of a line. The entry's own amount is only that of the dues."""
 
     entry: ParsedDuesEntry
     amount: Decimal

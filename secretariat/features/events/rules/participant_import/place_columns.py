@@ -51,31 +51,31 @@ def find_titled_prices(headers: Mapping[int, str], prices: EventPrices) -> dict[
     groups = list(map(_remove_ages, subjects.values()))
     types = {_find_subject(choice.name): choice.name for choice in prices.ticket_types}
 
-    found = {}
+    type_names = {}
     for position, subject in subjects.items():
         group = _remove_ages(subject)
         similar = [other for other in types if _remove_ages(other) == group]
         # Ages may be left out of one of the two names, unless they are what tells two columns or two types apart.
         is_only_match = len(similar) == 1 and groups.count(group) == 1 and group in (subject, *similar)
         if subject in types:
-            found[position] = types[subject]
+            type_names[position] = types[subject]
         elif group and is_only_match:
-            found[position] = types[similar[0]]
+            type_names[position] = types[similar[0]]
         elif subject <= _USUAL_PRICE_WORDS:
-            found[position] = ""
-    return found
+            type_names[position] = ""
+    return type_names
 
 
 def find_answered_prices(answers: Mapping[int, str], prices: EventPrices) -> dict[int, str]:
     """Return by position the ticket types that answers name. One remembered from another event may name none here."""
-    found = {}
+    type_names = {}
     for position, key in answers.items():
         _role, separator, name = key.partition(PRICE_SEPARATOR)
         if ticket_type := prices.find_ticket_type(name):
-            found[position] = ticket_type.name
+            type_names[position] = ticket_type.name
         elif separator and not name:
-            found[position] = ""
-    return found
+            type_names[position] = ""
+    return type_names
 
 
 def build_count_key(role: ParticipantColumn, ticket_type: str, prices: EventPrices) -> str:
