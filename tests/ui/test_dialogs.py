@@ -344,7 +344,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     ActivityPricesDialog: lambda window: open_activities_dialog(window, window.context, window.context.today().year),
     WaitingListDialog: open_waiting_list,
     NewPupilDialog: on_class("Inscrire un élève"),
-    TeacherListPreview: on_class("Imprimer la liste"),
+    TeacherListPreview: on_class("Liste du professeur"),
     EnrolmentSheetsDialog: lambda window: window.go_to(EnrolmentSheetsRoute()),
     OnlinePaymentsDialog: lambda window: open_online_payments(window, window.context, None),
     NewRateDialog: opened_by(lambda window: NewRateDialog(window, window.context, "EUR", None)),
