@@ -38,6 +38,8 @@ class MarkdownRun(NamedTuple):
     """Hold characters of one style. In an amended text, ``tone`` is ``bad`` if removed and ``ok`` if added.
 
     ``link`` is a web or e-mail address. With ``image``, the name of a picture, the text is its caption.
+    Only the editor of templates sets the last two: ``field`` is the source of an object drawn in place of each
+    character, and ``passage`` tells under which conditions the text is printed.
     """
 
     text: str
@@ -46,6 +48,8 @@ class MarkdownRun(NamedTuple):
     tone: OptionalTone = ""
     link: str = ""
     image: str = ""
+    field: str = ""
+    passage: str = ""
 
 
 Runs = tuple[MarkdownRun, ...]

@@ -35,6 +35,9 @@ from secretariat.core.rich_text import (
 from secretariat.ui import theme
 
 _FACT_KEY_PROPERTY = QTextFormat.Property.UserProperty.value + 1
+FIELD_PROPERTY = _FACT_KEY_PROPERTY + 10
+PASSAGE_PROPERTY = _FACT_KEY_PROPERTY + 11
+FIELD_OBJECT = QTextFormat.ObjectTypes.UserObject.value + 10
 _HEADINGS = {1: "title", 2: "sub", 3: "bodyb"}
 _LEADING = 6
 INVISIBLE_TONE = "unseen"
@@ -121,6 +124,13 @@ def _build_char_format(run: MarkdownRun, step: str, colour: str, _size: int, _sc
         text_format.setToolTip(run.link)
         text_format.setFontUnderline(True)
         text_format.setForeground(look.color("accent_text"))
+
+    if run.field:
+        text_format.setObjectType(FIELD_OBJECT)
+        text_format.setVerticalAlignment(QTextCharFormat.VerticalAlignment.AlignBottom)
+        text_format.setProperty(FIELD_PROPERTY, run.field)
+    if run.passage:
+        text_format.setProperty(PASSAGE_PROPERTY, run.passage)
 
     if run.tone == INVISIBLE_TONE:
         text_format.setForeground(Qt.GlobalColor.transparent)
@@ -328,7 +338,14 @@ def _iter_runs(block: QTextBlock, *, is_heading: bool = False) -> Iterator[Markd
             character_format.fontWeight() >= QFont.Weight.DemiBold and not is_heading,
             character_format.fontItalic(),
             link=character_format.anchorHref(),
+            field=get_field_source(character_format),
+            passage=character_format.stringProperty(PASSAGE_PROPERTY),
         )
+
+
+def get_field_source(character_format: QTextFormat) -> str:
+    """Return the ``field`` of a run. Text typed after a field inherits its properties, but is no object."""
+    return character_format.stringProperty(FIELD_PROPERTY) if character_format.objectType() == FIELD_OBJECT else ""
 
 
 def _to_markdown_table(table: QTextTable) -> MarkdownTable:
