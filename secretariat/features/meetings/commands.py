@@ -48,6 +48,9 @@ class SaveMeeting(Struct, frozen=True, kw_only=True):
     rank: int = FIRST_CONVOCATION
     convened_by: str = ""
     candidacy_text: str = ""
+    voting_link: str = ""
+    voting_instructions: str = ""
+    prints_standard_texts: bool = False
     candidacies_due_on: date | None = None
     proxies_due_on: date | None = None
     proxies_due_at: time | None = None

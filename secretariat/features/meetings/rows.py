@@ -211,6 +211,9 @@ class MeetingDetail(Struct, frozen=True, kw_only=True):
     rank: int
     convened_by: str
     candidacy_text: str
+    voting_link: str = ""
+    voting_instructions: str = ""
+    prints_standard_texts: bool = False
     proxies_due_on: date | None
     proxies_due_at: time | None
     roll_on: date | None

@@ -37,8 +37,9 @@ def test_the_convocation_lists_each_election_with_its_candidates(
 
 def test_the_convocation_mentions_online_voting_only_if_the_statutes_allow_it(sample: EvotingSample) -> None:
     draft = sample.app.meetings.convocation_draft(sample.meeting)
-    assert "voter en ligne (art. 9)." in " ".join(format_advance_voting_paragraphs(draft.meeting.statutes)[0].split())
-    assert not format_advance_voting_paragraphs(replace(draft.meeting.statutes, electronic_vote_allowed=False))
+    assert "voter en ligne (art. 9)." in " ".join(format_advance_voting_paragraphs(draft.meeting)[0].split())
+    forbidding = replace(draft.meeting.statutes, electronic_vote_allowed=False)
+    assert not format_advance_voting_paragraphs(replace(draft.meeting, statutes=forbidding))
 
 
 def test_with_a_custom_call_for_candidates_elections_are_listed_only_if_there_are_several(

@@ -120,6 +120,7 @@ def test_a_convocation_has_a_proxy_form_without_name_or_code(app: Application, t
     app.association.complete_sender(
         CompleteSender(city="Riom", signer=NameSigner(person="Françoise Allain", title="Présidente"))
     )
+    set_rule(app, "requires_up_to_date", True, MeetingKind.ORDINARY)
     held_on = app.today + timedelta(days=40)
     meeting = SaveMeeting(
         kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18), room="Salle", with_typical_agenda=True
@@ -133,6 +134,7 @@ def test_a_convocation_has_a_proxy_form_without_name_or_code(app: Application, t
     assert "Madame, Monsieur, Vous êtes convoqué(e)" in visible
     assert "Je soussigné(e) ………" in visible
     assert "sans droit de vote" not in visible
+    assert "pourront assister à l’assemblée, mais pas voter" in visible
 
 
 @pytest.mark.parametrize("guardian_votes", [True, False])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from dataclasses import replace
 from datetime import date, time
 
 import pypdf
@@ -138,3 +139,29 @@ def test_letter_explains_how_to_be_a_candidate_and_consult_the_accounts(
 
     app.meetings.save_document(SaveDocument(meeting_id=meeting, title="point-financier", content=b"%PDF"))
     assert "Pour consulter les comptes" not in flat(texts(print_convocation(app, meeting))[0])
+
+
+@pytest.mark.parametrize("is_asked", [True, False])
+def test_standard_resolutions_are_printed_on_request(app: Application, is_asked: bool) -> None:
+    meeting = create_assembly(
+        app, MeetingKind.ORDINARY, room="Salle", with_typical_agenda=True, prints_standard_texts=is_asked
+    )
+    text = flat(" ".join(texts(print_convocation(app, meeting))))
+    assert ("Projet de résolution : L’assemblée générale approuve les comptes" in text) is is_asked
+
+
+def test_letter_and_email_say_how_to_vote_online_but_not_to_a_second_parent(app: Application) -> None:
+    link = "https://vote.example.org/ag-2027"
+    meeting = create_assembly(
+        app, MeetingKind.ORDINARY, room="Salle", voting_link=link, voting_instructions="du 10 au 23 juin, code 4F7K."
+    )
+    letters = app.meetings.convocation_letters(meeting)
+    member = letters.addressees[0]
+    printed = " ".join(texts(print_convocation(app, meeting)))
+    for text in (printed, render_letter_text(letters.build_letter(member, by_email=True))):
+        assert "Vote en ligne : du 10 au 23 juin, code 4F7K." in flat(text)
+        assert link in text
+
+    copy = render_letter_text(letters.build_letter(replace(member, is_second_parent=True), by_email=True))
+    assert "vote.example" not in copy
+    assert "4F7K" not in copy

@@ -32,6 +32,7 @@ from secretariat.features.meetings.documents.convocation_values import (
     build_member_values,
 )
 from secretariat.features.meetings.documents.reply_page import (
+    build_online_vote_parts,
     format_advance_voting_paragraphs,
     format_candidacy_paragraphs,
     list_attendance_options,
@@ -40,7 +41,7 @@ from secretariat.features.meetings.pdf.convocation_content import Convocation, C
 from secretariat.features.meetings.rows import AgendaRow, ConvocationDraft, MeetingDetail, RecipientRow
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note, is_too_young_to_vote
-from secretariat.features.meetings.rules.standard_resolutions import omit_standard_text
+from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text, omit_standard_text
 from secretariat.features.meetings.rules.states import FIRST_CONVOCATION, AssemblyPart, Ballot
 from secretariat.features.meetings.text.letter_templates import PROXY, get_convocation_template
 from secretariat.features.meetings.text.meeting_phrases import (
@@ -85,6 +86,7 @@ class ConvocationBuilder:
         self._is_erratum = options.is_erratum
         self._by_email = options.by_email
         self._is_in_bcc = options.is_in_bcc
+        self._is_parent_copy = options.is_parent_copy
         # An e-mail has the proxy form as an attachment.
         self._has_codes = self._allows_proxies and not options.by_email
 
@@ -109,7 +111,8 @@ class ConvocationBuilder:
             subtitle=self._format_subtitle(),
             place_and_date=_("{city}, {date}", city=draft.association.city, date=format_date(draft.issued_on)),
             case_line=_("Handled by {name}", name=draft.actor) if draft.actor else "",
-            agenda=_build_agenda(meeting.agenda),
+            agenda=_build_agenda(meeting),
+            online_vote=() if self._is_parent_copy else build_online_vote_parts(meeting),
             notices=() if meeting.is_informal else self._letter.render_part("notices", neutral),
             signatories=build_signatories(select_signers(draft.signers, draft.signer_choice)),
             participation=self._build_participation(neutral),
@@ -163,6 +166,11 @@ class ConvocationBuilder:
         opening = self._render_opening(row, values)
         closing = self._letter.render_part("closing", values)
         if self._is_in_bcc:
+            if self.draft.meeting.statutes.requires_up_to_date:  # A personal letter tells a late payer herself.
+                sentence = _(
+                    "Members whose dues are not paid on {date} may attend, but not vote.", date=values["reference_day"]
+                )
+                closing = (sentence, *closing)
             if self._has_guardian_votes:
                 sentence = _(
                     "For a member under {age}, the legal guardian votes on the child’s behalf, without a proxy.",
@@ -309,7 +317,7 @@ class ConvocationBuilder:
             candidacy_title=_("Standing for election"),
             candidacy_text=format_candidacy_paragraphs(self.draft),
             advance_title=_("Voting online or by post"),
-            advance_text=format_advance_voting_paragraphs(meeting.statutes),
+            advance_text=format_advance_voting_paragraphs(meeting),
             allows_proxies=allows_proxies,
             asks_organisation=self.draft.association.member_kind.has_organisations,
             scope="\n".join(self._proxy.render_part("scope", values)),
@@ -317,19 +325,23 @@ class ConvocationBuilder:
         )
 
 
-def _build_agenda(agenda: Sequence[AgendaRow]) -> tuple[LetterListItem, ...]:
+def _build_agenda(meeting: MeetingDetail) -> tuple[LetterListItem, ...]:
     return tuple(
         LetterListItem(
-            title=item.title, details=_format_item_details(item), heading=_format_part_heading(agenda, index)
+            title=item.title,
+            details=_format_item_details(item, meeting),
+            heading=_format_part_heading(meeting.agenda, index),
         )
-        for index, item in enumerate(agenda)
+        for index, item in enumerate(meeting.agenda)
     )
 
 
-def _format_item_details(item: AgendaRow) -> tuple[str, ...]:
+def _format_item_details(item: AgendaRow, meeting: MeetingDetail) -> tuple[str, ...]:
     """Return the paragraphs under an agenda item. A text to be voted on is marked as a draft."""
     text = omit_standard_text(item.details).strip()
     is_resolution = item.ballot is not Ballot.NONE and item.subject is not AgendaSubject.ELECTION
+    if is_resolution and meeting.prints_standard_texts:
+        text = item.details.strip() or get_standard_resolution_text(item.subject, meeting.kind, item.title)
 
     # The author may have typed these opening words herself.
     prefix = _("Draft resolution: {text}", text="").partition(":")[0]

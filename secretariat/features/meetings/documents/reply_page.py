@@ -10,13 +10,14 @@ from secretariat.core.locale_formatting import (
     format_list,
     format_time,
 )
-from secretariat.features.association.rules import ASSEMBLIES, Statutes
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.rows import ConvocationDraft, MeetingDetail
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.text.meeting_phrases import (
     format_article_suffix,
 )
 from secretariat.pdf.convocation_reply_options import ParticipationOption, ReplyChoice
+from secretariat.pdf.letter_content import LetterLink, LetterParagraphs, LetterPart
 
 
 def format_candidacy_paragraphs(draft: ConvocationDraft) -> tuple[str, ...]:
@@ -66,8 +67,20 @@ def _format_call_for_candidates(draft: ConvocationDraft) -> str:
     return _("To stand for election, contact the association by {date}.", date=format_date(due_on))
 
 
-def format_advance_voting_paragraphs(statutes: Statutes) -> tuple[str, ...]:
+def build_online_vote_parts(meeting: MeetingDetail) -> tuple[LetterPart, ...]:
+    """Return the instructions and the link of the online vote, as far as they were entered."""
+    parts: list[LetterPart] = []
+    if instructions := meeting.voting_instructions.strip():
+        lines = _("Online vote: {instructions}", instructions=instructions).splitlines()
+        parts.append(LetterParagraphs(paragraphs=tuple(filter(None, lines))))
+    if meeting.voting_link:
+        parts.append(LetterLink(label=_("Vote online"), address=meeting.voting_link))
+    return tuple(parts)
+
+
+def format_advance_voting_paragraphs(meeting: MeetingDetail) -> tuple[str, ...]:
     """Explain online and postal voting; return an empty tuple if the statutes allow neither."""
+    statutes = meeting.statutes
     methods: dict[str, str] = {}  # by the name of the rule that allows each
     if statutes.electronic_vote_allowed:
         methods["electronic_vote_allowed"] = _("online")
@@ -82,8 +95,9 @@ def format_advance_voting_paragraphs(statutes: Statutes) -> tuple[str, ...]:
         allowed = _("The statutes allow you to vote {ways} in elections{article}.", **values)
     else:
         allowed = _("The statutes allow you to vote {ways}{article}.", **values)
-    once = _("If you have not received the instructions, ask the association. You cannot vote again at the meeting.")
-    return (f"{allowed} {once}",)
+    if not build_online_vote_parts(meeting):
+        allowed += " " + _("If you have not received the instructions, ask the association.")
+    return (allowed + " " + _("You cannot vote again at the meeting."),)
 
 
 def list_attendance_options(meeting: MeetingDetail) -> list[ParticipationOption]:

@@ -52,6 +52,9 @@ class Meeting(Record):
     rank: Mapped[int] = mapped_column(default=FIRST_CONVOCATION)  # or ``SECOND_CONVOCATION``
     convened_by: Mapped[str] = mapped_column(default="")
     candidacy_text: Mapped[str] = mapped_column(Text, default="")
+    voting_link: Mapped[str] = mapped_column(default="", server_default="", info=ANNOUNCED)
+    voting_instructions: Mapped[str] = mapped_column(Text, default="", server_default="", info=ANNOUNCED)
+    prints_standard_texts: Mapped[bool] = mapped_column(default=False, server_default=false(), info=ANNOUNCED)
     proxies_due_on: Mapped[date | None] = mapped_column(default=None)
     proxies_due_at: Mapped[time | None] = mapped_column(default=None)
     roll_on: Mapped[date | None] = mapped_column(default=None)  # when the reference day is a fixed one
@@ -218,6 +221,10 @@ class MeetingMinutes(Record):
     body: Mapped[str] = mapped_column(Text, default="")
     chaired_by: Mapped[str] = mapped_column(default="")
     secretary: Mapped[str] = mapped_column(default="")
+    scrutineers: Mapped[str] = mapped_column(default="", server_default="")  # their names, as typed
+    closes: Mapped[time | None] = mapped_column(default=None)  # ``Meeting.ends`` is only the hour that was planned
+    # The agenda was asked for, in an opening that does not list it by itself.
+    lists_agenda: Mapped[bool] = mapped_column(default=False, server_default=false())
     approved_on: Mapped[date | None] = mapped_column(default=None)
     approved_in_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
     kind: Mapped[MinutesKind | None] = mapped_column(EnumType(MinutesKind), default=None)  # None: the usual one

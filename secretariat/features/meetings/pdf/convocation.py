@@ -11,7 +11,7 @@ from secretariat.features.meetings.pdf.convocation_content import Convocation, C
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import LetterPageWriter
 from secretariat.pdf.document_series import build_series_pdfs, write_series
-from secretariat.pdf.letter_content import Letter, LetterList, LetterParagraphs
+from secretariat.pdf.letter_content import Letter, LetterList, LetterParagraphs, LetterPart
 from secretariat.pdf.reply_page import ProxyPages
 from secretariat.pdf.writer import PdfWriter
 
@@ -59,11 +59,12 @@ def build_convocation_letter(convocation: Convocation, recipient: ConvocationRec
     if not recipient.has_proxy_form:
         convocation = convocation.without_proxy or convocation
 
-    parts: list[LetterParagraphs | LetterList] = [
+    parts: list[LetterPart] = [
         LetterParagraphs(paragraphs=tuple(filter(None, (recipient.salutation, *recipient.opening))))
     ]
     if convocation.agenda:
         parts.append(LetterList(title=_("Agenda"), points=convocation.agenda))
+    parts += convocation.online_vote
     if convocation.notices:
         parts.append(LetterParagraphs(paragraphs=convocation.notices, is_boxed=True))
     parts.append(LetterParagraphs(paragraphs=recipient.closing))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from secretariat.core.structs import Struct
 from secretariat.pdf.convocation_reply_options import ReplyPageContent
-from secretariat.pdf.letter_content import LetterListItem
+from secretariat.pdf.letter_content import LetterListItem, LetterPart
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
@@ -26,6 +26,7 @@ class Convocation(Struct, frozen=True, kw_only=True):
     subtitle: str = ""
     case_line: str = ""
     notices: tuple[str, ...] = ()
+    online_vote: tuple[LetterPart, ...] = ()
     without_proxy: Convocation | None = None
     has_reply_page: bool = True
 

@@ -53,7 +53,7 @@ def get_standard_resolution_text(
 def omit_standard_text(details: str) -> str:
     """Return the details of an agenda item, or an empty string if they are a standard resolution.
 
-    A standard text adds nothing to the title in a convocation, and belongs in the minutes only with its vote.
+    A convocation prints a standard text only on request, and the minutes only with its vote.
     """
     if not details:
         return details

@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from PySide6.QtWidgets import QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.core.clock import read_system_date
 from secretariat.core.date_parsing import DateTense
@@ -18,6 +18,7 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting
 from secretariat.features.meetings.rows import LastMeeting, MeetingDetail
 from secretariat.features.meetings.rules.committee_names import has_own_name
+from secretariat.features.meetings.rules.states import FIRST_CONVOCATION, SECOND_CONVOCATION
 from secretariat.features.meetings.ui.meeting_labels import list_meeting_kinds
 from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
 from secretariat.ui.form_drafts import FormDrafts
@@ -33,8 +34,6 @@ _COMMITTEE_KINDS = {
     MeetingKind.BUREAU: (CommitteeKind.BUREAU,),
     MeetingKind.COMMISSION: (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE),
 }
-_FIRST_CONVOCATION = 1
-_SECOND_CONVOCATION = 2
 
 
 class MeetingForm(FormWidget):
@@ -43,9 +42,10 @@ class MeetingForm(FormWidget):
     A short form keeps the rare fields under « Plus d’options », except those that hold a value.
     """
 
-    def __init__(self, parent: QWidget | None = None, *, is_short: bool = False) -> None:
-        super().__init__(parent=parent)
+    def __init__(self, features: Collection[str], *, is_short: bool = False) -> None:
+        super().__init__()
         self.is_short = is_short
+        self._unused = set() if "evoting" in features else {"voting_link", "voting_instructions"}
         self._folded: set[str] = set()
         self._last_meetings: Sequence[LastMeeting] = ()
         self._proposed: Mapping[str, Any] = {}
@@ -54,7 +54,9 @@ class MeetingForm(FormWidget):
         self._committees: tuple[CommitteeRow, ...] = ()
 
         candidacy = QPlainTextEdit()
-        candidacy.setMaximumHeight(72)
+        instructions = QPlainTextEdit(placeholderText=_("When the vote opens and closes, and how to sign in"))
+        for edit in (candidacy, instructions):
+            edit.setMaximumHeight(72)
         self.kind = ComboField(list_meeting_kinds(()))
         self.committee = ComboField([(None, "")])
 
@@ -65,7 +67,7 @@ class MeetingForm(FormWidget):
         self.add("held_on", _("Day"), held_on, 4, required=True, check=self._check_date)
         self.add_time("starts", _("Start time"), span=3)
         self.add_time("ends", _("End time"), span=3)
-        ranks = ComboField([(_FIRST_CONVOCATION, _("First")), (_SECOND_CONVOCATION, _("Second"))])
+        ranks = ComboField([(FIRST_CONVOCATION, _("First")), (SECOND_CONVOCATION, _("Second"))])
         rank = self.add("rank", _("Convocation"), ranks, 2)
 
         if not is_short:
@@ -93,6 +95,9 @@ class MeetingForm(FormWidget):
                 help=_("If empty, your statutes apply"),
             ),
             self.add("candidacy_text", _("Call for candidates"), candidacy),
+            self.add("voting_link", _("Link of the online vote"), QLineEdit()),
+            self.add("voting_instructions", _("How to vote online"), instructions),
+            self.add("prints_standard_texts", _("Resolutions"), QCheckBox(_("Print the standard texts too"))),
         )
 
         self.more = button(_("More options"), "link", compact=True, on=self._unfold)
@@ -118,7 +123,7 @@ class MeetingForm(FormWidget):
         raw = self.get_raw_input()
         kind = self.kind.value()
         filled = {key for key, value in raw.items() if value}
-        if raw.get("rank") == _FIRST_CONVOCATION:  # the default
+        if raw.get("rank") == FIRST_CONVOCATION:  # the default
             filled.discard("rank")
         self._folded -= filled
         if not filled.isdisjoint(LOCATION_FACTS):  # One part of the location unfolds the others.
@@ -129,7 +134,7 @@ class MeetingForm(FormWidget):
                 field.setVisible(self.committee.count() > 1 or kind is MeetingKind.COMMISSION)
             else:
                 applies = kind in ASSEMBLIES or field not in self.assembly_fields
-                field.setVisible(applies and key not in self._folded)
+                field.setVisible(applies and key not in self._folded | (self._unused - filled))
         self._more_row.setVisible(bool(self._folded))
 
     def _unfold(self) -> None:
@@ -199,7 +204,7 @@ class MeetingEditor(FormPanel):
     ) -> None:
         self._detail: MeetingDetail | None = None
         self._features = features
-        self._form = MeetingForm(is_short=is_short)
+        self._form = MeetingForm(features, is_short=is_short)
         super().__init__(
             self._form,
             self._build_command,
@@ -217,7 +222,7 @@ class MeetingEditor(FormPanel):
     def open_new(self, committees: tuple[CommitteeRow, ...], today: date, last_meetings: Sequence[LastMeeting]) -> None:
         """Start the form on the committee that met last, or else on an assembly. A draft is restored."""
         self._detail = None
-        values = dict.fromkeys(self._form.fields) | {"kind": MeetingKind.ORDINARY, "rank": _FIRST_CONVOCATION}
+        values = dict.fromkeys(self._form.fields) | {"kind": MeetingKind.ORDINARY, "rank": FIRST_CONVOCATION}
         if last := next((meeting for meeting in last_meetings if meeting.kind not in ASSEMBLIES), None):
             values |= {"kind": last.kind, "committee_id": last.committee_id}
         self._open(values, committees, today, last_meetings, _("New meeting"), "meeting:new", _("Create the meeting"))

@@ -33,10 +33,10 @@ def create_second_meeting(
 ) -> Meeting:
     """Create the second meeting with the agenda, documents, resolutions and candidates of the first.
 
-    Proxies are copied unless the statutes forbid it. Attendance and results are not copied.
+    Proxies are copied unless the statutes forbid it. Attendance, results and the online vote are not copied.
     """
     announced = {name: getattr(first, name) for name in Meeting.list_announced_columns()}
-    announced.update(held_on=held_on, starts=starts)
+    announced.update(held_on=held_on, starts=starts, voting_link="", voting_instructions="")
     second = unit.add(
         Meeting(
             reference=reference,
