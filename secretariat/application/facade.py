@@ -34,6 +34,7 @@ from secretariat.hookspecs.database import COMMIT_STEPS, UNDO_GUARDS, UNDO_HANDL
 
 if TYPE_CHECKING:
     from secretariat.features.annual_report.service import AnnualReportService
+    from secretariat.features.association.pictures_service import PicturesService
     from secretariat.features.association.service import AssociationService
     from secretariat.features.closing.service import ClosingService
     from secretariat.features.committees.service import CommitteesService
@@ -128,6 +129,12 @@ class Application:
         from secretariat.features.association.service import AssociationService
 
         return self.service(AssociationService)
+
+    @cached_property
+    def pictures(self) -> PicturesService:
+        from secretariat.features.association.pictures_service import PicturesService
+
+        return self.service(PicturesService)
 
     @cached_property
     def members(self) -> MembersService:

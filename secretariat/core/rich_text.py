@@ -9,6 +9,8 @@ from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import quote, unquote
 
+from secretariat.core.i18n import _
+from secretariat.core.text_pictures import PICTURE_NAME, PictureWidth
 from secretariat.core.tones import OptionalTone
 
 if TYPE_CHECKING:
@@ -37,7 +39,8 @@ _COLUMN_DAMPING = 0.7
 class MarkdownRun(NamedTuple):
     """Hold characters of one style. In an amended text, ``tone`` is ``bad`` if removed and ``ok`` if added.
 
-    ``link`` is a web or e-mail address. With ``image``, the name of a picture, the text is its caption.
+    ``link`` is a web or e-mail address. With ``image``, the name of a picture, the text is its caption or, if the
+    picture has a ``width``, its description, which is not printed.
     Only the editor of templates sets the last two: ``field`` is the source of an object drawn in place of each
     character, and ``passage`` tells under which conditions the text is printed.
     """
@@ -48,6 +51,7 @@ class MarkdownRun(NamedTuple):
     tone: OptionalTone = ""
     link: str = ""
     image: str = ""
+    width: PictureWidth | None = None
     field: str = ""
     passage: str = ""
 
@@ -80,10 +84,10 @@ MarkdownPart = MarkdownLine | MarkdownTable
 def normalize_runs(runs: Iterable[MarkdownRun]) -> Runs:
     """Merge adjacent runs of the same style and strip leading and trailing whitespace."""
     visible_runs = (run for run in runs if run.text or run.image)
-    merged = [
-        style._replace(text="".join(run.text for run in group))
-        for style, group in groupby(visible_runs, key=lambda run: run._replace(text=""))
-    ]
+    merged: list[MarkdownRun] = []
+    for style, group in groupby(visible_runs, key=lambda run: run._replace(text="")):
+        same = tuple(group)
+        merged += same if style.image else [style._replace(text=join_run_texts(same))]
 
     for edge in (0, -1):
         while merged and not merged[edge].text.strip() and not merged[edge].image:
@@ -97,6 +101,42 @@ def normalize_runs(runs: Iterable[MarkdownRun]) -> Runs:
 def join_run_texts(runs: Runs) -> str:
     """Return the plain text of a sequence of formatted runs."""
     return "".join(run.text for run in runs)
+
+
+def get_picture(part: MarkdownPart) -> MarkdownRun | None:
+    """Return the picture of a line that holds nothing else, or None."""
+    if isinstance(part, MarkdownLine) and len(part.runs) == 1 and part.runs[0].width:
+        return part.runs[0]
+    return None
+
+
+def get_shown_text(run: MarkdownRun) -> str:
+    """Return a run's text or, for a picture, the words that stand for it where it cannot be shown."""
+    if not run.width:
+        return run.text
+    return _("[Picture: {description}]", description=run.text) if run.text else _("[Picture]")
+
+
+def isolate_pictures(parts: Iterable[MarkdownPart]) -> Iterator[MarkdownPart]:
+    """Yield the parts with each picture in a paragraph of its own. Those of a table come after it."""
+    for part in parts:
+        if isinstance(part, MarkdownTable):
+            rows = tuple(tuple(tuple(run for run in cell if not run.width) for cell in row) for row in part.rows)
+            yield part._replace(rows=rows)
+            yield from (MarkdownLine((run,)) for row in part.rows for cell in row for run in cell if run.width)
+        elif any(run.width for run in part.runs):
+            yield from _split_at_pictures(part)
+        else:
+            yield part
+
+
+def _split_at_pictures(line: MarkdownLine) -> Iterator[MarkdownLine]:
+    for is_picture, group in groupby(line.runs, key=lambda run: bool(run.width)):
+        if is_picture:
+            yield from (MarkdownLine((run,)) for run in group)
+        elif runs := normalize_runs(group):
+            yield line._replace(runs=runs)
+            line = MarkdownLine(())  # only the first text is the heading or the item
 
 
 def clean_link(address: str) -> str:
@@ -193,9 +233,17 @@ def iter_inline_runs(inline_token: Token) -> Iterator[MarkdownRun]:
             link = clean_link(str(token.attrs.get("href", "")))
 
         if token.type == "image":
-            yield MarkdownRun(join_run_texts(tuple(iter_inline_runs(token))), image=str(token.attrs["src"]))
+            yield _read_picture(token)
         elif text := _BREAK_TEXTS.get(token.type, token.content):
             yield MarkdownRun(text.replace("\n", LINE_BREAK), bool(bold), bool(italic), link=link)
+
+
+def _read_picture(token: Token) -> MarkdownRun:
+    name = str(token.attrs["src"])
+    width = None
+    if PICTURE_NAME.fullmatch(name):
+        width = next((width for width in PictureWidth if width == token.attrs.get("title")), PictureWidth.FULL)
+    return MarkdownRun(join_run_texts(tuple(iter_inline_runs(token))), image=name, width=width)
 
 
 def format_markdown(parts: Iterable[MarkdownPart]) -> str:
@@ -207,9 +255,12 @@ def format_markdown(parts: Iterable[MarkdownPart]) -> str:
     paragraphs: list[str] = []
     markers: list[str] = []  # of the last item at each depth
 
-    for part in parts:
+    for part in isolate_pictures(parts):
         if isinstance(part, MarkdownTable):
             paragraphs.append(_format_table(part))
+            markers = []
+        elif picture := get_picture(part):
+            paragraphs.append(f'![{escape_markdown_inline(picture.text)}]({picture.image} "{picture.width}")')
             markers = []
         elif not part.runs:
             continue

@@ -22,6 +22,7 @@ from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.core.text_pictures import compute_content_id, get_picture_extension
 
 SIMPLE_ADDRESS = re.compile(r"[\w+-]+(?:\.[\w+-]+)*@[a-z\d-]+(?:\.[a-z\d-]+)+", re.ASCII | re.IGNORECASE)
 """An address that needs no quoting in a header or an SMTP command."""
@@ -53,9 +54,9 @@ class Attachment:
 class ComposedMail:
     """Hold a message to a single recipient, or a draft to the addresses in ``bcc``, so that none is disclosed.
 
-    ``text`` is format=flowed and ``page`` is its HTML version. A message to send has a ``sender``, a ``number``
-    (``Message-ID``) and a time ``at``; otherwise it is a draft. ``unsubscribe_subject`` goes into the
-    ``List-Unsubscribe`` header.
+    ``text`` is format=flowed and ``page`` is its HTML version, which shows ``pictures`` by ``compute_content_id``.
+    A message to send has a ``sender``, a ``number`` (``Message-ID``) and a time ``at``; otherwise it is a draft.
+    ``unsubscribe_subject`` goes into the ``List-Unsubscribe`` header.
     """
 
     name: str
@@ -63,6 +64,7 @@ class ComposedMail:
     subject: str
     text: str
     page: str = ""
+    pictures: tuple[bytes, ...] = ()
     attachments: tuple[Attachment, ...] = ()
     bcc: tuple[str, ...] = ()
     sender: str = ""
@@ -103,10 +105,12 @@ def build_eml_bytes(mail: ComposedMail) -> bytes:
 
 
 def _build_body(mail: ComposedMail) -> bytes:
-    """Build the text, its HTML version and the attachments."""
+    """Build the text, its HTML version with its pictures, and the attachments."""
     alternatives = [_build_text_part(mail.text, "text/plain; charset=utf-8; format=flowed")]
     if mail.page:
-        alternatives.append(_build_text_part(mail.page, "text/html; charset=utf-8"))
+        page = _build_text_part(mail.page, "text/html; charset=utf-8")
+        related = [page, *map(_build_picture_part, mail.pictures)]
+        alternatives.append(_build_multipart("related", related, '; type="text/html"'))
 
     files = map(_build_file_part, mail.attachments)
     return _build_multipart("mixed", [_build_multipart("alternative", alternatives), *files])
@@ -159,13 +163,13 @@ def _format_file_name(name: str) -> str:
     return ";\r\n ".join(f"filename*{rank}*={text}" for rank, text in enumerate([f"utf-8''{first}", *rest]))
 
 
-def _build_multipart(kind: str, parts: Sequence[bytes]) -> bytes:
+def _build_multipart(kind: str, parts: Sequence[bytes], parameters: str = "") -> bytes:
     """Combine parts into a multipart entity; a single part is returned unchanged."""
     if len(parts) == 1:
         return parts[0]
     boundary = f"{_BOUNDARY}.{kind}"
     line = f"\r\n--{boundary}".encode()
-    head = _encode_lines(f'Content-Type: multipart/{kind}; boundary="{boundary}"')
+    head = _encode_lines(f'Content-Type: multipart/{kind}{parameters}; boundary="{boundary}"')
     return b"".join([head, *(line + b"\r\n" + part for part in parts), line, b"--\r\n"])
 
 
@@ -175,13 +179,28 @@ def _build_text_part(text: str, kind: str) -> bytes:
     return head + b2a_qp("\r\n".join(text.split("\n")).encode(), istext=True)
 
 
+@lru_cache(maxsize=16)
+def _build_picture_part(picture: bytes) -> bytes:
+    content_id = compute_content_id(picture)
+    extension = get_picture_extension(picture)
+    return _build_base64_part(
+        picture,
+        f"Content-Type: image/{extension}",
+        f"Content-ID: <{content_id}>",
+        f'Content-Disposition: inline; filename="image-{content_id[:8]}.{extension}"',
+    )
+
+
 def _build_file_part(attached: Attachment) -> bytes:
     name = _format_file_name(collapse_spaces(attached.name))
     kind = attached.kind if _MEDIA_TYPE.fullmatch(attached.kind) else "application/octet-stream"
-    headers = (f"Content-Type: {kind}", f"Content-Disposition: attachment; {name}")
+    return _build_base64_part(attached.content, f"Content-Type: {kind}", f"Content-Disposition: attachment; {name}")
+
+
+def _build_base64_part(content: bytes, *headers: str) -> bytes:
     head = _encode_lines(*headers, "Content-Transfer-Encoding: base64", "")
 
-    coded = b2a_base64(attached.content, newline=False)
+    coded = b2a_base64(content, newline=False)
     full_lines = max(len(coded) - 1, 0) // _LINE_LENGTH
     lines = _build_line_splitter(full_lines).unpack_from(coded)
     last_line = coded[full_lines * _LINE_LENGTH :]

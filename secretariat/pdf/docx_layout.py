@@ -31,19 +31,22 @@ from secretariat.core.rich_text import (
     LINE_BREAK,
     MAX_LIST_DEPTH,
     MarkdownLine,
+    MarkdownRun,
     MarkdownTable,
     Runs,
     compute_column_weights,
     format_printed_address,
+    get_shown_text,
     join_run_texts,
     parse_markdown,
 )
 from secretariat.pdf.colours import choose_dark_colour, choose_fill_colours
 from secretariat.pdf.image_reduction import LOGO_LIMITS, SIGNATURE_LIMITS, reduce_stored_image
+from secretariat.pdf.image_sanitizing import measure_picture
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.logo import MAX_LOGO_ASPECT_RATIO, build_logo_initials
 from secretariat.pdf.logo_colours import is_pale_logo
-from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN, MAX_PICTURE_HEIGHT
+from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN, fit_printed_picture
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.styles import (
     BORDER,
@@ -141,7 +144,7 @@ class DocxLayout:
             elif margin_time := _find_margin_time(part, text):
                 hour = margin_time
             elif len(part.runs) == 1 and part.runs[0].image in images:
-                self._add_figure(images[part.runs[0].image], part.runs[0].text)
+                self._add_figure(images[part.runs[0].image], part.runs[0])
             elif part.runs:
                 self._add_line(part, hour)
                 hour = ""
@@ -282,11 +285,13 @@ class DocxLayout:
         numbering.get_or_add_numId().val = identifier
         return paragraph
 
-    def _add_figure(self, content: bytes, caption: str) -> None:
+    def _add_figure(self, content: bytes, run: MarkdownRun) -> None:
+        caption = "" if run.width else run.text
         paragraph = self.file.add_paragraph(style="Body Text")
         paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
         paragraph.paragraph_format.keep_with_next = bool(caption)
-        _add_picture(paragraph, content, TEXT_WIDTH, MAX_PICTURE_HEIGHT, caption)
+        width, height = fit_printed_picture(run, measure_picture(content))
+        _add_picture(paragraph, content, width, height, run.text)
         if caption:
             paragraph = self.file.add_paragraph(style="Caption")
             paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
@@ -361,7 +366,7 @@ def _add_runs(paragraph: Paragraph, runs: Runs) -> None:
             paragraph._p.append(parent)
 
         for source in linked:
-            run = _add_text(paragraph, source.text, is_bold=source.is_bold)
+            run = _add_text(paragraph, get_shown_text(source), is_bold=source.is_bold)
             if source.is_italic:
                 run.italic = True
             if link:

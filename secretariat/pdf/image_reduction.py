@@ -1,4 +1,4 @@
-"""Reduce logos, signatures and card backgrounds to the size at which they are printed, keeping their transparency."""
+"""Reduce logos, signatures and other pictures to the size at which they are printed, keeping their transparency."""
 
 from __future__ import annotations
 
@@ -33,6 +33,9 @@ class ImageLimits(NamedTuple):
 LOGO_LIMITS = ImageLimits(800, 400, 32_000)
 SIGNATURE_LIMITS = ImageLimits(640, 256, 14_000)
 CARD_PICTURE_LIMITS = ImageLimits(1100, 1100, 110_000)
+EMAIL_LOGO_LIMITS = ImageLimits(360, 112, 12_000)
+# Twice the width of an e-mail, for sharp screens. Eight such pictures fit in the 2 MB that Microsoft accepts.
+TEXT_PICTURE_LIMITS = ImageLimits(1200, 1600, 220_000)
 
 
 def reduce_image(content: bytes, limits: ImageLimits) -> bytes:

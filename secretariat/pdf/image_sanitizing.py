@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from secretariat.core.errors import UserError
@@ -35,6 +36,13 @@ def open_picture(content: bytes, draft_side: int = 0) -> Iterator[Picture]:
             message = N_("This picture is too large: it has more than {count} million pixels. Reduce it first.")
             raise UserError(message, count=MAX_IMAGE_PIXELS // 1_000_000)
         yield picture
+
+
+@lru_cache(maxsize=16)
+def measure_picture(content: bytes) -> tuple[int, int]:
+    """Return the width and the height in pixels of a stored picture."""
+    with open_picture(content) as picture:
+        return picture.size
 
 
 def clean_picture(content: bytes) -> bytes:

@@ -89,7 +89,8 @@ class Letter(Struct, frozen=True, kw_only=True):
 
     ``parts`` run from the salutation to the closing. ``subject`` is the e-mail subject and the printed title.
     ``reference_lines`` and ``address_lines`` are only printed; ``sender_lines`` end an e-mail.
-    ``letterhead`` gives an e-mail its colour, and replaces on paper the letterhead of the series.
+    ``letterhead`` gives an e-mail its logo and colour, and replaces on paper the letterhead of the series.
+    ``pictures`` are the (name, content) of those that the text may show.
     """
 
     subject: str
@@ -101,6 +102,7 @@ class Letter(Struct, frozen=True, kw_only=True):
     reference_lines: tuple[str, ...] = ()
     sender_lines: tuple[str, ...] = ()
     letterhead: Letterhead | None = None
+    pictures: tuple[tuple[str, bytes], ...] = ()
 
     def split_coupons(self) -> tuple[list[LetterPart], list[ReplyCoupon]]:
         """Return (body parts, reply coupons), which go above and below the signatures."""

@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import lru_cache
 from html import escape
-from textwrap import TextWrapper
 from urllib.parse import quote
 
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, document_language, get_language
+from secretariat.core.rich_text import MarkdownRun, MarkdownTable
+from secretariat.core.text_pictures import compute_content_id
 from secretariat.pdf.canvas import to_link_url
-from secretariat.pdf.colours import LINE_CONTRAST, darken
+from secretariat.pdf.colours import LINE_CONTRAST, choose_dark_colour, darken
+from secretariat.pdf.image_reduction import EMAIL_LOGO_LIMITS, reduce_stored_image
+from secretariat.pdf.image_sanitizing import measure_picture
 from secretariat.pdf.letter_content import (
     Letter,
     LetterLink,
@@ -23,14 +28,25 @@ from secretariat.pdf.letter_content import (
     ReplyCoupon,
     ReplyLink,
 )
-from secretariat.pdf.styles import ACCENT
+from secretariat.pdf.letterhead import Letterhead
+from secretariat.pdf.logo_colours import is_pale_logo
+from secretariat.pdf.rich_text_to_email import (
+    CELL_STYLE,
+    PAGE_WIDTH,
+    PARAGRAPH_STYLE,
+    format_labelled,
+    render_parts_html,
+    render_parts_text,
+    render_runs_html,
+    wrap_flowed,
+)
+from secretariat.pdf.styles import ACCENT, WHITE
 
-_WRAP_WIDTH = 72
-_MAX_TABLE_WIDTH = 78
 _BLANK = "……………"
-_ADDRESS = re.compile(r"https?://[^\s<>«»\"]+[^\s<>«»\".,;:!?)]|[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
-_PARAGRAPH_STYLE = "margin:0 0 12px"
-_CELL_STYLE = "padding:4px 12px 4px 0;vertical-align:top"
+_CELL_STYLE = f"padding:4px 12px 4px 0;{CELL_STYLE}"
+_LOGO_WIDTH = 160
+_LOGO_HEIGHT = 56
+# Outlook knows no ``max-width``, so a table that only it sees gives the page its width.
 _PAGE = """<!DOCTYPE html>
 <html lang="{language}">
 <head>
@@ -40,11 +56,14 @@ _PAGE = """<!DOCTYPE html>
 <title>{title}</title>
 </head>
 <body style="margin:0;padding:16px;font-family:Arial,Helvetica,sans-serif;font-size:15px;line-height:1.45">
-<table role="presentation" width="600" cellpadding="0" cellspacing="0" border="0" style="width:100%;max-width:600px">
-<tr><td style="font-family:Arial,Helvetica,sans-serif;font-size:15px;line-height:1.45">
+<!--[if mso]><table role="presentation" width="{width}" cellpadding="0" cellspacing="0" border="0"><tr><td><![endif]-->
+<table role="presentation" cellpadding="0" cellspacing="0" border="0"
+ style="width:100%;max-width:{width}px;table-layout:fixed">
+<tr><td style="font-family:Arial,Helvetica,sans-serif;font-size:15px;line-height:1.45;word-break:break-word">
 {body}
 </td></tr>
 </table>
+<!--[if mso]></td></tr></table><![endif]-->
 </body>
 </html>
 """
@@ -64,15 +83,15 @@ def render_letter_text(letter: Letter) -> str:
 
 def _iter_text_blocks(part: LetterPart) -> Iterator[str]:
     if isinstance(part, LetterParagraphs):
-        yield from map(_wrap_flowed, part.paragraphs)
+        yield from (wrap_flowed(_strip_bold(text)) for text in part.paragraphs)
     elif isinstance(part, LetterList):
         yield "\n".join([part.title, *_iter_text_points(part)])
     elif isinstance(part, LetterTable):
-        yield "\n".join(filter(None, (part.title, _render_text_table(part))))
+        yield "\n".join(filter(None, (part.title, render_parts_text([_to_markdown_table(part)]))))
     elif isinstance(part, PaymentInstructions):
         if part.link is not None:
             yield from _iter_text_blocks(part.link)
-        yield "\n".join([part.title, *(_format_labelled(label, value) for label, value in part.lines)])
+        yield "\n".join([part.title, *(format_labelled(label, value) for label, value in part.lines)])
     elif isinstance(part, LetterLink):
         yield f"{part.label}\n{part.address}"
     elif isinstance(part, ReplyLink):
@@ -81,70 +100,25 @@ def _iter_text_blocks(part: LetterPart) -> Iterator[str]:
             subject=part.subject,
             address=part.address,
         )
-        yield _wrap_flowed(text)
+        yield wrap_flowed(text)
     else:
-        yield "\n".join([part.title, *(_format_labelled(label, _BLANK) for label in part.labels)])
-        yield _wrap_flowed(part.return_text)
+        yield "\n".join([part.title, *(format_labelled(label, _BLANK) for label in part.labels)])
+        yield wrap_flowed(part.return_text)
 
 
 def _iter_text_points(part: LetterList) -> Iterator[str]:
     for number, item in enumerate(part.points, start=1):
         if item.heading:
             yield f"\n{item.heading}"
-        yield _wrap_flowed(f"{number}. {item.title}")
-        yield from map(_wrap_flowed, item.details)
+        yield wrap_flowed(f"{number}. {item.title}")
+        yield from map(wrap_flowed, item.details)
 
 
-def _render_text_table(part: LetterTable) -> str:
-    """Render aligned columns, wrapping a long first one; if still too wide, put each cell on its own line."""
-    rows = [part.titles, *part.rows]
+def _to_markdown_table(part: LetterTable) -> MarkdownTable:
+    rows = [tuple((MarkdownRun(cell),) for cell in row) for row in (part.titles, *part.rows)]
     if part.total:
-        rows.append(part.total)
-    widths = [max(len(row[rank]) for row in rows) for rank in range(len(part.titles))]
-
-    available = _WRAP_WIDTH - sum(widths[1:]) - 2 * len(widths)
-    if _WRAP_WIDTH // 2 < available < widths[0]:
-        widths[0] = available
-        rows = _wrap_first_column(rows, widths)
-
-    if sum(widths) + 2 * len(widths) > _MAX_TABLE_WIDTH:
-        return "\n\n".join(_format_row_as_lines(part.titles, row) for row in rows[1:])
-    return "\n".join(_align_row(row, widths, part.figures) for row in rows)
-
-
-def _wrap_first_column(rows: list[tuple[str, ...]], widths: list[int]) -> list[tuple[str, ...]]:
-    """Spread each long first cell over several rows, the last of which has the other cells."""
-    wrap = TextWrapper(widths[0]).wrap
-    blanks = ("",) * (len(widths) - 1)
-    wrapped = []
-    for first_cell, *other_cells in rows:
-        *lines, last_line = wrap(first_cell) or [""]
-        wrapped += [(line, *blanks) for line in lines]
-        wrapped.append((last_line, *other_cells))
-    return wrapped
-
-
-def _format_row_as_lines(titles: Sequence[str], row: Sequence[str]) -> str:
-    return "\n".join(_format_labelled(title, cell) for title, cell in zip(titles, row, strict=True) if cell)
-
-
-def _align_row(row: Sequence[str], widths: list[int], figures: frozenset[int]) -> str:
-    cells = [
-        cell.rjust(width) if rank in figures else cell.ljust(width)
-        for rank, (cell, width) in enumerate(zip(row, widths, strict=True))
-    ]
-    return "  ".join(cells).rstrip()
-
-
-@lru_cache(maxsize=256)
-def _wrap_flowed(text: str) -> str:
-    """Wrap a paragraph without splitting words, ending each continued line with a space."""
-    wrap = TextWrapper(width=_WRAP_WIDTH, break_long_words=False, break_on_hyphens=False).wrap
-    return "\n".join(" \n".join(wrap(line)) for line in _strip_bold(text).split("\n"))
-
-
-def _format_labelled(label: str, value: str) -> str:
-    return _("{field}: {value}", field=label, value=value)
+        rows.append(tuple((MarkdownRun(cell, is_bold=True),) for cell in part.total))
+    return MarkdownTable(tuple(rows), tuple(rank in part.figures for rank in range(len(part.titles))))
 
 
 def _strip_bold(text: str) -> str:
@@ -156,28 +130,70 @@ def render_letter_html(letter: Letter) -> str:
     """Render a letter as e-mail HTML: simple tables, inline styles, and colours safe for dark themes."""
     above, coupons = letter.split_coupons()
     accent = darken(letter.letterhead.accent if letter.letterhead else ACCENT, LINE_CONTRAST)
-    body = [_render_html_part(part, accent) for part in above]
+    pictures = dict(letter.pictures)
+    body = [_render_head(letter.letterhead, accent)] if letter.letterhead else []
+    body += [_render_html_part(part, pictures, accent) for part in above]
     body += [
         _render_paragraph("<br>".join(filter(None, (f"<b>{escape(signatory.name)}</b>", escape(signatory.role)))))
         for signatory in letter.signatories
     ]
-    body += [_render_html_part(part, accent) for part in coupons]
+    body += [_render_html_part(part, pictures, accent) for part in coupons]
     if letter.sender_lines:
         body.append(
-            f'<p style="{_PARAGRAPH_STYLE};font-size:13px">'
+            f'<p style="{PARAGRAPH_STYLE};font-size:13px">'
             f"{'<br>'.join(map(_render_html_text, letter.sender_lines))}</p>"
         )
-    return _PAGE.format(language=get_language(), title=escape(letter.subject), body="\n".join(body))
+    return _PAGE.format(language=get_language(), title=escape(letter.subject), width=PAGE_WIDTH, body="\n".join(body))
 
 
-def _render_html_part(part: LetterPart, accent: str) -> str:
+def list_email_pictures(letter: Letter, page: str) -> list[bytes]:
+    """List the pictures that a letter's HTML ``page`` shows, the logo first."""
+    contents = [content for _name, content in letter.pictures]
+    if letter.letterhead and (logo := _reduce_logo(letter.letterhead.logo)):
+        contents.insert(0, logo)
+    return [content for content in dict.fromkeys(contents) if f'"cid:{compute_content_id(content)}"' in page]
+
+
+@lru_cache(maxsize=4)
+def _reduce_logo(logo: bytes | None) -> bytes | None:
+    """Return the logo at the size of an e-mail; None without one, or if it cannot be read."""
+    if logo:
+        with suppress(OSError, UserError):
+            reduced = reduce_stored_image(logo, EMAIL_LOGO_LIMITS)
+            measure_picture(reduced)
+            return reduced
+    return None
+
+
+@lru_cache(maxsize=4)
+def _render_head(head: Letterhead, accent: str) -> str:
+    """Render the association's logo and name, above a rule in its colour."""
+    style = f"padding:0 0 10px;border-bottom:3px solid {accent};font-family:Arial,sans-serif"
+    cells = f'<td style="{style};font-size:17px;line-height:1.25"><b>{escape(head.name)}</b></td>'
+    if logo := _reduce_logo(head.logo):
+        pixels_across, pixels_down = measure_picture(logo)
+        width = max(1, min(_LOGO_WIDTH, _LOGO_HEIGHT * pixels_across // pixels_down))
+        # A transparent logo gets its own background, since the reader's may be light or dark.
+        plate = choose_dark_colour(head.accent) if is_pale_logo(logo) else WHITE
+        image = (
+            f'<img src="cid:{compute_content_id(logo)}" alt="" width="{width}" '
+            f'style="display:block;border:0;background-color:{plate}">'
+        )
+        cells = f'<td width="{width + 12}" style="{style}">{image}</td>{cells}'
+
+    start = '<table role="presentation" width="100%" cellpadding="0" cellspacing="0" border="0">'
+    return f'{start}<tr>{cells}</tr></table>\n<div style="height:18px;line-height:18px">&nbsp;</div>'
+
+
+def _render_html_part(part: LetterPart, pictures: Mapping[str, bytes], accent: str) -> str:
     if isinstance(part, LetterParagraphs):
         lines = "\n".join(_render_paragraph(_render_html_text(text)) for text in part.paragraphs)
         return _render_panel(lines, accent) if part.is_boxed else lines
     if isinstance(part, LetterList):
         return _render_html_points(part)
     if isinstance(part, LetterTable):
-        return _render_html_table(part)
+        heading = _render_heading(part.title) if part.title else ""
+        return heading + render_parts_html([_to_markdown_table(part)], pictures, accent)
     if isinstance(part, PaymentInstructions):
         return _render_html_payment(part, accent)
     if isinstance(part, LetterLink):
@@ -189,24 +205,14 @@ def _render_html_part(part: LetterPart, accent: str) -> str:
     return _render_html_coupon(part)
 
 
-def _render_html_table(part: LetterTable) -> str:
-    rows = [_render_row(part.titles, part.figures, "th", "font-weight:bold;border-bottom:1px solid #888888;")]
-    rows += [_render_row(row, part.figures, "td") for row in part.rows]
-    if part.total:
-        rows.append(_render_row(part.total, part.figures, "td", "font-weight:bold;"))
-
-    heading = _render_heading(part.title) if part.title else ""
-    return heading + _render_table(rows)
-
-
 def _render_html_payment(part: PaymentInstructions, accent: str) -> str:
-    rows = [_render_row((label, value), (), "td") for label, value in part.lines]
-    link = _render_html_part(part.link, accent) if part.link else ""
+    rows = [_render_row(label, value) for label, value in part.lines]
+    link = _render_html_part(part.link, {}, accent) if part.link else ""
     return _render_panel(f"{link}{_render_heading(part.title)}\n{_render_table(rows)}", accent)
 
 
 def _render_html_coupon(part: ReplyCoupon) -> str:
-    rows = [_render_row((label, _BLANK), (), "td") for label in part.labels]
+    rows = [_render_row(label, _BLANK) for label in part.labels]
     return_text = _render_paragraph(_render_html_text(part.return_text))
     return f"{_render_heading(part.title)}\n{_render_table(rows)}\n{return_text}"
 
@@ -222,21 +228,14 @@ def _render_html_points(part: LetterList) -> str:
     return f"{_render_heading(part.title)}\n{_render_table(rows)}"
 
 
-@lru_cache(maxsize=256)
 def _render_html_text(text: str) -> str:
     """Escape text except its bold tags, and turn web and e-mail addresses into links."""
-
-    def make_link(match: re.Match[str]) -> str:
-        address = match[0]
-        href = address if "://" in address else f"mailto:{address}"
-        return f'<a href="{href}">{address}</a>'
-
-    marked = escape(text, quote=False).replace("&lt;b&gt;", "<b>").replace("&lt;/b&gt;", "</b>")
-    return _ADDRESS.sub(make_link, marked.replace("\n", "<br>\n"))
+    pieces = re.split("</?b>", text)
+    return render_runs_html(tuple(MarkdownRun(piece, is_bold=rank % 2 == 1) for rank, piece in enumerate(pieces)))
 
 
 def _render_paragraph(content: str) -> str:
-    return f'<p style="{_PARAGRAPH_STYLE}">{content}</p>'
+    return f'<p style="{PARAGRAPH_STYLE}">{content}</p>'
 
 
 def _render_heading(title: str) -> str:
@@ -254,9 +253,6 @@ def _render_table(rows: Sequence[str]) -> str:
     return "\n".join([start, *rows, "</table>"])
 
 
-def _render_row(cells: Iterable[str], figures: Container[int], tag: str, style: str = "") -> str:
-    cell_tags = []
-    for rank, cell in enumerate(cells):
-        align = "right" if rank in figures else "left"
-        cell_tags.append(f'<{tag} align="{align}" style="{style}{_CELL_STYLE}">{_render_html_text(cell)}</{tag}>')
-    return f"<tr>{''.join(cell_tags)}</tr>"
+def _render_row(label: str, value: str) -> str:
+    label_cell = f'<td style="{_CELL_STYLE};word-break:normal">{escape(label)}</td>'
+    return f'<tr>{label_cell}<td style="{_CELL_STYLE}">{render_runs_html((MarkdownRun(value),))}</td></tr>'

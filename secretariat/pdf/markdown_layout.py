@@ -17,9 +17,11 @@ from secretariat.core.rich_text import (
     compute_column_weights,
     format_printed_address,
     get_markdown_parser,
+    get_shown_text,
     iter_inline_runs,
     join_run_texts,
 )
+from secretariat.core.text_pictures import fit_picture
 from secretariat.pdf.accessibility_tags import BODY, BULLETS, ITEM, LABEL, LIST, P, StructureMark
 from secretariat.pdf.block_layout import Block, PlacedBox, PlacedPicture, PlacedText, Strip, gap
 from secretariat.pdf.fonts import Face, measure_text
@@ -29,7 +31,7 @@ from secretariat.pdf.text_wrapping import TextLine, break_lines, break_spans
 from secretariat.pdf.writer import EmbeddedImage, PdfWriter
 
 _HEADINGS = {"h1": (13.0, 6.4), "h2": (11.5, 5.8), "h3": (10.5, 5.4)}  # size in points, line height in mm
-MAX_PICTURE_HEIGHT = 70.0  # mm
+_MAX_PHOTO_HEIGHT = 70.0  # mm
 _INDENT = 6.0
 _MARKER_GAP = 5.2
 _SHORT_TABLE = 45.0  # mm; a table up to this height stays on one page
@@ -56,6 +58,14 @@ def lay_out_markdown(text: str, pdf: PdfWriter | None = None, images: Mapping[st
     writer.add_children(SyntaxTreeNode(get_markdown_parser().parse(text)), MARGIN)
     writer.close_block()
     return writer.blocks
+
+
+def fit_printed_picture(run: MarkdownRun, pixels: tuple[int, int]) -> tuple[float, float]:
+    """Return the width and the height of a picture in mm. One without a chosen width is a captioned photo."""
+    if run.width:
+        return fit_picture(run.width, pixels, TEXT_WIDTH)
+    width = min(TEXT_WIDTH, _MAX_PHOTO_HEIGHT * pixels[0] / pixels[1])
+    return width, width * pixels[1] / pixels[0]
 
 
 class _MarkdownLayout:
@@ -132,16 +142,16 @@ class _MarkdownLayout:
         runs = _read_runs(node)
         is_picture = is_top_level and len(runs) == 1 and runs[0].image in self._images
         if is_picture and self._pdf is not None:
-            self._add_picture(self._pdf.add_image(self._images[runs[0].image]), runs[0].text)
+            self._add_picture(self._pdf.add_image(self._images[runs[0].image]), runs[0])
         else:
             is_title = is_top_level and all(run.is_bold for run in runs if run.text.strip())
             self._add_text(runs, left, keeps_with_next=is_title)
 
-    def _add_picture(self, image: EmbeddedImage, caption: str) -> None:
+    def _add_picture(self, image: EmbeddedImage, run: MarkdownRun) -> None:
         name, width_px, height_px = image
-        width = min(TEXT_WIDTH, MAX_PICTURE_HEIGHT * width_px / height_px)
-        height = width * height_px / width_px
-        picture = PlacedPicture(name, MARGIN + (TEXT_WIDTH - width) / 2, 0.0, width, height, caption or _("Photo"))
+        width, height = fit_printed_picture(run, (width_px, height_px))
+        caption = "" if run.width else run.text
+        picture = PlacedPicture(name, MARGIN + (TEXT_WIDTH - width) / 2, 0.0, width, height, run.text or _("Photo"))
         self._strips.append(Strip(height + 1.0, pictures=(picture,), keeps_with_next=bool(caption)))
 
         for rank, line in enumerate(break_lines(caption, 8.5, TEXT_WIDTH) if caption else ()):
@@ -268,7 +278,7 @@ def _to_spans(runs: Runs) -> TextLine:
     spans: list[tuple[Face, str]] = []
     for link, group in groupby(runs, key=lambda run: run.link):
         linked = tuple(group)
-        spans += [(_FACES[run.is_bold, run.is_italic], run.text.replace(LINE_BREAK, "\n")) for run in linked]
+        spans += [(_FACES[run.is_bold, run.is_italic], get_shown_text(run).replace(LINE_BREAK, "\n")) for run in linked]
         if link:
             spans.append((Face.REGULAR, format_printed_address(join_run_texts(linked), link)))
     return tuple(spans)

@@ -28,6 +28,7 @@ _RUNS = st.lists(
         st.booleans(),
         tone=st.just(""),
         image=st.just(""),
+        width=st.none(),
         link=st.sampled_from(["", "", "https://a.example/?b=*c*&copy;_%28", "mailto:a@b.example"]),
     ),
     max_size=4,

@@ -35,7 +35,7 @@ from secretariat.formats.eml_writer import build_eml_bytes, generate_message_id
 from secretariat.pdf.atomic_file_output import PdfWriteError
 from secretariat.pdf.enclosures import is_pdf, sanitize_pdf
 from secretariat.pdf.letter_content import Letter, LetterParagraphs
-from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
+from secretariat.pdf.letter_to_email import list_email_pictures, render_letter_html, render_letter_text
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application
@@ -256,6 +256,7 @@ class MailMerge(Struct, frozen=True, kw_only=True):
 
 def _build_email(letter: Letter) -> OutgoingMessage:
     """Render a letter as an e-mail that has no recipient yet."""
+    page = render_letter_html(letter)
     return OutgoingMessage(
         party_id=NO_PARTY_ID,
         name="",
@@ -263,7 +264,8 @@ def _build_email(letter: Letter) -> OutgoingMessage:
         address="",
         subject=letter.subject,
         text=render_letter_text(letter),
-        page=render_letter_html(letter),
+        page=page,
+        pictures=tuple(list_email_pictures(letter, page)),
     )
 
 

@@ -92,7 +92,7 @@ class Message(Record):
 
 
 class MessageFile(Record):
-    """Store one part of a message, in order: plain text, HTML, then attachments.
+    """Store one part of a message, in order: plain text, HTML, pictures, then attachments, which have a name.
 
     ``pieces`` lists the digests of the content's chunks, so that shared data is stored once.
     """

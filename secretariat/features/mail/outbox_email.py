@@ -32,6 +32,7 @@ def build_outbox_mail(
         subject=content.subject,
         text=content.text,
         page=content.page,
+        pictures=content.pictures,
         attachments=tuple(
             Attachment(name=file.name, content=file.content, kind=file.media_type) for file in content.files
         ),

@@ -129,9 +129,9 @@ class OutgoingMessage(Struct, frozen=True, kw_only=True):
     """Hold a rendered message for the outbox.
 
     ``address`` is an e-mail address or the lines of an envelope. ``text`` and ``page`` (HTML) are the bodies of an
-    e-mail; a letter's PDF is in ``files``. ``also_for`` holds the messages of other members with the same address and
-    text, which are sent in the same e-mail. ``addressed_to``, ``relative_ids``, ``receivable_ids`` and ``batch``
-    are as in ``Message``.
+    e-mail, and ``pictures`` those that its page shows; a letter's PDF is in ``files``. ``also_for`` holds the messages
+    of other members with the same address and text, which are sent in the same e-mail. ``addressed_to``,
+    ``relative_ids``, ``receivable_ids`` and ``batch`` are as in ``Message``.
     """
 
     party_id: int
@@ -141,6 +141,7 @@ class OutgoingMessage(Struct, frozen=True, kw_only=True):
     subject: str = ""
     text: str = ""
     page: str = ""
+    pictures: tuple[bytes, ...] = ()
     files: tuple[MailAttachment, ...] = ()
     digest: str = ""
     paper: str = ""

@@ -18,6 +18,7 @@ from secretariat.features.closing.models import AccountantExport
 from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.mail.models import MessageFile
+from secretariat.features.mail.queries.contents import is_body
 from secretariat.features.meetings.models.voting import OnlineVote
 from secretariat.features.privacy.queries.files_mentioning_people import FileMentions
 from secretariat.features.privacy.queries.rows_mentioning_people import (
@@ -113,8 +114,7 @@ def _anonymize_message_bodies(eraser: RowAnonymizer, affected_files: FileMention
     spec = get_data_spec(MessageFile)
     packer = BlobPacker()
     for row in load_rows_by_column(session, spec.table, affected_files.messages, "message_id").values():
-        is_attachment = bool(row["name"])
-        if is_attachment:
+        if not is_body(row["name"], row["media_type"]):
             continue
 
         (content,) = assemble_blobs(session, [row["pieces"]], {})

@@ -33,6 +33,16 @@ _PARTS = (
 )
 
 
+def is_body(name: str, media_type: str) -> bool:
+    """Return whether a stored part is the text or the HTML of its message."""
+    return not name and media_type in (TEXT_MEDIA_TYPE, HTML_MEDIA_TYPE)
+
+
+def is_picture(name: str, media_type: str) -> bool:
+    """Return whether a stored part is a picture that the HTML shows. Only attachments have a name."""
+    return not name and media_type.startswith("image/")
+
+
 def load_message_files(session: Session, message: Message) -> Sequence[_PartRow]:
     """Load the stored parts of a message."""
     return session.execute(_PARTS, {"first": message.id, "last": message.id}).all()
@@ -64,7 +74,7 @@ def load_message_content(
     Old messages without a stored copy have no text or files.
     """
     parts = (parts_cache or MessagePartsCache(1)).load_parts(session, message)
-    bodies = {part.media_type: data.decode() for part, data in parts if not part.name}  # only attachments have a name
+    bodies = {part.media_type: data.decode() for part, data in parts if is_body(part.name, part.media_type)}
     files = tuple(
         MailAttachment(name=part.name, content=data, media_type=part.media_type) for part, data in parts if part.name
     )
@@ -75,6 +85,7 @@ def load_message_content(
         party_id=to_recipient_id(message.party_id),
         text=bodies.get(TEXT_MEDIA_TYPE, ""),
         page=bodies.get(HTML_MEDIA_TYPE, ""),
+        pictures=tuple(data for part, data in parts if is_picture(part.name, part.media_type)),
         files=files,
         also_for=tuple(load_message_content(session, sibling) for sibling in others),
     )

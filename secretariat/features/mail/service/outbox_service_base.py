@@ -106,7 +106,7 @@ def build_message_columns(message: OutgoingMessage, sender: str) -> dict[str, An
     number = generate_message_id(sender) if is_email and sender else ""
     party_id = message.party_id if message.has_record else None
     batch = message.batch if state is MessageState.DRAFTED else None  # a copy may leave by another way
-    return Message.column_values(message, skipped=("text", "page", "files", "also_for")) | {
+    return Message.column_values(message, skipped=("text", "page", "pictures", "files", "also_for")) | {
         "party_id": party_id,
         "state": state,
         "number": number,

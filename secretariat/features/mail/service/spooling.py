@@ -10,6 +10,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import InvalidIdentifierError
 from secretariat.core.progress import Progress
+from secretariat.core.text_pictures import get_picture_extension
 from secretariat.db.attachment_chunk_deduplication import BlobPacker, store_blob_pieces
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE
 from secretariat.db.unit_of_work import WriteUnit
@@ -100,6 +101,10 @@ def _pack_parts(
     bodies = ((message.text, TEXT_MEDIA_TYPE), (message.page, HTML_MEDIA_TYPE))
     parts = [MailAttachment(name="", content=text.encode(), media_type=kind) for text, kind in bodies if text]
     if with_files:
+        parts += (
+            MailAttachment(name="", content=picture, media_type=f"image/{get_picture_extension(picture)}")
+            for picture in message.pictures
+        )
         parts.extend(message.files)
 
     rows = []
