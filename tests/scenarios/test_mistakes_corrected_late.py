@@ -21,7 +21,9 @@ from tests.helpers.histories.facts import (
     Enrol,
     Fact,
     GiveUpDebt,
+    HoldDinner,
     Join,
+    MergeClasses,
     OpenSeason,
     Pay,
     SetFamilyDiscount,
@@ -270,3 +272,99 @@ def test_a_payment_under_the_wrong_name_renews_the_right_member_as_of_its_day(fi
     treasurer = correct_at_the_end(files, facts)
 
     assert treasurer.find_payment(1).credit == 0
+
+
+def test_a_renewal_takes_the_date_that_the_bank_gives_to_its_transfer(files: Files) -> None:
+    transfer = Pay(date(2028, 1, 17), 1, BEA, Decimal(45), PaymentMethod.TRANSFER, 2027, is_ticked=True)
+    lines = (StatementLine(transfer.day, "VIR BEA NOEL", transfer.amount, confirms=1),)
+    facts = [
+        Join(FIRST_DAY, BEA, 2026, "Adulte"),
+        OPENING,
+        WrongPayment(transfer, "day", date(2027, 12, 18)),
+        StatementFile(MARCH, lines),
+        Reconcile(MARCH, lines),
+    ]
+
+    due = correct_at_the_end(files, facts).find_due(BEA, 2027)
+
+    assert due.called_on == transfer.day
+
+
+def test_an_excess_renews_nobody_once_the_date_that_chose_the_season_is_corrected(files: Files) -> None:
+    payment = Pay(date(2027, 5, 20), 1, BEA, Decimal(95), CASH)
+    careful, careless = files
+    mistake = WrongPayment(payment, "day", SEPTEMBER)
+    for treasurer in files:
+        enter_on(treasurer, FIRST_DAY, Join(FIRST_DAY, BEA, 2026, "Adulte"))
+    enter_on(careful, payment.day, payment)
+    careless.go_to(SEPTEMBER)
+    mistake.make(careless)
+    assert get_asked(careless, BEA) == 60
+
+    mistake.correct(careless)
+
+    assert get_asked(careless, BEA) is None
+    assert list_differences(read_figures(careful), read_figures(careless)) == []
+
+
+def test_a_misfiled_renewal_keeps_the_date_of_a_class_added_and_stopped_on_one_day(files: Files) -> None:
+    stop = Enrol(FEBRUARY, BEA, 2027, stops=("Yoga",), lowerings=(AgreedLowering("Yoga", Decimal(150)),))
+    facts = [
+        Join(FIRST_DAY, BEA, 2026, "Adulte"),
+        Join(FIRST_DAY, LOU, 2026, "Adulte"),
+        OPENING,
+        WrongPayment(Pay(JULY, 1, BEA, Decimal(60), CASH, 2027, is_ticked=True), "name", LOU),
+        Enrol(FEBRUARY, BEA, 2027, starts=("Yoga",)),
+        stop,
+    ]
+
+    assert get_asked(correct_at_the_end(files, facts), BEA) == 90
+
+
+def test_a_corrected_family_discount_counts_a_merged_class_at_the_price_that_its_pupil_kept(files: Files) -> None:
+    discount = SetFamilyDiscount(FIRST_DAY, 2026, FAMILY_DISCOUNTS[1])
+    pupils = ((MIA,), (), (), ())
+    facts = [
+        WrongPriceList(discount, replace(discount, rule=None), 2026),
+        Join(FIRST_DAY, LOU, 2026, "Adulte", ("Jazz",)),
+        Join(FIRST_DAY, MIA, 2026, "Adulte", ("Yoga",), housemate=LOU),
+        MergeClasses(date(2026, 11, 5), "Yoga", "Éveil", 2026, pupils, (Decimal(200), Decimal(180)) * 2),
+        Enrol(date(2027, 2, 1), MIA, 2026, starts=("Licence",)),
+    ]
+
+    assert get_asked(correct_at_the_end(files, facts), MIA, 2026) == 254  # 15 % off 60 + 180, and the licence
+
+
+def test_a_transfer_matched_late_pays_what_its_payer_owed_on_its_day(files: Files) -> None:
+    treasurer, _other = files
+    lines = (StatementLine(date(2026, 10, 24), "VIR LOU MARIN COTISATION", Decimal(40)),)
+    facts = [
+        Join(FIRST_DAY, LOU, 2026, "Adulte"),
+        Pay(date(2027, 1, 10), 1, LOU, Decimal(60), CASH, 2026, is_ticked=True),
+        Join(date(2027, 4, 22), MIA, 2026, "Adulte", housemate=LOU),
+        StatementFile(RENEWAL_DAY, lines),
+        Reconcile(RENEWAL_DAY, lines),
+    ]
+
+    for fact in facts:
+        enter_on(treasurer, fact.day, fact)
+
+    assert read_figures(treasurer)["debts on 2026-12-31, Lou Marin, 2026-2027"] == 20
+
+
+def test_a_class_stopped_on_the_day_of_a_payment_frees_the_same_money_if_typed_late(files: Files) -> None:
+    day = date(2026, 11, 10)
+    facts = [
+        Join(FIRST_DAY, BEA, 2026, "Adulte", ("Yoga",)),
+        HoldDinner(date(2026, 10, 3), "Repas", date(2026, 10, 3), Decimal(25), (BEA,)),
+        Pay(day, 1, BEA, Decimal(240), CASH),
+        Enrol(day, BEA, 2026, stops=("Yoga",), lowerings=(AgreedLowering("Yoga", Decimal(100)),)),
+    ]
+    on_time, late = files
+
+    for fact in facts:
+        enter_on(on_time, fact.day, fact)
+        enter_on(late, MARCH if fact.day == day else fact.day, fact)
+
+    assert list_differences(read_figures(on_time), read_figures(late)) == []
+    assert on_time.find_place("Repas", BEA).left == 0

@@ -5,12 +5,12 @@ Every start imports this module, so the modules that do the work are imported on
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
+from datetime import date
 
 from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_today
 from secretariat.features.dues import FEATURE
 from secretariat.features.dues.models import (
     ActivityPrice,
@@ -55,7 +55,18 @@ _RANKING_COLUMNS = {
 }
 
 
-@effect(FEATURE, follows=(Payment, Split), after=("ledger.update_bank_matches",))
+@effect(FEATURE, follows=(Payment,), after=("ledger.update_bank_matches",))
+def follow_payment_dates(unit: WriteUnit) -> None:
+    """Move with a payment the renewals that it made, also when a bank line gives it another date."""
+    for payment_id, (before, _after) in unit.find_changed_rows(Payment, "paid_on").items():
+        payment = unit.session.get(Transaction, payment_id) if unit.kind == "do" and before else None
+        if isinstance(payment, Payment):
+            from secretariat.features.dues.service.renewal_dates import redate_own_dues
+
+            redate_own_dues(unit, payment, date.fromisoformat(str(before["paid_on"])))
+
+
+@effect(FEATURE, follows=(Payment, Split), after=("dues.follow_payment_dates",))
 def end_unpaid_enrolments(unit: WriteUnit) -> None:
     if any(map(_may_take_payment_back, unit.row_changes)):
         from secretariat.features.dues.service import enrolment_upkeep
@@ -193,7 +204,7 @@ def _redo_allocations(unit: WriteUnit) -> None:
 
 
 def _resplit_after_correction(unit: WriteUnit) -> None:
-    """Split again the payments made since the past date from which an action changes a debt or cancels a payment."""
+    """Split again the payments made since the date from which an action changes a debt or cancels a payment."""
     if unit.kind != "do":
         return
 
@@ -212,21 +223,13 @@ def _resplit_after_correction(unit: WriteUnit) -> None:
             days.append(payment.paid_on)
             party_ids.add(payment.party_id)
 
-    if party_ids or (days and (min(days) < load_today(unit) or _raises_shared_due(unit, adjustments))):
+    if days:
         from secretariat.features.dues.queries.advances import load_debtor_ids
         from secretariat.features.dues.service.later_payments import resplit_payments
 
         party_ids |= load_debtor_ids(unit.session, unit.list_changed_ids(Due))
         resplit_payments(unit, party_ids, min(days))
         unit.session.flush()
-
-
-def _raises_shared_due(unit: WriteUnit, adjustments: Sequence[ReceivableAdjustment | None]) -> bool:
-    """Return whether adjustments raise a due that was paid today together with other debts."""
-    from secretariat.features.dues.queries.shared_payments import has_shared_payment
-
-    raised_ids = {line.receivable_id for line in adjustments if line is not None and line.amount > 0}
-    return has_shared_payment(unit.session, raised_ids, load_today(unit))
 
 
 def _may_move_advance(change: RowChange) -> bool:

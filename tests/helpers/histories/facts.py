@@ -33,7 +33,9 @@ from tests.helpers.families import add_person
 from tests.helpers.histories.treasurer import (
     ACTIVITY_PRICES,
     BIRTH_DATES,
+    FIRST_DAY,
     RATE_PRICES,
+    RENEWAL_DAY,
     SEASONS,
     Treasurer,
     UnexpectedScreenError,
@@ -251,6 +253,14 @@ class MergeClasses(Fact):
     prices: tuple[Decimal, ...] = ()
     erases_second: bool = False
 
+    @property
+    def first_day(self) -> date:
+        # Erasing a class corrects a mistake, from the day on which a pupil took it: no sooner than renewals open.
+        in_both = (set(first) & set(second) for first, second in zip(self.pupils[::2], self.pupils[1::2], strict=True))
+        if self.erases_second and any(in_both):
+            return FIRST_DAY if self.year == SEASONS[0] else RENEWAL_DAY
+        return self.day
+
     def read_screen(self, treasurer: Treasurer) -> Self:
         """Return the fact with the pupils and the prices that the two classes have in a file."""
         names = (self.absorbed, self.kept)
@@ -333,9 +343,11 @@ class Pay(Fact):
         return TickedDebts(dues=tuple(dues), first_ids=first_ids, owed=form.owed)
 
     def answer(self, question: ActionQuestion) -> bool:
-        """Decline to share a payment that only a mistake makes equal to the family's total."""
+        """Share the payment with the relatives whom it is for and no others, whatever total a mistake shows."""
         if is_about_family_total(question):
             return not self.is_family_total
+        if self.paid_relatives and question.alternative == "Régler ces cotisations":
+            return all(name in question.text for name in self.paid_relatives)
         return follows_family_discount(question)
 
     def enter(self, treasurer: Treasurer, answer: Callable[[ActionQuestion], bool] | None = None) -> None:

@@ -140,7 +140,7 @@ class WrongPayment(Mistake):
     def _answer(self, question: ActionQuestion) -> bool:
         """Give a member the classes of last season that her renewal copies, and those that she has ordered."""
         if question.title != "Activités de l’inscription":
-            return False
+            return follows_family_discount(question)
         is_ordered = any(name in question.text and option in question.text for name, option in self.ordered)
         return question.alternative == "Ajouter l’activité" or not is_ordered
 

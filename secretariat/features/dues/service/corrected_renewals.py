@@ -219,15 +219,15 @@ def _keep_copied_choice(unit: WriteUnit, repricing: Repricing, enrolment: Enrolm
     """Store that until the day on which it was saved, an enrolment held what a renewal copies."""
     member = repricing.members[enrolment.party_id]
     last = unit.session.scalars(select(Enrolment).filter_by(party_id=member.party_id, year=enrolment.year - 1)).one()
-    activity_ids = _load_activity_ids(unit, member.party_id, last.year, saved_on) & repricing.prices.activities.keys()
+    last_ids = _load_activity_ids(unit, member.party_id, last.year, saved_on)
+    copied_ids = follow_successors(last_ids, load_successors(unit.session, enrolment.year))
     discount = load_discounts(unit.session, member.party_id).get(member.party_id)
     lasting = discount if discount is not None and discount.year is None else None
 
-    former = FormerChoice(
-        party_id=member.party_id,
-        membership_id=member.membership_id,
-        year=enrolment.year,
-        choice=SeasonChoice(last.category_id, frozenset(activity_ids), lasting),
-        changed_on=saved_on,
-    )
-    unit.add(former)
+    choice = SeasonChoice(last.category_id, frozenset(copied_ids & repricing.prices.activities.keys()), lasting)
+
+    # The changes of one day are in the order of their ids, and this one came first.
+    key = {"party_id": member.party_id, "year": enrolment.year, "changed_on": saved_on}
+    for later in unit.session.scalars(select(FormerChoice).filter_by(**key).order_by(FormerChoice.id)).all():
+        later.choice, choice = choice, later.choice
+    unit.add(FormerChoice(membership_id=member.membership_id, choice=choice, **key))

@@ -220,6 +220,9 @@ class _Resplit:
 
         first_ids = self._season.choose_first_parts(amount, debts)
         debts = [debt for debt in debts if debt.is_stored or debt.id in first_ids]
+        if first_ids:
+            # A payment renews only for the season that it pays first, which a wrong date may have chosen.
+            debts = [debt for debt in debts if debt.id in first_ids or not self._has_renewed(debt.id)]
         split = split_payment(amount, debts, first_ids=first_ids)
 
         # Avoid the parts that held cheques cover, unless that leaves more unused of a payment booked on its day.
@@ -242,7 +245,7 @@ class _Resplit:
                 continue  # that part is an advance already, and shows that the season was paid
 
             timeline = self._history.dues[due.id]
-            if timeline.year != year and self._has_renewed_by_mistake(due):
+            if timeline.year != year and payment.season_year and self._has_renewed(due.id):
                 charges.append(replace(self._build_charge(due), amount=ZERO))
             elif timeline.exists_on <= payment.paid_on or timeline.year == year:
                 charges.append(self._build_charge(due))
@@ -251,13 +254,15 @@ class _Resplit:
             charges += self._load_renewals(year, self._position.advance)
         return charges
 
-    def _has_renewed_by_mistake(self, due: Due) -> bool:
-        """Return whether a due would not exist on the payment's day, had the user named the right season at first."""
+    def _has_renewed(self, debt_id: int) -> bool:
+        """Return whether a due existed on the day of the corrected payment only because it found that season."""
         payment = self._payment
-        if not (self._is_edited and payment.is_split_automatic and payment.season_year and due.id in self._paid):
+        if not (self._is_edited and payment.is_split_automatic and debt_id in self._paid):
             return False
 
-        query = select(Enrolment.payment_id).where(Enrolment.due_id == due.id, Enrolment.enrolled_on <= payment.paid_on)
+        query = select(Enrolment.payment_id).where(
+            Enrolment.due_id == debt_id, Enrolment.enrolled_on <= payment.paid_on
+        )
         return set(self._unit.session.scalars(query)) == {payment.id}
 
     def _build_charge(self, due: Due) -> Charge:

@@ -23,7 +23,7 @@ from secretariat.features.association.queries import (
     load_today,
 )
 from secretariat.features.dues.commands import EditPayment, RecordPayment
-from secretariat.features.dues.models import REPLACEMENT_OPERATION_PREFIX, Due, Enrolment
+from secretariat.features.dues.models import REPLACEMENT_OPERATION_PREFIX, Due
 from secretariat.features.dues.queries import load_unpaid_dues
 from secretariat.features.dues.queries.advances import load_payments_to_resplit
 from secretariat.features.dues.queries.payment_edits import (
@@ -40,7 +40,7 @@ from secretariat.features.dues.service.corrected_renewals import (
     follow_last_season,
     load_renewal_dates,
 )
-from secretariat.features.dues.service.due_changes import lock_due_creation, redate_enrolments
+from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
 from secretariat.features.dues.service.family_dues import offer_amount_to_family
 from secretariat.features.dues.service.later_payments import resplit_payments
@@ -60,7 +60,7 @@ from secretariat.features.dues.service.payment_resplitting import (
     offer_excess_as_gift,
     resize_splits,
 )
-from secretariat.features.dues.service.renewal_dates import detach_changed_enrolments, follow_payment_date
+from secretariat.features.dues.service.renewal_dates import detach_changed_enrolments, redate_own_dues
 from secretariat.features.dues.service.slip_corrections import correct_slip, offer_earlier_slip
 from secretariat.features.dues.text.journal_messages import PAYMENT_CORRECTED
 from secretariat.features.ledger.bank_matches import release_lines
@@ -72,7 +72,6 @@ from secretariat.features.ledger.models import (
     Account,
     Credit,
     DepositSlip,
-    InvoiceItem,
     Payment,
     Reallocation,
     Refund,
@@ -425,7 +424,7 @@ class _PaymentEditor:
         payment.paid_on = self._paid_on
         if self._paid_on != former_on:
             self._redate_credit()
-            self._redate_own_dues(former_on)
+            redate_own_dues(unit, payment, former_on)
         if booked_on == payment.booked_on:
             return
 
@@ -466,28 +465,6 @@ class _PaymentEditor:
     def _redate_credit(self) -> None:
         for credit in self._unit.session.scalars(select(Credit).filter_by(payment_id=self._payment.id)):
             credit.called_on = credit.due_on = credit.starts_on = credit.ends_on = self._paid_on
-
-    def _redate_own_dues(self, former_on: date) -> None:
-        """Move the dues that took their date from the payment, because it enrolled their members."""
-        session = self._unit.session
-        due_ids = select(Enrolment.due_id).filter_by(payment_id=self._payment.id)
-        query = select(Due).where(Due.id.in_(due_ids), Due.id.not_in(select(InvoiceItem.receivable_id)))
-
-        paid_on = max(self._paid_on, self._open_on)
-        moved_ids = []
-        for due in session.scalars(query.where(Due.called_on >= self._open_on)).all():
-            own_enrolments = session.scalars(
-                select(Enrolment).filter_by(due_id=due.id, payment_id=self._payment.id)
-            ).all()
-            days = {due.called_on, due.renewed_on, *(enrolment.enrolled_on for enrolment in own_enrolments)}
-            if former_on >= self._open_on and former_on in days:
-                follow_payment_date(self._unit, due, own_enrolments, paid_on)
-                moved_ids.append(due.id)
-
-        # A locked due keeps the date of its call.
-        for due in session.scalars(query.where(Due.renewed_on == former_on, Due.id.not_in(moved_ids))).all():
-            due.renewed_on = self._paid_on if self._paid_on < due.called_on else None
-            redate_enrolments(self._unit, due, former_on, min(self._paid_on, due.called_on))
 
     def _update_amount(self) -> None:
         payment = self._payment

@@ -87,7 +87,8 @@ def _add_earlier_parts(
             continue
 
         others = load_enrollees_on(unit, relatives, prices.terms.year, last_day)
-        part = compute_family_price(prices, members, others) - compute_family_price(former, members, others) - moved
+        part = compute_family_price(prices, members, others, former) - moved
+        part -= compute_family_price(former, members, others, prices)
         if part:
             line = ReceivableAdjustment(
                 receivable_id=state.due.id,
@@ -126,7 +127,7 @@ def shift_amount(unit: WriteUnit, due: Due, amount: Decimal, day: date) -> None:
 
 
 def load_enrollees_on(unit: WriteUnit, enrollees: Sequence[Enrollee], season: int, day: date) -> list[Enrollee]:
-    """Load those who had joined by a day, with the choices that they had then. Their activities have no price."""
+    """Load those who had joined by a day, with the choices that they had then. An activity erased since is free."""
     members = []
     for member in enrollees:
         if (member.joined_on or day) > day:
@@ -138,7 +139,7 @@ def load_enrollees_on(unit: WriteUnit, enrollees: Sequence[Enrollee], season: in
             members.append(member)
         else:
             choice = before.choice
-            activities = dict.fromkeys(choice.activity_ids, ZERO)
+            activities = {id_: member.charged_activities.get(id_, ZERO) for id_ in choice.activity_ids}
             changes = tuple(change for change in member.changes if change.changed_on <= day)
             members.append(
                 replace(
@@ -157,12 +158,20 @@ def has_one_price(prices: SeasonPrices, member: Enrollee) -> bool:
     return len(lines) == 1 and lines[0].is_flat
 
 
-def compute_family_price(prices: SeasonPrices, members: Sequence[Enrollee], relatives: Sequence[Enrollee]) -> Decimal:
-    """Return the listed price of the due of some members, with the discount that their relatives give them."""
-    family = [
-        replace(other, activities=prices.price_activities(other.activities)).reprice_activities(prices.activities.get)
-        for other in (*members, *relatives)
-    ]
+def compute_family_price(
+    prices: SeasonPrices, members: Sequence[Enrollee], relatives: Sequence[Enrollee], other: SeasonPrices | None = None
+) -> Decimal:
+    """Return the price of the due of some members, with the discount that their relatives give them.
+
+    An activity costs what its pupil is charged, as after a merge, unless the list ``other`` has another price for it.
+    """
+
+    def find_price(activity_id: int, charged: Decimal) -> Decimal:
+        listed = prices.activities.get(activity_id, charged)
+        is_changed = other is not None and other.activities.get(activity_id, listed) != listed
+        return listed if is_changed or not charged else charged
+
+    family = [member.reprice_activities(find_price) for member in (*members, *relatives)]
     reductions = prices.compute_family_reductions(family, {})
 
     priced = family[: len(members)]

@@ -17,7 +17,7 @@ from secretariat.features.dues.queries.due_states import DueState, select_receiv
 from secretariat.features.dues.rules.pricing import put_holder_first
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.change_approval import accept_changes
-from secretariat.features.dues.service.due_changes import redate_due
+from secretariat.features.dues.service.due_changes import redate_due, redate_enrolments
 from secretariat.features.dues.service.price_backdating import (
     compute_family_price,
     has_one_price,
@@ -35,6 +35,27 @@ def follow_payment_date(unit: WriteUnit, due: Due, enrolments: Collection[Enrolm
     """Give some enrolments of a due the date of the payment that makes them, or that of an earlier change by hand."""
     dates = {enrolment: min(paid_on, _load_confirmation_date(unit, enrolment) or paid_on) for enrolment in enrolments}
     _move_enrolments(unit, due, dates)
+
+
+def redate_own_dues(unit: WriteUnit, payment: Transaction, former_on: date) -> None:
+    """Move the dues that took their date from a payment, because it enrolled their members."""
+    session = unit.session
+    open_on = load_first_unlocked_date(session)
+    due_ids = select(Enrolment.due_id).filter_by(payment_id=payment.id)
+    query = select(Due).where(Due.id.in_(due_ids), Due.id.not_in(select(InvoiceItem.receivable_id)))
+
+    moved_ids = []
+    for due in session.scalars(query.where(Due.called_on >= open_on)).all():
+        own_enrolments = session.scalars(select(Enrolment).filter_by(due_id=due.id, payment_id=payment.id)).all()
+        days = {due.called_on, due.renewed_on, *(enrolment.enrolled_on for enrolment in own_enrolments)}
+        if former_on >= open_on and former_on in days:
+            follow_payment_date(unit, due, own_enrolments, max(payment.paid_on, open_on))
+            moved_ids.append(due.id)
+
+    # A locked due keeps the date of its call.
+    for due in session.scalars(query.where(Due.renewed_on == former_on, Due.id.not_in(moved_ids))).all():
+        due.renewed_on = payment.paid_on if payment.paid_on < due.called_on else None
+        redate_enrolments(unit, due, former_on, min(payment.paid_on, due.called_on))
 
 
 def detach_changed_enrolments(unit: WriteUnit, payment: Payment) -> None:

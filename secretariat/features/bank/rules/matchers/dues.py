@@ -97,7 +97,12 @@ class DuesMatcher:
         self._recorded: defaultdict[tuple[int, Decimal], list[MatchablePayment]] = defaultdict(list)
         self._transfers: defaultdict[int, list[MatchablePayment]] = defaultdict(list)  # all but cheques and cash
         self._held_cheques: dict[int, MatchablePayment] = {}  # each member's earliest
+        self._last_paid_on: defaultdict[int, dict[int, date]] = defaultdict(dict)  # by party id, then by due id
+        self._dues = {due.id: due for due in context.dues}
         for payment in sort_by_date(context.payments):
+            for due in (self._dues[id_] for id_ in payment.due_ids if id_ in self._dues and not payment.is_held):
+                for party_id in (due.party_id, *due.covered_ids):
+                    self._last_paid_on[party_id][due.id] = payment.paid_on
             if payment.is_awaited:
                 for party_id in payment.party_ids:
                     self._recorded[party_id, payment.amount].append(payment)
@@ -164,7 +169,10 @@ class DuesMatcher:
     def _put_family_first(
         self, parsed: ParsedBankLine, candidate: MemberCandidate, proposals: Iterable[BankMatchProposal]
     ) -> Iterator[BankMatchProposal]:
-        """Yield a member's proposals. One that keeps credit comes after one that pays her relatives' dues with it."""
+        """Yield a member's proposals. One that keeps credit comes after one that pays her relatives' dues with it.
+
+        It comes first if she still owed on the line's date, unless the amount is exactly theirs: it then pays her due.
+        """
         for proposal in proposals:
             *own_shares, last = proposal.shares
             is_spare = last.is_credit and last.year is None
@@ -184,8 +192,15 @@ class DuesMatcher:
             else:
                 amount_clue = _build_exact_amount_clue(dues[0])
 
-            yield BankMatchProposal(shares, proposal.score, (*payer_clues, amount_clue))
-            yield proposal._replace(score=proposal.score - 1)
+            is_exact = not (shares[-1].left or shares[-1].is_credit)
+            is_hers = not is_exact and self._has_paid_since(candidate.party_id, parsed.line.booked_on)
+            yield BankMatchProposal(shares, proposal.score - is_hers, (*payer_clues, amount_clue))
+            yield proposal._replace(score=proposal.score - (not is_hers))
+
+    def _has_paid_since(self, party_id: int, day: date) -> bool:
+        """Return whether a due that a member could pay on a day was paid afterwards."""
+        last_days = self._last_paid_on[party_id]
+        return any(self._dues[due_id].called_on <= day < paid_on for due_id, paid_on in last_days.items())
 
     def _list_relatives_dues(
         self, parsed: ParsedBankLine, party_id: int, own_shares: Sequence[BankLineShare]
