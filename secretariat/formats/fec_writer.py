@@ -61,9 +61,10 @@ def _format_field(value: object) -> str:
         return ""
 
     text = " ".join(str(value).translate(_PLAIN).split())
-    if text.isascii() and text.isprintable():
-        return text
-    return "".join(map(_transliterate, unicodedata.normalize("NFC", text)))
+    if not (text.isascii() and text.isprintable()):
+        text = "".join(map(_transliterate, unicodedata.normalize("NFC", text)))
+    # A spreadsheet would take it for a formula. An apostrophe, as in CSV files, would alter the accountant's label.
+    return f" {text}" if text.startswith(("=", "+", "-", "@")) else text
 
 
 def _transliterate(character: str) -> str:

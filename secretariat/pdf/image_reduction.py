@@ -19,6 +19,10 @@ if TYPE_CHECKING:
 _JPEG_QUALITIES = (90, 75)
 _PALETTE_SIZE = 64
 _SHRINKING_STEP = 0.85
+_PAPER_SIDE = 2400  # pixels; an A4 sheet at 200 dpi
+_PAPER_QUALITY = 75
+_LIGHT_PHOTO_BYTES = 500_000
+_JPEG_SIGNATURE = b"\xff\xd8\xff"
 
 
 class ImageLimits(NamedTuple):
@@ -75,6 +79,29 @@ def reduce_image_in_sandbox(content: bytes, *, width: int, height: int, weight: 
                 yield encoded
                 return
         picture.thumbnail((max(1, picture.width * _SHRINKING_STEP), max(1, picture.height * _SHRINKING_STEP)))
+
+
+def reduce_paper_photo(content: bytes) -> bytes:
+    """Return a lighter copy of a heavy JPEG that is being attached; any other file, or a damaged one, as it is."""
+    if len(content) <= _LIGHT_PHOTO_BYTES or not content.startswith(_JPEG_SIGNATURE):
+        return content
+    with suppress(UserError, WorkerDiedError):
+        reduced = transform_in_sandbox(f"{__name__}:reduce_paper_photo_in_sandbox", content, keep_alive=True)
+        return min(content, reduced, key=len)
+    return content
+
+
+def reduce_paper_photo_in_sandbox(content: bytes) -> Iterator[bytes]:
+    """Yield an upright JPEG of 2 400 pixels, or the original if it is no larger. Runs in the sandbox, by name."""
+    from PIL import ImageOps
+
+    with open_picture(content, _PAPER_SIDE + 1) as original:
+        if max(original.size) <= _PAPER_SIDE:
+            yield content
+            return
+        picture = ImageOps.exif_transpose(original).convert("L" if original.mode == "L" else "RGB")
+    picture.thumbnail((_PAPER_SIDE, _PAPER_SIDE))
+    yield _encode(picture, "JPEG", quality=_PAPER_QUALITY, optimize=True)
 
 
 def _iter_encodings(picture: Picture, *, is_jpeg: bool) -> Iterator[tuple[bytes, int]]:

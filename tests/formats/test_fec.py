@@ -113,3 +113,7 @@ def test_no_text_adds_a_column_or_a_line(text: str) -> None:
     lines = build_fec_bytes([replace(OPENING, label=text, party_name=text)]).decode(ENCODING).splitlines()
     assert [len(line.split("\t")) for line in lines] == [18, 18]
     assert not any("|" in line for line in lines)
+
+
+def test_a_label_that_starts_like_a_formula_stays_text() -> None:
+    assert b"\t =SOMME(A1)\t" in build_fec_bytes([replace(OPENING, label="=SOMME(A1)")])

@@ -62,7 +62,7 @@ NAME = "Club.secretariat"
 STEPS = 36
 _SENDER = "bureau@example.org"
 _TABLES = (
-    "journal_entry journal_change counter attachment mailing message message_file"
+    "journal_entry journal_change counter attachment mailing mailing_source message message_file"
     " stored_mail_account association party party_merge membership contact erasure"
 )
 _SCHEMA = [str(CreateTable(Base.metadata.tables[name]).compile(dialect=sqlite.dialect())) for name in _TABLES.split()]

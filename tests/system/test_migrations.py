@@ -131,6 +131,7 @@ FROZEN = {
     "0109_enrolment_sheet_fields.py": "d42dfda852b12519",
     "0110_class_changes.py": "2abf7407a5426a6c",
     "0111_stopped_classes.py": "353e5606053fb4a0",
+    "0112_meeting_papers.py": "53bd2acd64834106",
 }
 
 

@@ -10,7 +10,6 @@ from sqlalchemy import func, select
 
 from secretariat.core.i18n import N_
 from secretariat.core.name_matching import NameChoice
-from secretariat.db.attachments import read_attachment_file
 from secretariat.features.accounts_tab.queries import (
     iter_vat_rows,
     load_book_listing,
@@ -24,6 +23,7 @@ from secretariat.features.accounts_tab.transaction_rows import (
     BookOverview,
 )
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.paper_files import read_paper_file
 from secretariat.features.association.queries import (
     load_association,
     load_currency,
@@ -62,7 +62,7 @@ from secretariat.features.members.queries.membership_cards import load_card_cont
 
 def read_receipt_file(path: Path) -> ReceiptFile:
     """Read a file to keep with a transaction. Raises ``UserError`` if it is empty or too large."""
-    return ReceiptFile(name=path.name, content=read_attachment_file(path))
+    return ReceiptFile(name=path.name, content=read_paper_file(path))
 
 
 class TransactionListService(BaseService):

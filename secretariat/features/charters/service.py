@@ -14,9 +14,10 @@ from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, document_language
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.text_normalization import normalize
-from secretariat.db.attachments import read_attachment_file, store_attachment
+from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method, today_query_method
+from secretariat.features.association.paper_files import read_paper_file
 from secretariat.features.charters import queries
 from secretariat.features.charters.commands import RecordSignatures, SaveCharter, SaveSignature
 from secretariat.features.charters.models import Charter, CharterSignature
@@ -176,7 +177,7 @@ def _store_file(unit: WriteUnit, file: str) -> dict[str, str]:
     if not file:
         return {}
     path = Path(file)
-    content = read_attachment_file(path)
+    content = read_paper_file(path)
     digest = store_attachment(unit.session, content, file_name=path.name, media_type=guess_media_type(path.name))
     return {"digest": digest}
 

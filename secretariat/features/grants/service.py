@@ -14,9 +14,10 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key
-from secretariat.db.attachments import load_attachment_content, read_attachment_file, store_attachment
+from secretariat.db.attachments import load_attachment_content, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.paper_files import read_paper_file
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.grants import payments, queries
 from secretariat.features.grants.awards import load_grant_receivables, set_award, set_given_up
@@ -161,7 +162,7 @@ class GrantsService(BaseService):
 
         Raises ``UserError`` or ``InfrastructureError``, and can be cancelled.
         """
-        self.attach_contents(grant_id, [(path.name, read_attachment_file(path, progress)) for path in paths])
+        self.attach_contents(grant_id, [(path.name, read_paper_file(path, progress)) for path in paths])
 
     def attach_contents(self, grant_id: int, files: Sequence[tuple[str, bytes]]) -> None:
         """Attach (name, content) pairs to a grant, skipping those that it has. Raises ``UserError`` if none is new."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from secretariat.core.i18n import _
 from secretariat.core.structs import Struct
-from secretariat.features.mail.rules.smtp import BREVO, MailProvider
+from secretariat.features.mail.rules.smtp import BREVO, YAHOO, MailProvider
 
 
 class AccountAdvice(Struct, frozen=True, kw_only=True):
@@ -17,7 +17,19 @@ class AccountAdvice(Struct, frozen=True, kw_only=True):
     note: str = ""
 
 
-def build_google_advice() -> AccountAdvice:
+def build_app_password_advice(provider: MailProvider | None) -> AccountAdvice:
+    """Explain how to obtain an app password from Yahoo, or else from Google."""
+    if provider is YAHOO:
+        return AccountAdvice(
+            title=_("Ask Yahoo for a password"),
+            introduction=_("Your usual password does not work here. Yahoo gives each program an app password."),
+            steps=(
+                _("Open the security page of your Yahoo account."),
+                _("Create an app password, and name it “Secrétariat”."),
+                _("Paste it into the “App password” field."),
+            ),
+            url="https://login.yahoo.com/account/security",
+        )
     return AccountAdvice(
         title=_("Ask Google for a password"),
         introduction=_(

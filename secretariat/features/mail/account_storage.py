@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 DRAFTS = "drafts"
 """The choice of sender that stands for drafts, sent with the user's own mail program."""
 _TABLE = StoredMailAccount.__tablename__
-_DISPLAY_OPTIONS = ("name",)  # changing it sends neither a secret nor the replies anywhere else
+_HARMLESS_OPTIONS = ("name", "has_paid_plan")  # changing them sends neither a secret nor the replies anywhere else
 _CONTROL_CHARACTER = re.compile(r"[\x00-\x1f\ud800-\udfff]")
 _MAX_PORT = 65_535
 
@@ -204,6 +204,8 @@ def _select_valid_options(entry: Mapping[str, Any], names: Iterable[str]) -> dic
 
 def _is_valid_option(key: str, value: object) -> bool:
     """Return whether a stored value is usable for a field of an account."""
+    if key == "has_paid_plan":
+        return isinstance(value, bool)
     if key == "port":
         return isinstance(value, int) and 0 < value <= _MAX_PORT
     if not isinstance(value, str) or _CONTROL_CHARACTER.search(value):
@@ -237,5 +239,5 @@ def _without_mailbox(entry: dict[str, Any]) -> dict[str, Any]:
 
 def _hash_connection(entry: Mapping[str, Any]) -> str:
     """Return a digest of all that decides where an account connects, as whom, and where replies go."""
-    options = {key: value for key, value in entry.items() if value != "" and key not in _DISPLAY_OPTIONS}
+    options = {key: value for key, value in entry.items() if value != "" and key not in _HARMLESS_OPTIONS}
     return sha256(json.dumps(options, sort_keys=True).encode()).hexdigest()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING
 from urllib.parse import quote
 
@@ -12,6 +13,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.structs import Struct, set_frozen_field
 from secretariat.features.mail.rules.smtp import (
+    BREVO,
     DEFAULT_PORT,
     INFOMANIAK,
     MICROSOFT_365,
@@ -51,6 +53,7 @@ class MailAccount(Struct, frozen=True, kw_only=True):
     incoming: str = ""
     reply_to: str = ""
     client_id: str = ""
+    has_paid_plan: bool = False  # with Brevo, which then sets no daily limit
 
     def __post_init__(self) -> None:
         set_frozen_field(self, "encryption", Encryption(self.encryption))
@@ -59,6 +62,12 @@ class MailAccount(Struct, frozen=True, kw_only=True):
     def keyring_key(self) -> str:
         """Return the URL under which the keyring stores the password."""
         return f"smtp://{quote(self.username or self.address, safe='')}@{self.server}"
+
+    @property
+    def provider(self) -> MailProvider | None:
+        """Return who runs the outgoing server, with the limit that applies to this account; None if it is unknown."""
+        provider = find_provider_by_smtp_server(self.server)
+        return replace(BREVO, max_emails=0) if provider is BREVO and self.has_paid_plan else provider
 
     @property
     def uses_microsoft(self) -> bool:

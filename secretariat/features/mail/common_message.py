@@ -38,7 +38,7 @@ def can_use_bcc(text: Correspondence, emailed: Iterable[Addressee], keys: Collec
 
 def exclude_unsubscribed(text: Correspondence, party_ids: Collection[int]) -> Correspondence:
     """Return news for a group without the e-mails of these parties; the user may include them, and paper still goes."""
-    if not text.leaves_out_unsubscribed or len(text.addressees) == 1:
+    if not text.is_news_for_group:
         return text
 
     addressees = []

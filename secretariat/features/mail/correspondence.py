@@ -21,6 +21,7 @@ from secretariat.features.mail.family_letters import (
     address_together,
     combine_letters,
 )
+from secretariat.features.mail.routes import ComposerOrigin
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
 from secretariat.features.mail.rules.kinds import BILLING_MAILING_KINDS, is_news_mailing, leaves_out_unsubscribed
 from secretariat.features.mail.sender_details import SenderDetail
@@ -64,6 +65,7 @@ class Correspondence(ABC):
         remark: Note shown to a user who edits the body.
         with_parent_copies: False if the user declined the copies to second parents.
         bcc_counterpart: Name of the template that replaces this one when the user asks for Bcc, or declines it.
+        origin: How the composer opened these letters, so that it can make them again.
     """
 
     letter_key: ClassVar[str] = LETTER_KEY
@@ -91,6 +93,7 @@ class Correspondence(ABC):
     remark: str = ""
     with_parent_copies: bool = True
     bcc_counterpart: str = ""
+    origin: ComposerOrigin | None = None
 
     @property
     def kind(self) -> str:
@@ -106,6 +109,11 @@ class Correspondence(ABC):
     def leaves_out_unsubscribed(self) -> bool:
         """Return whether these letters, when written to a group, are not for those who unsubscribed."""
         return leaves_out_unsubscribed(self.mailing_kind)
+
+    @property
+    def is_news_for_group(self) -> bool:
+        """Return whether those who unsubscribed are left out. A message to one person reaches her anyway."""
+        return self.leaves_out_unsubscribed and len(self.addressees) > 1
 
     @property
     def mailing_title(self) -> str:
@@ -142,6 +150,11 @@ class Correspondence(ABC):
     @property
     def signers(self) -> Sequence[SignerRow]:
         """Return everybody who may sign."""
+        return ()
+
+    @property
+    def chosen_signers(self) -> Sequence[SignerRow]:
+        """Return those who sign."""
         return ()
 
     @property

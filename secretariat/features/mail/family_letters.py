@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import replace
-from html import escape
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
@@ -83,7 +82,7 @@ def format_children_note(family: FamilyMail | None) -> str:
     """Return the paragraph that tells adults which children the mail concerns, or an empty string."""
     if family is None or not family.children:
         return ""
-    names = escape(format_joint_names(family.children), quote=False)
+    names = format_joint_names(family.children)
     if len(family.children) < len(family.members):
         return _("This message also concerns {names}.", names=names)
     return _("This message concerns {names}.", names=names)
@@ -120,7 +119,7 @@ def combine_letters(letters: Sequence[tuple[str, Letter]], *, is_about_money: bo
     names_by_passage: defaultdict[tuple[LetterPart, ...], list[str]] = defaultdict(list)
     for (name, _letter), parts in zip(letters, texts, strict=True):
         if passage := tuple(parts[: len(parts) - len(closing)]):
-            names_by_passage[passage].append(escape(name, quote=False))
+            names_by_passage[passage].append(name)
 
     middle: list[LetterPart] = []
     for passage, names in names_by_passage.items():

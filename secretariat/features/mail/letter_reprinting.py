@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -27,12 +27,16 @@ if TYPE_CHECKING:
 
 
 @document_language()
-def print_resent_letters(app: Application, mailing_id: int, target: Target, progress: Progress | None = None) -> int:
+def print_resent_letters(
+    app: Application, mailing_id: int, target: Target, progress: Progress | None = None, stale_ids: Collection[int] = ()
+) -> int:
     """Print the resent letters of a mailing, each behind a cover page with the current address.
 
     Returns the number of letters. Raises ``UserError`` if there is nothing to print.
     """
-    envelopes = _group_by_envelope(row for row in app.outbox.messages(mailing_id) if row.replaces_id)
+    envelopes = _group_by_envelope(
+        row for row in app.outbox.messages(mailing_id) if row.replaces_id and row.id not in stale_ids
+    )
     letters = [first for first, *_others in envelopes]
     with app.store.read() as unit:
         letter_stationery = load_stationery(unit.session, app.today, app.store.person)
@@ -93,21 +97,25 @@ def _build_email_cover_paragraphs(message: OutgoingMessage) -> tuple[str, ...]:
 
 
 @document_language()
-def print_letters(app: Application, mailing_id: int, target: Path, progress: Progress | None = None) -> int:
+def print_letters(
+    app: Application, mailing_id: int, target: Path, progress: Progress | None = None, stale_ids: Collection[int] = ()
+) -> int:
     """Reprint the unposted letters of a mailing from their stored copies and return their number.
 
-    Resent letters come first, each behind a cover page with the current address. Raises ``UserError`` if no copy was
-    kept.
+    Resent letters come first, each behind a cover page with the current address. The letters in ``stale_ids`` are left
+    out. Raises ``OutdatedMailingError``, or ``UserError`` if no copy was kept.
     """
+    app.outbox.check_not_outdated(mailing_id)
     progress = progress or Progress()
-    letters = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.PRINTED]
+    rows_to_print = (row for row in app.outbox.messages(mailing_id) if row.id not in stale_ids)
+    letters = [row for row in rows_to_print if row.state is MessageState.PRINTED]
     envelopes = _group_by_envelope(row for row in letters if not row.replaces_id)
 
     resent_count = 0
     pages: list[bytes] = []
     if any(row.replaces_id for row in letters):
         resent_pdf = io.BytesIO()
-        resent_count = print_resent_letters(app, mailing_id, resent_pdf)
+        resent_count = print_resent_letters(app, mailing_id, resent_pdf, stale_ids=stale_ids)
         pages.append(resent_pdf.getvalue())
 
     for count, rows in enumerate(envelopes, start=1):

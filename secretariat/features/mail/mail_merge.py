@@ -27,6 +27,7 @@ from secretariat.features.mail.common_message import can_use_bcc, find_bcc_addre
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.family_letters import address_together, group_addressees
 from secretariat.features.mail.outbox_email import build_outbox_mail
+from secretariat.features.mail.recipes import build_recipe
 from secretariat.features.mail.rows import Addressee, ClaimedEmail, MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules.message_states import SEND_DELAY_S
 from secretariat.features.mail.rules.recipient_ids import NO_PARTY_ID
@@ -324,6 +325,9 @@ def queue_mailing(
         held_s=held_s,
         is_erratum=text.is_erratum,
         stamp=text.stamp,
+        leaves_out_unsubscribed=text.is_news_for_group,
+        signers=text.chosen_signers,
+        recipe=build_recipe(text, enclosures),
     )
 
     if letters_to is None:

@@ -44,6 +44,23 @@ class Mailing(Record):
     held_until: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
     is_paused: Mapped[bool] = mapped_column(default=False)
     is_erratum: Mapped[bool] = mapped_column(default=False)
+    leaves_out_unsubscribed: Mapped[bool] = mapped_column(default=False, server_default=false())
+
+
+class MailingSource(Record):
+    """The signers and the choices of a mailing with drafts or letters, which may be out of date before they leave.
+
+    ``signers`` maps the id of each person who signs to her signing offices. ``recipe`` is a ``MailingRecipe``, or None
+    for a mailing that the composer did not make. ``party_id`` is the only recipient, if the text is for one alone.
+    """
+
+    __tablename__ = "mailing_source"
+    __is_derived__ = True
+
+    mailing_id: Mapped[int] = mapped_column(ForeignKey("mailing.id"), index=True)
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
+    signers: Mapped[dict[str, list[str]]] = mapped_column(Json, default=dict)
+    recipe: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
 
 
 class Message(Record):
@@ -125,6 +142,13 @@ PERSONAL_DATA_SPECS = (
         delete_on_erasure=True,
     ),
     PersonalDataSpec(Mailing, N_("Mailings")),
+    PersonalDataSpec(
+        MailingSource,
+        "",
+        (kept_column(MailingSource.signers), erased_column(MailingSource.recipe)),
+        whose=(MailingSource.party_id,),
+        delete_on_erasure=True,
+    ),
     PersonalDataSpec(
         Message,
         N_("Letters and e-mails"),

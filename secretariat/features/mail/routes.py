@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import ClassVar
 
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route, WindowRoute
+from secretariat.core.structs import Struct
 
 
 class MailAccountRoute(WindowRoute, frozen=True):
@@ -86,3 +88,20 @@ class EditTemplateRoute(ComposerRoute, frozen=True):
 
     name: str = "letter"
     is_copy: bool = False
+
+
+class RemakeMailingRoute(ComposerRoute, frozen=True):
+    """Compose again the messages of a mailing that were withdrawn because its text or its signer was out of date."""
+
+    mailing_id: int
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return (-self.mailing_id,)  # its draft is not that of a letter to the member with this id
+
+
+class ComposerOrigin(Struct, frozen=True):
+    """The route that opened the composer, and the recipients added by hand as {party id: contact name}."""
+
+    route: ComposerRoute
+    added: Mapping[int, str]

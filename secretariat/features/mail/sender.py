@@ -21,7 +21,7 @@ from secretariat.features.mail.outbox_email import build_outbox_mail
 from secretariat.features.mail.refusal_streak import RefusedEmail
 from secretariat.features.mail.rows import ClaimedEmail, DeliveryResult, UndeliveredEmail
 from secretariat.features.mail.rules.message_states import MessageState, SendingHaltReason
-from secretariat.features.mail.rules.smtp import SMTP_PACE_S, find_provider_by_smtp_server
+from secretariat.features.mail.rules.smtp import SMTP_PACE_S
 from secretariat.features.mail.sent_mail_log import SentMailLog
 from secretariat.features.mail.service.outbox import OutboxService
 from secretariat.features.mail.service.send_attempts import SendOutcome
@@ -132,7 +132,7 @@ class _AccountDelivery:
         self._sent_count = 0
         self._sent_log = SentMailLog()
         self._pending_result: SendOutcome | None = None  # outcome of the last message, not saved yet
-        self._provider = find_provider_by_smtp_server(account.server)
+        self._provider = account.provider
         self._quota = self._compute_quota()
         self._refusals = outbox.load_refusal_streak(account.address)
         self._undelivered: list[UndeliveredEmail] = []

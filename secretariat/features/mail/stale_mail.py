@@ -18,13 +18,15 @@ from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries.addresses import has_other_readers
 from secretariat.features.mail.queries.contents import load_message_content
 from secretariat.features.mail.queries.pending_messages import PendingMessage
+from secretariat.features.mail.queries.unsubscribed import SECOND_PARENT_PURPOSE, load_unsubscribed_since_mailing
 from secretariat.features.mail.rules.message_states import StaleReason
-from secretariat.features.members.models import Contact, Guardianship, HouseholdMember, Membership, Party
+from secretariat.features.members.models import Consent, Contact, Guardianship, HouseholdMember, Membership, Party
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.contacts import load_contact_emails
+from secretariat.features.members.queries.family_directory import FamilyDirectory
 from secretariat.features.members.queries.merges import is_absorbed
 from secretariat.features.members.queries.readers import DECEASED_IDS
-from secretariat.features.members.rules.members import ENDED, State
+from secretariat.features.members.rules.members import ENDED, Purpose, State
 
 # Built once, on plain columns: these run before every e-mail.
 _contact = Contact.__table__.c
@@ -50,6 +52,11 @@ _FAMILY_CHANGE_SINCE_QUEUING = (
         _change.entry_id > _FIRST_QUEUING_ENTRY,
         _change.table_name.in_((Guardianship.__tablename__, HouseholdMember.__tablename__)),
     )
+    .limit(1)
+)
+_CONSENT_CHANGE_SINCE_QUEUING = (
+    select(_change.id)
+    .where(_change.entry_id > _FIRST_QUEUING_ENTRY, _change.table_name == Consent.__tablename__)
     .limit(1)
 )
 _ENDING_CONTACTS = select(*_contact).where(
@@ -195,6 +202,24 @@ def has_membership_ended(message: PendingMessage) -> bool:
     )
 
 
+def has_unsubscribed(message: PendingMessage) -> bool:
+    """Return whether the reader of an e-mail to a group has asked for no more news since it was queued.
+
+    Somebody who had asked before was included on purpose.
+    """
+    if not (message.mailing.leaves_out_unsubscribed and message.is_email):
+        return False
+    session = message.session
+    if session.connection().scalar(_CONSENT_CHANGE_SINCE_QUEUING, {"mailing_id": message.mailing.id}) is None:
+        return False
+
+    purpose = SECOND_PARENT_PURPOSE if message.is_parent_copy else Purpose.NEWSLETTER
+    party_ids = load_unsubscribed_since_mailing(session, message.mailing.id, purpose)
+    if party_ids and not message.is_parent_copy:
+        party_ids |= FamilyDirectory(session, _to_local_date(message, message.at)).find_mailbox_borrowers(party_ids)
+    return not party_ids.isdisjoint(message.party_ids)
+
+
 MEMBERS_ONLY: StaleChecks = {has_membership_ended: StaleReason.LEFT}
 """The check for every kind of mail that is sent to somebody because they are a member."""
 
@@ -213,6 +238,8 @@ def find_stale_reason(message: PendingMessage) -> StaleReason | None:
         return StaleReason.CONTACT
     if has_family_changed(message):
         return StaleReason.FAMILY
+    if has_unsubscribed(message):
+        return StaleReason.CONSENT
 
     for kind in find_mailing_kinds(message.mailing.kind, message.mailing.about_table):
         for applies, reason in kind.stale_checks.items():

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.registry import get_features
@@ -16,8 +17,16 @@ from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS, MAX_S
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
-from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
+from secretariat.features.mail.recipes import apply_recipe
+from secretariat.features.mail.routes import (
+    ComposerOrigin,
+    ComposerRoute,
+    EditTemplateRoute,
+    RemakeMailingRoute,
+    WriteToMembersRoute,
+)
 from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.rules.message_states import REMAKE_REASONS
 from secretariat.features.mail.text.member_templates import (
     COPYABLE_TEMPLATES,
     LETTER,
@@ -113,10 +122,22 @@ def load_correspondence(app: Application, route: ComposerRoute, added: Mapping[i
     """
     if isinstance(route, EditTemplateRoute):
         return build_template_sample(app, route.name, is_copy=route.is_copy)
+    if isinstance(route, RemakeMailingRoute):
+        return _load_remade_letters(app, route.mailing_id)
     for load_letters in COMPOSER_LETTERS.all():
         if (letters := load_letters(app, route, added)) is not None:
-            return letters
+            return replace(letters, origin=ComposerOrigin(route, dict(added)))
     raise LookupError(route)
+
+
+def _load_remade_letters(app: Application, mailing_id: int) -> Correspondence:
+    recipe = app.outbox.recipe(mailing_id)
+    if recipe is None:
+        raise NotFoundError(N_("The text of this message was not kept. Write it again."))
+    text = load_correspondence(app, recipe.origin.route, recipe.origin.added)
+    withdrawn = [message for message in app.outbox.messages(mailing_id) if message.reply in REMAKE_REASONS]
+    files = app.outbox.added_files(mailing_id, recipe.file_names)
+    return apply_recipe(text, recipe, withdrawn, files)
 
 
 @document_language()

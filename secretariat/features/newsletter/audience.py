@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.structs import Struct
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries.pending_messages import PendingMessage
-from secretariat.features.mail.queries.unsubscribed import load_unsubscribed_ids
+from secretariat.features.mail.queries.unsubscribed import SECOND_PARENT_PURPOSE, load_unsubscribed_ids
 from secretariat.features.members.models import Contact, Party, PartyDomain
 from secretariat.features.members.queries.addressees import AddressBook, load_addressees
 from secretariat.features.members.queries.consents import load_consent_states
@@ -22,8 +22,6 @@ from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import ContactRoleKind, Purpose
 from secretariat.features.newsletter.text import NEWSLETTER
 
-SECOND_PARENT_PURPOSE = "Lettre d’information (second parent)"
-"""Purpose under which a child's record stores that the second parent unsubscribed. It is shown as a typed one is."""
 _ADDRESSED_TO = (ContactRoleKind.COMMUNICATION, ContactRoleKind.CONVOCATIONS)
 
 

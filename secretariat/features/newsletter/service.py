@@ -10,12 +10,12 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.default_letter_texts import load_default_template
 from secretariat.features.mail.addressees import build_addressee
+from secretariat.features.mail.queries.unsubscribed import SECOND_PARENT_PURPOSE
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, fall_back_on_sending_address
 from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
 from secretariat.features.members.mutations.domains import get_or_create_domain_ids
 from secretariat.features.newsletter import queries
 from secretariat.features.newsletter.audience import (
-    SECOND_PARENT_PURPOSE,
     find_children_copied_to,
     find_readers_by_email,
     load_newsletter_audience,

@@ -17,11 +17,11 @@ from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import (
     check_attachment_file_size,
     load_attachment_content,
-    read_attachment_file,
     store_attachment,
 )
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.paper_files import read_paper_file
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.contacts import load_contacts
 from secretariat.features.tasks import queries
@@ -71,7 +71,7 @@ class PartyFileActions(BaseService):
 
         files_by_digest = {}
         for path in paths:
-            content = read_attachment_file(path, progress)
+            content = read_paper_file(path, progress)
             is_email = path.suffix.casefold() == ".eml"
             email = read_email(content, longest=MAX_NOTE_LENGTH, progress=progress) if is_email else None
             files_by_digest[sha256(content).hexdigest()] = _ReadFile(path.name, content, email)

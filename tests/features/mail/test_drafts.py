@@ -16,6 +16,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.features.mail import FEATURE
 from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.letter_reprinting import print_letters
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.mail.rules.message_states import StaleReason
@@ -243,3 +244,15 @@ def test_the_convocation_of_a_past_meeting_does_not_open_and_can_still_be_confir
 
     assert app.outbox.mark_sent(mailing_id, sent_on) == 1
     assert app.meetings.detail(sample.meeting_id).convened_on == sent_on
+
+
+def test_the_letter_of_somebody_who_has_paid_is_left_out_of_the_printing(app: Application, tmp_path: Path) -> None:
+    members = create_debtors(app)
+    text = app.dues_letters.prepare_reminders()
+    party_ids = [row.party_id for row in text.addressees if row.address_lines and not row.exclusion_reason]
+    mailing_id = queue_mailing(app, text, dict.fromkeys(party_ids, (Channel.PAPER,)), enclosures=())
+    pay(app, members["Horizon"], "1200")
+
+    stale_ids = app.outbox.find_stale_letters(mailing_id, checks_all=True)
+
+    assert print_letters(app, mailing_id, tmp_path / "letters.pdf", stale_ids=stale_ids) == len(party_ids) - 1

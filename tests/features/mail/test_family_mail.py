@@ -207,3 +207,12 @@ def test_reminder_to_a_couple_states_the_amount_of_each_and_one_total(app: Appli
     (email,) = send_emails(app)
     assert " ".join(email.subject.split()) == "Cotisations 2026-2027 : il reste 80,00 €"
     assert " ".join(email.text.split()).count("Barbier Adhésion (Normal) 40,00 €") == 2
+
+
+def test_a_child_is_named_as_her_name_was_typed(app: Application, families: Families) -> None:
+    edit(app, families.hugo, first_name="Tom & Hugo")
+
+    (email,) = send(app, [families.hugo])
+
+    assert "Tom & Hugo" in email.text
+    assert "&amp;" not in email.text

@@ -7,8 +7,9 @@ import threading
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
+from functools import partial
 from pathlib import Path
 
 import keyring
@@ -25,8 +26,10 @@ from secretariat.db.backups.backup_restore import restore_backup
 from secretariat.db.backups.repair import repair_file
 from secretariat.db.change_feed import Changes
 from secretariat.db.raw_sqlite import raw_connection
+from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.rows import DeliveryResult, MailAttachment
 from secretariat.features.mail.rules.message_states import SendingHaltReason
+from secretariat.features.mail.rules.smtp import BREVO
 from secretariat.features.mail.sender import MailSender
 from secretariat.features.members.commands import EditMember
 from secretariat.net import smtp_client
@@ -730,3 +733,26 @@ def test_one_email_refused_among_accepted_ones_halts_nothing_and_is_given_up(
         clock.instant += timedelta(days=1)
     assert states(app.outbox.messages(mailing))[refused] == "refused"
     assert app.outbox.bounced_addresses() == {}
+
+
+@pytest.mark.parametrize(("has_paid_plan", "first_day_count"), [(False, 300), (True, 302)])
+def test_brevo_gets_300_e_mails_a_day_unless_its_plan_is_paid(
+    app: Application,
+    serve: Serve,
+    clock: FixedClock,
+    monkeypatch: pytest.MonkeyPatch,
+    has_paid_plan: bool,
+    first_day_count: int,
+) -> None:
+    serve()
+    (local_account,) = app.list_usable_mail_accounts()
+    brevo_account = replace(local_account, server=BREVO.server, has_paid_plan=has_paid_plan)
+    credentials.save_password(brevo_account.keyring_key, PASSWORD)
+    connect_locally = partial(MailAccount.create_smtp_connection, local_account)
+    monkeypatch.setattr(MailAccount, "create_smtp_connection", lambda _account: connect_locally())
+    app.list_usable_mail_accounts = lambda: (brevo_account,)
+    write_to(app, *(f"lecteur-{rank}" for rank in range(302)))
+
+    assert app.deliver().sent == first_day_count
+    clock.instant += timedelta(hours=25)
+    assert app.deliver().sent == 302 - first_day_count

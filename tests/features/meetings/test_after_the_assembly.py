@@ -229,6 +229,9 @@ def test_each_version_of_the_minutes_is_sent_once_to_the_members_with_its_annexe
 
     mailing = send_minutes(app, app.minute_book.build_minutes_letters(meeting))
     messages = [app.outbox.message_content(row.id) for row in app.outbox.messages(mailing)]
+    tasks = app.minute_book.post_meeting_tasks(meeting)
+    assert (tasks.sent_count, tasks.to_send_count, tasks.waiting_mailing_id) == (0, len(messages), mailing)
+    app.outbox.mark_sent(mailing)
     assert len(messages) == app.minute_book.post_meeting_tasks(meeting).sent_count > 1
     for message in messages:
         assert [file.content for file in message.files] == [

@@ -29,6 +29,8 @@ from secretariat.features.members.commands import (
     SetHeadcount,
 )
 from secretariat.features.members.models import Party
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.member_emails import DUES_RECIPIENT_ROLES
 from secretariat.features.members.rules.errors import (
     InUseError,
     NameTakenError,
@@ -684,3 +686,20 @@ def test_an_organisation_with_contacts_cannot_be_turned_into_a_person(app: Appli
     party_id = app.members.add_member(build_member(category_id, name="Tannerie du Port", contacts=(contact,)))
     with pytest.raises(InUseError, match="contacts"):
         app.members.toggle_member_kind(party_id)
+
+
+def test_the_mail_of_a_representative_without_an_address_does_not_go_to_the_billing_contact(
+    app: Application, category_id: int
+) -> None:
+    contacts = (
+        NewContact(first_name="Julien", last_name="Marchand", roles=(ContactRoleKind.REPRESENTATIVE,)),
+        NewContact(last_name="Weber", email="compta@cobalt.fr", roles=(ContactRoleKind.INVOICING,)),
+    )
+    party_id = app.members.add_member(build_member(category_id, contacts=contacts))
+
+    with app.store.read() as unit:
+        convened = load_addressees(unit.session, date(2027, 1, 1))[party_id]
+        billed = load_addressees(unit.session, date(2027, 1, 1), DUES_RECIPIENT_ROLES)[party_id]
+
+    assert (convened.representative, convened.email, convened.channel) == ("Julien Marchand", "", Channel.PAPER)
+    assert billed.email == "compta@cobalt.fr"

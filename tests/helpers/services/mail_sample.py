@@ -56,7 +56,14 @@ def build_email(party_id: int, name: str, address: str, *, files: Iterable[MailA
 
 def queue_messages(app: Application, *messages: OutgoingMessage, held_s: int = 0, sender: str = USER) -> int:
     """Queue messages in the outbox and return the mailing id."""
-    command = QueueMailing(kind="letter", title="Convocation", sender=sender, messages=messages, held_s=held_s)
+    command = QueueMailing(
+        kind="letter",
+        title="Convocation",
+        sender=sender,
+        messages=messages,
+        held_s=held_s,
+        leaves_out_unsubscribed=len(messages) > 1,
+    )
     return app.outbox.enqueue(command)
 
 

@@ -14,8 +14,8 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import Currency
 from secretariat.core.questions import UnansweredQuestionError
-from secretariat.db.attachments import read_attachment_file
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.paper_files import read_paper_file
 from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.dues.commands import (
     RecordPayment,
@@ -177,7 +177,7 @@ def _build_all_splits(unit: WriteUnit, command: RecordPayment, split: PaymentSpl
 
 def _read_receipt(command: RecordPayment) -> ReceiptFile | None:
     path = command.receipt_path
-    return None if path is None else ReceiptFile(name=path.name, content=read_attachment_file(path))
+    return None if path is None else ReceiptFile(name=path.name, content=read_paper_file(path))
 
 
 def save_takings(unit: WriteUnit, command: RecordPayment) -> int:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import getpass
 import sys
 from argparse import BooleanOptionalAction, Namespace
+from dataclasses import replace
 from typing import TYPE_CHECKING, NoReturn
 
 from secretariat.cli.command_context import (
@@ -36,6 +37,7 @@ def add_account_command(mail: Subparsers) -> None:
     )
     account.add_argument("--relay", choices=RELAYS, help=_("send through this relay"))
     account.add_argument("--login", default="", help=_("the Brevo login, or the Infomaniak address"))
+    account.add_argument("--paid-plan", action="store_true", help=_("the Brevo plan is paid, and has no daily limit"))
     account.add_argument(
         "--refusals", action=BooleanOptionalAction, help=_("detect undelivered e-mails in this mailbox")
     )
@@ -60,7 +62,7 @@ def set_up_mail_account(context: CommandContext, arguments: Namespace) -> None:
         echo_error(url)
 
     context.app.store.check_permission(Permission.COMMON)  # before a test message leaves
-    account = _build_account(context, arguments)
+    account = replace(_build_account(context, arguments), has_paid_plan=arguments.paid_plan)
 
     password = ""
     if account.uses_microsoft:

@@ -29,6 +29,17 @@ def has_changed_since_mailing(
     return session.scalar(since.limit(1)) is not None
 
 
+def build_changed_since_mailing(mailing_id: int, model: type[Record]) -> ColumnElement[bool]:
+    """Build the SQL condition that a row of ``model`` was added or changed after the mailing was queued."""
+    change = journal_change.c
+    queued_entry = select(func.min(change.entry_id)).where(*_is_insertion_of_mailing(mailing_id))
+    return exists().where(
+        change.entry_id > queued_entry.correlate(None).scalar_subquery(),
+        change.table_name == model.__tablename__,
+        model.id.between(change.first_id, change.last_id),
+    )
+
+
 def _is_insertion_of_mailing(mailing_id: int) -> tuple[ColumnElement[bool], ...]:
     """Build the SQL conditions for the journal's change that created a mailing."""
     change = journal_change.c

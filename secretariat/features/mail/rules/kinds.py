@@ -30,6 +30,9 @@ NEWS_MAILING_KINDS = frozenset(
 )
 """Kinds of mailing of which a child's second parent gets a copy."""
 
+REPORT_MAILING_KINDS = frozenset({"thanks", "minutes", "minutes_review", "notes", "notes_draft"})
+"""Kinds of mailing that follow their event or meeting, instead of announcing it."""
+
 
 def is_news_mailing(kind: str) -> bool:
     """Return whether a child's second parent gets a copy of this kind of mailing.
@@ -42,15 +45,7 @@ def is_news_mailing(kind: str) -> bool:
 
 def is_common_mailing(kind: str) -> bool:
     """Return whether this kind of mailing may be one message with everybody in Bcc."""
-    return is_news_mailing(kind) or kind in (
-        "thanks",
-        "minutes",
-        "minutes_review",
-        "notes",
-        "notes_draft",
-        "press_release",
-        "renewal_notice",
-    )
+    return is_news_mailing(kind) or kind in (*REPORT_MAILING_KINDS, "press_release", "renewal_notice")
 
 
 def leaves_out_unsubscribed(kind: str) -> bool:

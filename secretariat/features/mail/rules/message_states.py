@@ -76,7 +76,7 @@ class StaleReason(TextChoices):
     CONTACT = "contact", N_("Not sent: the contact has left the organisation")
     FAMILY = "family", N_("Not sent: the household or the legal guardian has changed since")
     TEXT = "text", N_("Not sent: the text has changed since")
-    SIGNATURE = "signature", N_("Not sent: the signature is no longer valid")  # stored by version 1.2.0
+    SIGNATURE = "signature", N_("Not sent: the signature is no longer valid")
     RELEASE = "release", N_("Not sent: no longer accepts such releases")
     UPGRADE = "upgrade", N_("Not sent: written before the program was updated")
     MERGED = "merged", N_("Not sent: this record was merged with another")
@@ -84,8 +84,17 @@ class StaleReason(TextChoices):
     KEPT = "kept", N_("Not posted: removed from the mailing")
 
 
-PERSONAL_STALE_REASONS = (StaleReason.MERGED, StaleReason.DECEASED, StaleReason.CONTACT, StaleReason.LEFT)
+PERSONAL_STALE_REASONS = (
+    StaleReason.MERGED,
+    StaleReason.DECEASED,
+    StaleReason.CONTACT,
+    StaleReason.LEFT,
+    StaleReason.CONSENT,
+)
 """Reasons that concern one member of a shared e-mail; the others at this address still get it."""
+
+REMAKE_REASONS = (StaleReason.TEXT, StaleReason.SIGNATURE)
+"""Reasons that concern the whole text of a mailing, which the user is offered to make again."""
 
 
 class HoldReason(TextChoices):

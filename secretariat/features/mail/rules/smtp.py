@@ -68,7 +68,16 @@ MICROSOFT_365 = MailProvider(
     wants_sign_in=True,
     exchangers=("outlook.com", "mx.microsoft"),
 )
-BREVO = MailProvider(name="Brevo", server="smtp-relay.brevo.com", port=587, encryption=Encryption.STARTTLS)
+# Beyond the limit of its free plan, Brevo accepts e-mails but delays or drops them.
+BREVO = MailProvider(
+    name="Brevo", server="smtp-relay.brevo.com", port=587, encryption=Encryption.STARTTLS, max_emails=300, hours=24
+)
+YAHOO = MailProvider(
+    name="Yahoo",
+    server="smtp.mail.yahoo.com",
+    domains=("yahoo.fr", "yahoo.com", "ymail.com", "rocketmail.com"),
+    wants_app_password=True,
+)
 INFOMANIAK = MailProvider(
     name="Infomaniak",
     server="mail.infomaniak.com",
@@ -94,6 +103,7 @@ PROVIDERS = (
     MICROSOFT_365,
     BREVO,
     INFOMANIAK,
+    YAHOO,
     MailProvider(name="Free", server="smtp.free.fr", domains=("free.fr",), logs_in_with_local_part=True),
     MailProvider(name="La Poste", server="smtp.laposte.net", domains=("laposte.net",), logs_in_with_local_part=True),
     MailProvider(name="IONOS", server="smtp.ionos.fr", exchangers=("ionos.fr", "kundenserver.de")),

@@ -178,16 +178,16 @@ class DeliveryTrackingActions(OutboxBase):
             self._notify_if_fully_sent(unit, mailing_id)
             return len(messages)
 
-    def find_stale_letters(self, mailing_id: int) -> tuple[int, ...]:
+    def find_stale_letters(self, mailing_id: int, *, checks_all: bool = False) -> tuple[int, ...]:
         """Return the ids of a mailing's unposted letters that are out of date.
 
-        Returns nothing if more than 200 letters would have to be checked.
+        Without ``checks_all``, returns nothing if more than 200 letters would have to be checked.
         """
         with self._store.read() as unit:
             mailing = unit.get(Mailing, mailing_id)
             query = select(Message.id, Message.party_id, Message.address).where(Message.mailing_id == mailing_id)
             messages = unit.session.execute(query.where(Message.state == MessageState.PRINTED)).all()
-            if len(messages) > _MAX_STALE_CHECKS:
+            if len(messages) > _MAX_STALE_CHECKS and not checks_all:
                 return ()
             return tuple(message.id for message in messages if self._find_stale_reason(unit, mailing, [message]))
 
@@ -371,7 +371,7 @@ class DeliveryTrackingActions(OutboxBase):
                 replaces_id=message.id,
                 channel=Channel.PAPER if by_post else message.channel,
                 party_id=to_recipient_id(message.party_id),
-                defaulted=("text", "page", "files", "also_for"),
+                defaulted=("text", "page", "files", "pictures", "also_for"),
             )
             if copy.channel is not Channel.EMAIL:  # e-mails are checked when they are sent
                 self._check_not_stale(unit, message, mailing)

@@ -15,17 +15,14 @@ from secretariat.features.mail.hookspecs import MAILING_TOPICS
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries.contents import load_message_content
 from secretariat.features.mail.queries.messages import load_mailing_messages
-from secretariat.features.mail.queries.pending_messages import has_changed_since_mailing
-from secretariat.features.mail.queries.unsubscribed import load_unsubscribed_ids
 from secretariat.features.mail.rows import EmailDraft, MailingRow, MessageRow, OutgoingMessage
-from secretariat.features.mail.rules.kinds import leaves_out_unsubscribed
+from secretariat.features.mail.rules.kinds import REPORT_MAILING_KINDS
 from secretariat.features.mail.rules.message_states import PERSONAL_STALE_REASONS, MessageState, StaleReason
-from secretariat.features.mail.service.outbox_service_base import OutboxBase, format_recipient_names
-from secretariat.features.members.models import Consent
-from secretariat.features.members.rules.members import Purpose
+from secretariat.features.mail.service.outbox_service_base import format_recipient_names
+from secretariat.features.mail.service.remaking import RemakeActions
 
 
-class DraftActions(OutboxBase):
+class DraftActions(RemakeActions):
     """The drafts of the outbox. ``mark_sent`` confirms them."""
 
     def drafts(self, mailing_id: int) -> tuple[EmailDraft, ...]:
@@ -49,12 +46,9 @@ class DraftActions(OutboxBase):
             return load_message_content(unit.session, first, others)
 
     def announces_past_date(self, mailing: Mailing | MailingRow) -> bool:
-        """Return whether a mailing was prepared before an event or meeting that has begun since.
-
-        Thanks and minutes are written afterwards, so they remain to be sent.
-        """
+        """Return whether a mailing announces an event or meeting that has begun since it was prepared."""
         topic = next((topic for topic in MAILING_TOPICS.all() if topic.table == mailing.about_table), None)
-        if topic is None or mailing.about_id is None:
+        if topic is None or mailing.about_id is None or mailing.kind in REPORT_MAILING_KINDS:
             return False
         with self._store.read() as unit:
             starts_at = topic.find_start(unit.session, mailing.about_id)
@@ -64,8 +58,10 @@ class DraftActions(OutboxBase):
         """Withdraw the messages of a draft that must no longer be sent; return what is left of it, if anything.
 
         This can be undone, because the user may have sent the draft earlier without confirming it. For the same
-        reason, a draft about a past date is left as it is, and raises ``UserError``.
+        reason, a draft about a past date is left as it is, and raises ``UserError``; and one that must be made again
+        raises ``OutdatedMailingError``.
         """
+        self.check_not_outdated(draft.mailing_id)
         with self._store.read() as reading:
             if self.announces_past_date(reading.get(Mailing, draft.mailing_id)):
                 raise UserError(
@@ -94,12 +90,9 @@ class DraftActions(OutboxBase):
         self, unit: ReadUnit, mailing: Mailing, messages: Sequence[Message]
     ) -> dict[Message, StaleReason]:
         """Return those of a draft's messages that are out of date, each with its reason."""
-        unsubscribed_ids = self._find_newly_unsubscribed(unit, mailing)
         reasons = {}
         for message in messages:
             reason = self._find_stale_reason(unit, mailing, [message]) if message.address else StaleReason.ERASED
-            if message.batch is not None and message.party_id in unsubscribed_ids:
-                reason = StaleReason.CONSENT
             if reason is None:
                 continue
             if message.batch is None and reason not in PERSONAL_STALE_REASONS:
@@ -107,14 +100,6 @@ class DraftActions(OutboxBase):
                 return dict.fromkeys(messages, reason)
             reasons[message] = reason
         return reasons
-
-    def _find_newly_unsubscribed(self, unit: ReadUnit, mailing: Mailing) -> set[int]:
-        """Return who unsubscribed, unless nobody did since the mailing: the user may have included them on purpose."""
-        is_refusal = (Consent.purpose == Purpose.NEWSLETTER) & Consent.withdrawn_on.is_not(None)
-        has_new_refusal = has_changed_since_mailing(unit.session, mailing.id, Consent, is_refusal)
-        if has_new_refusal and leaves_out_unsubscribed(mailing.kind):
-            return load_unsubscribed_ids(unit.session, self._today(unit))
-        return set()
 
     def are_still_drafts(self, message_ids: Collection[int]) -> bool:
         """Return whether none of these messages was confirmed, withdrawn or erased."""

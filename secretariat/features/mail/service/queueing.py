@@ -33,6 +33,7 @@ from secretariat.features.mail.rules.recipient_ids import to_recipient_id
 from secretariat.features.mail.service.outbox_service_base import (
     OutboxBase,
 )
+from secretariat.features.mail.service.remaking import store_source
 from secretariat.features.mail.service.spooling import NothingToSendError, insert_messages, spool_messages
 from secretariat.features.mail.service.withdrawing import (
     WITHDRAW_ACTION,
@@ -64,7 +65,7 @@ class EnqueueActions(OutboxBase):
         with self._store.write(N_("“{title}” added to the outbox"), title=command.title) as unit:
             held_until = unit.now + timedelta(seconds=command.held_s)
             mailing = Mailing(
-                **Mailing.column_values(command, skipped=("messages", "held_s", "stamp")),
+                **Mailing.column_values(command, skipped=("messages", "held_s", "stamp", "signers", "recipe")),
                 created_at=unit.now,
                 held_until=held_until,
             )
@@ -80,6 +81,7 @@ class EnqueueActions(OutboxBase):
             while block := list(islice(messages, _INSERT_BATCH_SIZE)):
                 insert_messages(unit, mailing.id, block)
 
+            store_source(unit, mailing, command)
             withdraw_superseded(unit, mailing)
             unit.set_undo_handler(WITHDRAW_ACTION, id=mailing.id)
             return mailing.id

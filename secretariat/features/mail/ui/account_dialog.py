@@ -18,7 +18,7 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.account_advice import (
-    build_google_advice,
+    build_app_password_advice,
     build_registration_advice,
     build_relay_advice,
     describe_unreadable_mailbox,
@@ -112,6 +112,8 @@ class MailAccountDialog(ModalDialog):
         self.read_bounces = QCheckBox(_("Detect undelivered e-mails"))
         self.read_bounces.setChecked(account is None or bool(account.incoming))
         self._is_reading_chosen = account is not None  # by the user, rather than ticked by default
+        self.paid_plan = QCheckBox(_("My Brevo plan is paid"))
+        self.paid_plan.setChecked(account is not None and account.has_paid_plan)
 
         is_confirmed = account is None or context.opened.mail_accounts.is_confirmed(account)
         self._unconfirmed = None if is_confirmed else account  # somebody else named its servers
@@ -150,6 +152,7 @@ class MailAccountDialog(ModalDialog):
         field = form.add("password", _("Password of this mailbox"), self.password, help=password_help)
         self.reveal = button(_("Show"), "link", compact=True)
         field.add_link(self.reveal)
+        form.add_widget(self.paid_plan)
 
         form.add_text("name", _("Sender name"), missing=missing)
         form.add_text("reply_to", _("Address for replies"), check=make_field_validator(check_email), help=_("Optional"))
@@ -366,6 +369,7 @@ class MailAccountDialog(ModalDialog):
         for key, is_shown in shown.items():
             set_shown(fields[key], is_shown)
         set_shown(self._bounces_option, by_password)
+        set_shown(self.paid_plan, method == _BY_BREVO)
 
         missing = _("This field is required to send e-mails.")
         self.form.set_required("client_id", by_microsoft, missing)
@@ -395,7 +399,7 @@ class MailAccountDialog(ModalDialog):
         elif self._method in RELAYS:
             self.checks.show_advice(build_relay_advice(RELAYS[self._method]))
         elif self._wants_app_password:
-            self.checks.show_advice(build_google_advice())
+            self.checks.show_advice(build_app_password_advice(self._find_typed_provider()))
         elif self._method == _BY_PASSWORD:
             self.checks.show_intro()
         elif self.form.value("client_id"):
@@ -653,7 +657,7 @@ class MailAccountDialog(ModalDialog):
             self._show_field_error(field, str(error))
 
         if error.wants_app_password:
-            self.checks.show_advice(build_google_advice())
+            self.checks.show_advice(build_app_password_advice(self._find_typed_provider()))
         else:
             self._show_failure_advice(field, str(error))
 
@@ -673,7 +677,7 @@ class MailAccountDialog(ModalDialog):
         elif self._method == BY_MICROSOFT and field != "address":
             self.checks.show_failure_with_steps(reason, build_registration_advice())
         elif self._wants_app_password:
-            self.checks.show_failure_with_steps(reason, build_google_advice())
+            self.checks.show_failure_with_steps(reason, build_app_password_advice(self._find_typed_provider()))
         else:
             self.checks.add_failure(reason)
 
@@ -701,6 +705,7 @@ class MailAccountDialog(ModalDialog):
         account = self._tested_account
         password = self.password.text()
         assert account is not None
+        account = replace(account, has_paid_plan=self._method == _BY_BREVO and self.paid_plan.isChecked())
         if account.uses_microsoft:
             password = ""  # one may have been typed for another method
             self._new_sign_ins.discard(account)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
@@ -15,7 +16,9 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.features.mail.outbox_email import list_batch_addresses
 from secretariat.features.mail.rows import EmailDraft
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.ui.mark_sent_dialog import open_mark_sent_dialog
+from secretariat.features.mail.ui.outdated_mailing import show_refusal
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.open_external import copy_addresses, open_external_url
@@ -107,7 +110,8 @@ class DraftsSection(SidePanelSection):
                 self._show_chosen()
                 use(prepared)
 
-        act(self._context, work, on_done=on_done, owner=self)
+        on_refused = partial(show_refusal, self, self._context, chosen.mailing_id, MessageState.DRAFTED)
+        act(self._context, work, on_done=on_done, on_refused=on_refused, owner=self)
 
     def _open_path(self, path: Path, failure: str) -> None:
         open_external_url(QUrl.fromLocalFile(str(path)), lambda: self._context.notify(failure, kind="warning"))

@@ -10,11 +10,14 @@ from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.features.mail.letter_reprinting import print_letters, print_resent_letters
 from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules.message_states import SEND_DELAY_S, MessageState
+from secretariat.features.mail.ui.outdated_mailing import show_refusal
 from secretariat.features.mail.ui.send_summary_text import format_queued_notice
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.ui.actions import act
@@ -157,9 +160,31 @@ class MailingActions(QObject):
         )
 
     def print_letters(self, mailing: MailingRow) -> None:
-        """Reopen the print preview of a mailing's unposted letters."""
+        """Reopen the print preview of a mailing's unposted letters, without those that are out of date."""
         app = self._context.opened
-        self._preview(mailing.title, lambda target, progress: print_letters(app, mailing.id, target, progress))
+
+        def find_stale_ids(_progress: Progress) -> tuple[int, ...]:
+            app.outbox.check_not_outdated(mailing.id)
+            stale_ids = app.outbox.find_stale_letters(mailing.id, checks_all=True)
+            letter_ids = {row.id for row in app.outbox.messages(mailing.id) if row.state is MessageState.PRINTED}
+            if stale_ids and letter_ids.issubset(stale_ids):
+                raise UserError(N_("These letters are out of date, so they are not printed. Write them again."))
+            return stale_ids
+
+        def preview(stale_ids: tuple[int, ...]) -> None:
+            if stale_ids:
+                text = ngettext(
+                    "{count} letter is out of date, and is not printed.",
+                    "{count} letters are out of date, and are not printed.",
+                    len(stale_ids),
+                )
+                self._context.notify(text, kind="warning")
+            self._preview(
+                mailing.title, lambda target, progress: print_letters(app, mailing.id, target, progress, stale_ids)
+            )
+
+        on_refused = partial(show_refusal, self._page, self._context, mailing.id, MessageState.PRINTED)
+        act(self._context, find_stale_ids, on_done=preview, on_refused=on_refused, owner=self)
 
     def _preview(self, title: str, work: PdfWriteFunction) -> None:
         waiting = _("Preparing the letters")

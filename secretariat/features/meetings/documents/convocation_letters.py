@@ -79,11 +79,15 @@ class ConvocationLetters(Correspondence):
         return self.draft.signers
 
     @property
+    def chosen_signers(self) -> Sequence[SignerRow]:
+        return select_signers(self.signers, self.draft.signer_choice)
+
+    @property
     def is_informal(self) -> bool:
         return self.draft.meeting.is_informal
 
     def list_missing_sender_details(self) -> list[SenderDetail]:
-        lacks_signer = not select_signers(self.signers, self.draft.signer_choice)
+        lacks_signer = not self.chosen_signers
         return find_missing_sender_details(self.draft.association, lacks_signer=lacks_signer)
 
     def with_signer(self, choice: str) -> Self:

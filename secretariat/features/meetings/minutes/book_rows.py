@@ -122,7 +122,9 @@ class PostMeetingTasks(Struct, frozen=True, kw_only=True):
     earlier_change_days: tuple[date, ...]  # of the other changes of officers that the declaration covers
     declared_on: date | None
     reader_count: int
-    sent_count: int
+    sent_count: int  # confirmed by a user or a server
+    to_send_count: int  # prepared, and waiting in the outbox
+    waiting_mailing_id: int | None
     offers_extract: bool
     mandate_count: int
     lacks_offices: bool  # some of the elected have no office, and a main office is vacant

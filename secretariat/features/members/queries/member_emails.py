@@ -86,12 +86,17 @@ class MemberEmailResolver:
     def get_organisation_email(
         self, party_id: int, own_email: str, roles: Sequence[ContactRoleKind] = LETTER_RECIPIENT_ROLES
     ) -> str:
-        """Return the e-mail of the preferred contact, else of the organisation, else of any contact, else ``""``."""
+        """Return the e-mail of the preferred contact, else of the organisation, else of any contact, else ``""``.
+
+        A contact who only handles invoices gets nothing else, unless the organisation has no contact for ``roles``.
+        """
         people = self._people.get(party_id, [])
         if own_email.casefold() in self._deceased_emails.get(party_id, ()) and not is_general_email(own_email):
             own_email = ""
 
         preferred = self._find_role_email(people, roles)
+        if ContactRoleKind.INVOICING not in roles and any(role in roles for _id, role, _email in people):
+            people = [person for person in people if person[1] is not ContactRoleKind.INVOICING]
         return find_first_usable_email((preferred, own_email, *(email for _id, _role, email in people)))
 
     @staticmethod

@@ -12,12 +12,18 @@ from PySide6.QtCore import QUrl
 from PySide6.QtGui import QDesktopServices, QGuiApplication
 
 from secretariat.application import Application
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.routes import MailingRoute
+from secretariat.features.mail.routes import MailingRoute, WriteToMembersRoute
 from secretariat.features.mail.rows import MailAttachment
+from secretariat.features.mail.templates import load_correspondence
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog
+from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.members.rules.members import Channel
 from secretariat.shell.ui.main_window import MainWindow
+from secretariat.ui.dialogs.action_question import ActionQuestionDialog
 from tests.helpers.services.mail_sample import build_email, queue_messages
+from tests.helpers.services.signers import add_signer
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.mail_page import EMAIL, MailPageDriver, members, write_to
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -178,3 +184,45 @@ def test_an_account_can_be_set_up_from_the_drafts(driver: MailPageDriver) -> Non
 
     driver.user.click(account)
     driver.dialog(MailAccountDialog).close()
+
+
+def prepare_with_former_signer(driver: MailPageDriver, channel: Channel) -> int:
+    """Prepare a message to two members, then withdraw the right to sign from its signer."""
+    app = driver.app
+    signer_id = add_signer(app, "Victor Barre", "Directeur")
+    party_ids = tuple(party_id for party_id, _name, _email in members(app, 3)[1:])  # the first has left
+    text = load_correspondence(app, WriteToMembersRoute(party_ids, "welcome"), {}).with_body("Le gala est avancé.")
+    mailing_id = queue_mailing(app, text, dict.fromkeys(party_ids, (channel,)), enclosures=())
+    app.committees.remove_signer(signer_id)
+    add_signer(app, "Zoé Tanguy", "Directrice")
+    return mailing_id
+
+
+def test_opening_a_draft_of_a_former_signer_offers_to_make_it_again(driver: MailPageDriver, opened: list[Path]) -> None:
+    page = driver.open(MailingRoute(prepare_with_former_signer(driver, Channel.EMAIL)))
+    driver.user.click(page.panel.drafts.open_button)
+    question = driver.dialog(ActionQuestionDialog)
+    assert isinstance(question, ActionQuestionDialog)
+    assert_no_cut_text(question)
+
+    driver.user.click(question.proposed)
+    driver.user.wait(500)
+
+    composer = driver.window.current_page()
+    assert isinstance(composer, MailComposerPage)
+    assert composer.correspondence is not None
+    assert composer.correspondence.body == "Le gala est avancé."
+    assert [signer.name for signer in composer.correspondence.chosen_signers] == ["Zoé Tanguy"]
+    assert len(composer.recipients.selected()) == 2
+    assert not opened
+
+
+def test_printing_letters_of_a_former_signer_lets_her_confirm_that_they_have_left(driver: MailPageDriver) -> None:
+    mailing_id = prepare_with_former_signer(driver, Channel.PAPER)
+    driver.user.click(driver.open(MailingRoute(mailing_id)).panel.print_all)
+    question = driver.dialog(ActionQuestionDialog)
+    assert isinstance(question, ActionQuestionDialog)
+
+    driver.confirm(question.alternative)
+
+    assert [row.sent_on for row in driver.app.outbox.messages(mailing_id)] == [driver.app.today] * 2

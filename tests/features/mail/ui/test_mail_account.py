@@ -247,8 +247,14 @@ def test_the_steps_follow_the_provider_with_a_relay_for_hotmail_and_an_app_passw
     assert dialog.test.text() != "Se connecter avec Microsoft"
     assert list_visible_fields(dialog) == ["address", "method", "login", "password", "name"]
     assert "clé SMTP" in checks_text(dialog)
+    assert dialog.paid_plan.isVisible()
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
+
+    type_address(dialog, user, "chorale@yahoo.fr")
+    assert "Yahoo" in checks_text(dialog)
+    assert dialog.form.fields["password"].title.text() == "Mot de passe d’application"
+    assert not dialog.paid_plan.isVisible()
 
     # A Gmail address typed next is asked for its application password, of 16 letters.
     type_address(dialog, user, "chorale@gmail.com")

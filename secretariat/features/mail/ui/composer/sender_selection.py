@@ -12,7 +12,6 @@ from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.rules.smtp import (
     MICROSOFT_MAX_BYTES,
     TOO_LARGE_FOR_MICROSOFT,
-    find_provider_by_smtp_server,
 )
 from secretariat.features.mail.ui.send_summary_text import format_sending_duration
 from secretariat.ui.context import UiContext
@@ -94,7 +93,7 @@ class SenderSettings:
         if self.prefers_drafts:
             return ""
         account = self._find_current_account()
-        provider = find_provider_by_smtp_server(account.server) if account is not None else None
+        provider = account.provider if account is not None else None
         if provider is None:
             return format_sending_duration(emails, now)
         return format_sending_duration(emails, now, max_emails=provider.max_emails, hours=provider.hours)

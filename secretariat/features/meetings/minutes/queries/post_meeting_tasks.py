@@ -14,7 +14,11 @@ from secretariat.features.committees.queries.declarations import load_days_to_de
 from secretariat.features.committees.queries.officer_notices import build_vacant_office_notices
 from secretariat.features.committees.queries.officers import load_officers_change
 from secretariat.features.committees.rules import compute_declaration_deadline
-from secretariat.features.mail.rules.message_states import MessageState
+from secretariat.features.mail.rules.message_states import (
+    IN_PROGRESS_STATES,
+    MANUAL_SEND_STATES,
+    SENT_STATES,
+)
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.minutes.book_rows import UNNAMED_ARTICLE, PostMeetingTasks
 from secretariat.features.meetings.minutes.queries.quoted_text import can_quote_minutes
@@ -83,6 +87,8 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, today: date) -> 
         change_days = load_days_to_declare(session, day, today)
         deadline = compute_declaration_deadline(min(change_days, default=day), territory)
 
+    messages = load_sent_minutes(session, meeting, today).values()
+    waiting = [row for row in messages if row.state in MANUAL_SEND_STATES | IN_PROGRESS_STATES]
     return PostMeetingTasks(
         has_other_officers=not change.is_empty,
         moves_head_office=moves_head_office,
@@ -92,9 +98,9 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, today: date) -> 
         earlier_change_days=tuple(change_day for change_day in change_days if change_day < day),
         declared_on=session.scalar(first_declaration),
         reader_count=len(load_minutes_recipients(session, meeting, today)),
-        sent_count=sum(
-            row.state is not MessageState.PRINTED for row in load_sent_minutes(session, meeting, today).values()
-        ),
+        sent_count=sum(row.state in SENT_STATES for row in messages),
+        to_send_count=len(waiting),
+        waiting_mailing_id=waiting[0].mailing_id if waiting else None,
         offers_extract=can_quote_minutes(session, meeting.id)
         and bool(
             load_vote_order(session, meeting.id) or load_records_by(session, MeetingDecision.meeting_id, meeting.id)

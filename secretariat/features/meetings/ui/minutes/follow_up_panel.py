@@ -14,12 +14,19 @@ from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
 from secretariat.core.date_arithmetic import add_months
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_day_month, format_list, format_short_day_month
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_day_month,
+    format_list,
+    format_short_day_month,
+    join_details,
+)
 from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteesRoute, Route, StatutesRoute
 from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.commands import RecordDeclaration
+from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.minutes.book_rows import (
     ApprovalRow,
     ApprovingMeeting,
@@ -187,7 +194,13 @@ class FinishedMinutesPanel(Panel):
             detail = ngettext("{count} recipient", "{count} recipients", follow_up.reader_count)
             if follow_up.sent_count:
                 detail = _("sent to {count} of {total}", count=follow_up.sent_count, total=follow_up.reader_count)
-            send = self._create_link("send", _("Send"), SendMinutesRoute(meeting.id), "send", "secondary")
+            route: Route = SendMinutesRoute(meeting.id)
+            if follow_up.waiting_mailing_id is not None:
+                waiting = ngettext("{count} to send", "{count} to send", follow_up.to_send_count)
+                detail = join_details(detail, waiting) if follow_up.sent_count else waiting
+                if follow_up.sent_count + follow_up.to_send_count >= follow_up.reader_count:
+                    route = MailingRoute(follow_up.waiting_mailing_id)
+            send = self._create_link("send", _("Send"), route, "send", "secondary")
             self._add_task(
                 "send", "ok" if follow_up.sent_count >= follow_up.reader_count else "info", title, detail, send
             )
