@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from collections.abc import Sequence
 from functools import lru_cache
 
 from secretariat.core.countries import FRENCH_POSTCODE_COUNTRIES, format_country_name, parse_country_code
@@ -109,6 +110,17 @@ def find_address_error(address: PostalAddress) -> UserError | None:
     except InvalidPostcodeError as error:
         return error
     return None
+
+
+def lacks_street(lines: Sequence[str]) -> bool:
+    """Return whether no street or locality, which are in capitals on an envelope, precedes the postcode."""
+    postcode_indexes = [index for index, line in enumerate(lines) if re.match(r"\d{5} ", line)]
+    if not postcode_indexes or postcode_indexes[-1] == 0:
+        return False
+
+    previous_index = postcode_indexes[-1] - 1
+    follows_name = previous_index == 0
+    return follows_name or lines[previous_index] != lines[previous_index].upper()
 
 
 def _abbreviate(line: str) -> str:

@@ -30,13 +30,17 @@ class ValueChoice(Struct, frozen=True):
 
 
 class ValueQuestion(Struct, frozen=True, kw_only=True):
-    """Hold a value of a column that is not understood, with the number of lines that have it."""
+    """Hold a value of a column that is not understood, with the number of lines that have it.
+
+    ``wording`` replaces the usual text of the question.
+    """
 
     column: int
     header: str
     value: str
     count: int
     choices: tuple[ValueChoice, ...]
+    wording: str = ""
 
     @property
     def key(self) -> tuple[int, str]:
@@ -44,7 +48,7 @@ class ValueQuestion(Struct, frozen=True, kw_only=True):
 
     @property
     def text(self) -> str:
-        return ngettext(
+        return self.wording or ngettext(
             "{value} in the column “{column}” ({count} line)",
             "{value} in the column “{column}” ({count} lines)",
             self.count,

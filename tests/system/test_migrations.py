@@ -132,6 +132,7 @@ FROZEN = {
     "0110_class_changes.py": "2abf7407a5426a6c",
     "0111_stopped_classes.py": "353e5606053fb4a0",
     "0112_meeting_papers.py": "53bd2acd64834106",
+    "0113_mailing_sources.py": "0d515a29794c8f46",
 }
 
 

@@ -28,7 +28,7 @@ def add_commands(commands: Subparsers) -> None:
     value_help = _("what an unknown voter or answer means; may be repeated")
     parser.add_argument("--value", action="append", default=[], metavar="N:VALUE=…", help=value_help)
     add_encoding_option(parser)
-    add_map_option(parser, "name, first_name, email, number, has_voted, “1. Title”")
+    add_map_option(parser, "name, first_name, email, number, has_voted, time, “1. Title”")
 
 
 def export_voters(context: CommandContext, arguments: Namespace) -> None:
@@ -56,12 +56,15 @@ def import_votes(context: CommandContext, arguments: Namespace) -> None:
     table = open_table(source, encoding=arguments.encoding)
     keys = propose_columns(table, voting.polls).point_at(parse_map_option(arguments.mapping)).require()
 
+    # Whose lines are repeated is known only once the voters are recognised.
+    votes = VoteTable(voting, table, keys)
+    values = parse_value_answers(votes.list_questions(), arguments.value)
     command = ImportOnlineVotes(
         meeting_id=meeting_id,
         file_name=source.name,
         table=table,
         keys=tuple(keys),
-        values=parse_value_answers(VoteTable(voting, table, keys).list_questions(), arguments.value),
+        values=parse_value_answers(votes.list_questions(values), arguments.value),
         channel=VoteChannel.POSTAL if arguments.postal else VoteChannel.ELECTRONIC,
     )
     count = service.import_votes(command)

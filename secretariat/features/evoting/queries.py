@@ -43,6 +43,7 @@ def load_online_voting(session: Session, meeting: Meeting, today: date) -> Onlin
         meeting_id=meeting.id,
         title=meeting.title,
         reference=meeting.reference,
+        held_on=meeting.held_on,
         statutes=statutes,
         polls=tuple(_iter_polls(session, meeting, statutes)),
         electors=load_attendance_at_vote(session, meeting, None).electors,

@@ -148,6 +148,7 @@ class RecordPresence(Struct, frozen=True, kw_only=True):
     """Record the attendance of a party or, without ``party_id``, of a guest known only by name.
 
     Marking a party as represented records a proxy to ``holder_id``, which counts only if it is valid.
+    ``organisation`` is a guest's or, for a company or a child, the name of who came.
     """
 
     meeting_id: int

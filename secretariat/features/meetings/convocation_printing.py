@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _, document_language
+from secretariat.core.postal_addresses import lacks_street
 from secretariat.core.progress import Progress
 from secretariat.core.structs import Struct
 from secretariat.features.mail.mail_merge import queue_mailing
@@ -20,6 +21,7 @@ class PrintedConvocations(Struct, frozen=True, kw_only=True):
 
     count: int
     left_out: tuple[tuple[str, str], ...]
+    without_street: tuple[str, ...]  # names
 
 
 @document_language()
@@ -55,4 +57,5 @@ def print_convocations(
     return PrintedConvocations(
         count=len(recipients),
         left_out=tuple((name, _(reason, **values)) for name, (reason, values) in left_out.items()),
+        without_street=tuple(recipient.name for recipient in recipients if lacks_street(recipient.address_lines)),
     )

@@ -245,7 +245,7 @@ class MeetingDetail(Struct, frozen=True, kw_only=True):
     last_sent_on: date | None = None
     unconvened: tuple[str, ...] = ()
     minutes_kind: MinutesKind = MinutesKind.MINUTES
-    has_results: bool = False  # of a vote or an election; loaded only for a meeting that is past or closed
+    has_results: bool = False  # of a vote or an election
 
     @property
     def has_attendance(self) -> bool:
@@ -403,7 +403,6 @@ class MeetingAttendanceRow(Struct, frozen=True, kw_only=True):
     votes: int
     is_on_roll: bool = False
     no_vote_reason: str = ""  # Empty for a voter or a guest.
-    has_guardian: bool = False  # ``organisation`` then says who votes for this child.
     proxy: EvaluatedProxy | None = None  # the one given by a member who did not come
     arrived_after: str | None = None
     left_after: str | None = None
@@ -414,6 +413,7 @@ class AttendanceDetail(Struct, frozen=True, kw_only=True):
     """Hold the attendance list of a meeting: its ``rows`` to show, and what counts its voters at each vote.
 
     ``vote_titles`` is in the order of the votes. ``last_vote`` is the key of the last one decided, on the night only.
+    ``possible_delegates`` has the known people who may come, by id of company or child.
     """
 
     meeting: MeetingDetail
@@ -421,6 +421,7 @@ class AttendanceDetail(Struct, frozen=True, kw_only=True):
     counting: AttendanceList
     vote_titles: Mapping[str, str]
     last_vote: str | None
+    possible_delegates: Mapping[int, Sequence[str]]
 
 
 class ScannedVoter(Struct, frozen=True, kw_only=True):

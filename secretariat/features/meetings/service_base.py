@@ -6,6 +6,7 @@ from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
+from secretariat.db.remembered_reads import remember_reads
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.meetings.models.meetings import Meeting
@@ -47,6 +48,7 @@ class MeetingsServiceBase(BaseService):
 def lock_meeting(unit: WriteUnit, meeting_id: int) -> Meeting:
     """Load a meeting and lock its row until commit, so that workstations act one after the other."""
     unit.session.execute(select(Meeting.id).where(Meeting.id == meeting_id).with_for_update())
+    remember_reads(unit.session)
     return unit.get(Meeting, meeting_id)
 
 

@@ -184,6 +184,7 @@ def replace_representative(
     if roll is not None:
         for line in unit.session.query(RollLine).filter_by(roll_id=roll.id, party_id=firm.id):
             line.representative = successor.name if successor else ""
+            line.person_id = unit.get(Contact, successor.id).person_id if successor else firm.id
             line.correction = _("{person} left on {date}", person=impact.name, date=format_short_date(since))
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from pathlib import Path
 
 import pytest
@@ -13,6 +14,7 @@ from secretariat.features.evoting.rules.file_reading import NOBODY
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.formats.table_reader import read_table
+from secretariat.formats.table_writer import write_table
 from tests.helpers.services.evoting_sample import FILES, EvotingSample, import_table, prepare_evoting
 
 CANDIDATES = ("Lucie Vannier", "Hugo Pelletan", "Omar Sablier")
@@ -152,3 +154,48 @@ def test_the_exported_list_gives_the_votes_of_a_proxy_to_its_holder(sample: Evot
     assert first.cells[:5] == ("0001", "Atelier Marjolaine", "Lucie", "Vannier", "lucie.vannier@exemple.example")
     assert first.cells[6:] == ("2", "Brasserie du Gué")
     assert second.cells[1] == "Cartonnage Océan"
+
+
+@pytest.mark.parametrize(
+    ("header", "later", "earlier"),
+    [
+        ("Horodateur", "06/05/2026 11:30:00", "05/05/2026 12:12:00"),
+        ("Horodateur", "2026/05/12 1:03:11 PM UTC+2", "2026/05/12 12:03:11 PM UTC+2"),
+        ("Completion time", "5/1/26 9:00:00", "4/30/26 10:00:00"),
+        ("Date de soumission", "2026-05-12T10:03:12", "2026-05-12T10:03:11"),
+    ],
+)
+def test_the_later_answer_of_a_voter_counts_in_a_file_that_lists_the_newest_first(
+    sample: EvotingSample, header: str, later: str, earlier: str
+) -> None:
+    count = sample.import_votes(f"{header};Numéro;Rapport moral", f"{later};1;Contre", f"{earlier};1;Pour")
+
+    assert sample.read_totals() == [(0, 1, 0)]
+    assert normalize(count.uncounted) == ["Ligne 3, 1 : a voté de nouveau à la ligne 2"]
+
+
+def test_the_times_of_a_workbook_tell_two_answers_of_one_day_apart(sample: EvotingSample, tmp_path: Path) -> None:
+    file = tmp_path / "votes.xlsx"
+    rows = [(datetime(2026, 5, 12, hour), "Lucie Vannier", choice) for hour, choice in ((11, "Contre"), (9, "Pour"))]
+    write_table(file, ("Horodateur", "Nom", "Rapport moral"), rows, title="Votes")
+
+    import_table(sample.app, sample.meeting, read_table(file.read_bytes(), file_name=file.name))
+    assert sample.read_totals() == [(0, 1, 0)]
+
+
+@pytest.mark.parametrize("times", [("", ""), ("12/05/2026", "12/05/2026"), ("04/05/2026 9:00", "05/04/2026 9:00")])
+def test_different_answers_that_no_time_tells_apart_are_asked_about_without_the_choices(
+    sample: EvotingSample, times: tuple[str, str]
+) -> None:
+    lines = ("Nom;Rapport moral;Horodateur", f"Lucie Vannier;Contre;{times[0]}", f"Lucie Vannier;Pour;{times[1]}")
+    with pytest.raises(UserError, match="Lucie Vannier a voté différemment aux lignes 2 et 3") as refusal:
+        sample.import_votes(*lines)
+    assert "Contre" not in str(refusal.value)
+
+    sample.import_votes(*lines, values={(0, "lucie vannier 2 3"): "2"})
+    assert sample.read_totals() == [(0, 1, 0)]
+
+
+def test_the_same_answer_twice_counts_once_without_a_question(sample: EvotingSample) -> None:
+    sample.import_votes("Numéro;Rapport moral", "1;Pour", "1;Oui")
+    assert sample.read_totals() == [(1, 0, 0)]

@@ -15,6 +15,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.questions import answering
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
@@ -26,7 +27,7 @@ from secretariat.features.meetings.rules.attendance_totals import (
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.service_base import MinutesLockedError
-from secretariat.features.meetings.voting.commands import RecordVote
+from secretariat.features.meetings.voting.commands import RecordElection, RecordVote, StatedBallots, StatedCandidate
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from tests.helpers.club import create_club
@@ -418,3 +419,46 @@ def test_a_recused_member_leaves_the_base_of_a_vote_as_she_does_by_name(app: App
     )
 
     assert app.voting.resolutions(assembly.id)[0].state is ResolutionState.ADOPTED
+
+
+def test_the_proxies_of_somebody_who_stands_aside_are_taken_out_of_the_totals(assembly: Assembly) -> None:
+    assembly.enter_totals(6, 4)
+    vote = RecordVote(
+        meeting_id=assembly.id,
+        agenda_item_id=assembly.item_id,
+        counts=(GroupTally(tally=VoteTally(for_count=6)),),
+        recusals={assembly.people[0]: ""},
+        recused_proxy_votes=5,
+    )
+    with pytest.raises(ValidationError):
+        assembly.app.voting.record_vote(vote)
+
+    resolution_id = assembly.app.voting.record_vote(replace(vote, recused_proxy_votes=3))
+    figures = assembly.app.voting.resolutions(assembly.id)[0].figures
+    assert figures is not None
+    assert (figures.votes_present, figures.is_unanimous) == (6, True)
+    typed = assembly.app.voting.vote_choices(assembly.id, resolution_id).typed
+    assert typed is not None
+    assert typed.recused_proxy_votes == 3
+
+
+@pytest.mark.parametrize(("blank_count", "is_short"), [(None, True), (3, False)])
+def test_an_election_whose_votes_do_not_add_up_to_its_ballots_says_so(
+    assembly: Assembly, blank_count: int | None, is_short: bool
+) -> None:
+    assembly.enter_totals(8)
+    election = RecordElection(
+        meeting_id=assembly.id,
+        committee_id=CommitteeKind.BOARD,
+        seats=1,
+        candidates=tuple(
+            StatedCandidate(person=person, votes=(votes,))
+            for person, votes in zip(assembly.people, (3, 2), strict=False)
+        ),
+        rounds=(StatedBallots(ballot_count=8, blank_count=blank_count),),
+    )
+    warnings = " ".join(assembly.app.voting.preview_election(election).warnings)
+    assembly.app.voting.record_election(election)
+
+    for text in (warnings, assembly.read_issues(), assembly.read_minutes()):
+        assert ("3 bulletins ne sont comptés" in " ".join(text.split())) is is_short

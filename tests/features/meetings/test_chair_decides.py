@@ -28,6 +28,7 @@ from tests.helpers.services.holding import (
     go_to_meeting_day,
     list_issues,
     record_vote,
+    tick,
 )
 from tests.helpers.services.meetings_sample import HELD_ON, MeetingSample, convoke, prepare
 from tests.helpers.services.voting_sample import add_resolution, set_rule
@@ -348,3 +349,30 @@ def test_minutes_of_a_second_meeting_cite_no_rule_that_was_not_entered(app: Appl
         unit.get(Meeting, assembly.id).rank = 2
     assembly.mark_attendance("Abeille")
     assert "valablement" not in assembly.read_minutes()
+
+
+def test_the_question_on_video_is_asked_once_and_its_answer_can_be_corrected(assembly: Assembly) -> None:
+    meetings = assembly.app.meetings
+    forget_rules(assembly.app, "remote_allowed", "quorum_counts_remote")
+    assembly.mark_attendance("Abeille", AttendanceStatus.REMOTE)
+    assembly.mark_attendance("Tramontane")
+    assembly.mark_attendance("Perdue")
+
+    questions: list[object] = []
+    with answering(lambda question: questions.append(question) is None):
+        meetings.settle_quorum(assembly.id)
+        meetings.settle_quorum(assembly.id)
+        assert (len(questions), meetings.quorum(assembly.id).counted) == (1, 3)
+
+        meetings.settle_quorum(assembly.id, counts_video=False)
+        assert (len(questions), meetings.quorum(assembly.id).counted) == (1, 2)
+
+
+def test_no_adjournment_is_proposed_on_the_night_once_a_vote_has_a_result(assembly: Assembly) -> None:
+    app = assembly.app
+    go_to_meeting_day(app, assembly.clock, assembly.id)
+    tick(app, assembly.id, [assembly.members["Abeille"]])
+    record_vote(app, assembly.id, add_resolution(app, assembly.id, "Budget"), 1)
+
+    with answering(lambda question: pytest.fail(question.title)):
+        assert not app.meetings.settle_quorum(assembly.id)

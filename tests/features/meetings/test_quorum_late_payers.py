@@ -9,6 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.questions import answering
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem
 from secretariat.features.meetings.proxies.commands import RecordProxy
@@ -225,3 +226,26 @@ def test_the_convocation_of_other_members_lacks_the_sentence_for_late_payers(
 ) -> None:
     letter = read_convocation(app, sample, name, tmp_path / "letter.pdf")
     assert "vous comptez pour le quorum sans droit de vote" not in letter
+
+
+@pytest.mark.parametrize(("has_paid", "expected"), [(False, (2, 4, 3)), (True, (3, 5, 4))])
+def test_a_late_payer_who_may_vote_is_in_the_quorum_of_paid_members_only_if_stated_to_have_paid(
+    app: Application, clock: FixedClock, sample: MeetingSample, has_paid: bool, expected: tuple[int, int, int]
+) -> None:
+    set_rule(app, "quorum_base", "roll_up_to_date", MeetingKind.ORDINARY)
+    open_with(app, clock, sample, "Abeille", "Tramontane", "Brume")
+    with answering(lambda _question: has_paid):
+        app.meetings.admit_voters(sample.meeting_id, [sample.members["Brume"]])
+    assert (read_quorum(app, sample), count_at_end(app, sample).votes) == (expected, 3)
+
+    app.meetings.update_roll(sample.meeting_id)
+    assert read_quorum(app, sample) == expected
+
+
+def test_letting_everybody_vote_keeps_the_quorum_of_paid_members(
+    app: Application, clock: FixedClock, sample: MeetingSample
+) -> None:
+    set_rule(app, "quorum_base", "roll_up_to_date", MeetingKind.ORDINARY)
+    open_with(app, clock, sample, *VOTERS)
+    app.meetings.admit_voters(sample.meeting_id, list(sample.members.values()))
+    assert read_quorum(app, sample) == (3, 4, 3)

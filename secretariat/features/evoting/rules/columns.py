@@ -23,7 +23,13 @@ EMAIL = "email"
 NAME = "name"
 FIRST_NAME = "first_name"
 HAS_VOTED = "has_voted"
+TIME = "time"
 IDENTITY_KEYS = (NAME, EMAIL, NUMBER)
+
+_TIME_HEADERS = (
+    "horodateur", "horodatage", "timestamp", "date du vote", "heure du vote", "date et heure", "heure de fin",
+    "completion time", "submitted at", "answered on", "date de reponse", "soumis le", "date", "heure", "time",
+)  # fmt: skip
 
 _VOTER_FIELDS = (
     ImportField(
@@ -52,6 +58,12 @@ _VOTER_FIELDS = (
         key=HAS_VOTED,
         title=N_("Has voted (yes or no)"),
         headers=("a vote", "emargement", "date de soumission", "heure de completion", "submitdate"),
+        is_strict=True,
+    ),
+    ImportField(
+        key=TIME,
+        title=N_("Time of the vote"),
+        headers=_TIME_HEADERS,
         is_strict=True,
     ),
 )

@@ -77,9 +77,9 @@ class FileCount:
                 self._set_aside(line, _("is not on the electoral roll"))
             elif line.party_id not in self._voting.electors:
                 self._set_aside(line, _("has no right to vote"))
+            elif line.replaced_by is not None:
+                self._set_aside(line, _("voted again on line {line}", line=line.replaced_by))
             else:
-                if line.party_id in last_lines:
-                    self._set_aside(last_lines[line.party_id], _("voted again on line {line}", line=line.number))
                 last_lines[line.party_id] = line
         return last_lines
 

@@ -3,18 +3,29 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from functools import cached_property
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
 from secretariat.core.structs import Struct
-from secretariat.features.evoting.rules.answers import PARTICIPATION_CHOICES, YES, list_choices, split_answers
+from secretariat.features.evoting.rules.answer_times import AnswerTimes
+from secretariat.features.evoting.rules.answers import (
+    PARTICIPATION_CHOICES,
+    YES,
+    build_ballot,
+    list_choices,
+    split_answers,
+)
 from secretariat.features.evoting.rules.columns import (
     FIRST_NAME,
     HAS_VOTED,
     IDENTITY_KEYS,
     NAME,
     NUMBER,
+    TIME,
     iter_answer_fields,
 )
 from secretariat.features.evoting.rules.polls import OnlineVoting, Poll
@@ -34,13 +45,17 @@ _MAX_UNKNOWN_VOTERS = 50  # Beyond that, the column or the file is the wrong one
 
 
 class BallotLine(Struct, frozen=True, kw_only=True):
-    """Hold a line of the file. ``party_id`` is None for a stranger; ``answers`` are keys of counts."""
+    """Hold a line of the file. ``party_id`` is None for a stranger; ``answers`` are keys of counts.
+
+    ``replaced_by`` is the number of the same voter's line that counts instead.
+    """
 
     number: int
     voter: str
     party_id: int | None
     has_voted: bool
     answers: dict[Poll, list[str]]
+    replaced_by: int | None = None
 
 
 class VoteTable:
@@ -59,6 +74,9 @@ class VoteTable:
 
         fields = {field.key: field for field in iter_answer_fields(voting.polls)}
         self._fields = {column: fields[key] for column, key in enumerate(keys) if key in fields}
+        # Some sites show that somebody has voted by giving the time.
+        time_column = next((keys.index(key) for key in (TIME, HAS_VOTED) if key in keys), None)
+        self._time_cells = {} if time_column is None else {row.line: row.cells[time_column] for row in table.rows}
         self._choices = {column: list_choices(field) for column, field in self._fields.items()}
         for field, count in Counter(self._fields.values()).items():
             if count > 1 and not field.holds_names:
@@ -69,8 +87,19 @@ class VoteTable:
         """Return the polls whose answers the table holds; none if it only says who voted."""
         return list(dict.fromkeys(field.poll for field in self._fields.values()))
 
-    def list_questions(self) -> list[ValueQuestion]:
-        """List the voters and the answers that are not recognised. Raises ``UserError`` for too many voters."""
+    def list_questions(self, values: ValueAnswers | None = None) -> list[ValueQuestion]:
+        """List what is not recognised and, once ``values`` answers that, the voters whose line must be chosen.
+
+        Raises ``UserError`` for too many unknown voters.
+        """
+        values = values or {}
+        questions = self._list_value_questions()
+        if all(question.key in values for question in questions):
+            repeats = self._group_repeats(self._read_lines(values))
+            questions += [self._build_line_question(lines) for lines in repeats if self._find_last_line(lines) is None]
+        return questions
+
+    def _list_value_questions(self) -> list[ValueQuestion]:
         questions = self._list_voter_questions()
         for column, key in enumerate(self._keys):
             header = self._get_header(column)
@@ -99,10 +128,49 @@ class VoteTable:
 
     def iter_lines(self, values: ValueAnswers) -> Iterator[BallotLine]:
         """Read the lines, with the user's answers to ``list_questions``. Raises ``UserError`` if one is missing."""
-        for question in self.list_questions():
+        for question in self.list_questions(values):
             if question.key not in values:
                 raise UserError(N_("Choose what this value means: {value}."), value=question.text)
 
+        lines = list(self._read_lines(values))
+        replacements: dict[int, int] = {}
+        for repeats in self._group_repeats(lines):
+            last = self._find_last_line(repeats) or int(values[self._build_line_question(repeats).key])
+            replacements |= {line.number: last for line in repeats if line.number != last}
+        return (replace(line, replaced_by=replacements.get(line.number)) for line in lines)
+
+    def _group_repeats(self, lines: Iterable[BallotLine]) -> list[list[BallotLine]]:
+        """Return the lines of each voter who voted several times."""
+        by_voter = defaultdict(list)
+        for line in lines:
+            if line.has_voted and (line.answers or not self._fields) and line.party_id in self._voting.electors:
+                by_voter[line.party_id].append(line)
+        return [repeats for repeats in by_voter.values() if len(repeats) > 1]
+
+    @cached_property
+    def _times(self) -> AnswerTimes:
+        return AnswerTimes(self._time_cells, self._voting.held_on)
+
+    def _find_last_line(self, lines: Sequence[BallotLine]) -> int | None:
+        """Return the number of the line that counts among a voter's; None if they differ and no time tells."""
+        ballots = [{poll: build_ballot(poll, answers) for poll, answers in line.answers.items()} for line in lines]
+        are_same = all(ballot == ballots[0] for ballot in ballots)
+        return self._times.find_latest(line.number for line in lines) or (lines[-1].number if are_same else None)
+
+    def _build_line_question(self, lines: Sequence[BallotLine]) -> ValueQuestion:
+        """Ask which of a voter's lines counts, without showing her choices."""
+        column = self._identity_columns[0]
+        numbers = [str(line.number) for line in lines]
+        return ValueQuestion(
+            column=column,
+            header=self._get_header(column),
+            value=f"{lines[0].voter} {' '.join(numbers)}",
+            count=len(lines),
+            choices=tuple(ValueChoice(number, _("Count line {line}", line=number)) for number in numbers),
+            wording=_("{voter} voted differently on lines {lines}", voter=lines[0].voter, lines=format_list(numbers)),
+        )
+
+    def _read_lines(self, values: ValueAnswers) -> Iterator[BallotLine]:
         for row in self._table.rows:
             voter = self._format_voter(row)
             party_id = self._find_voter(row)

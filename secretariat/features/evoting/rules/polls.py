@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import date
 
 import msgspec
 
@@ -57,6 +58,7 @@ class OnlineVoting(Struct, frozen=True, kw_only=True):
     meeting_id: int
     title: str
     reference: str
+    held_on: date
     statutes: Statutes
     polls: tuple[Poll, ...]
     electors: Mapping[int, Elector]

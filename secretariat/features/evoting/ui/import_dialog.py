@@ -82,7 +82,7 @@ class VoteImportDialog(ModalDialog):
         set_shown(self._outcome, False)
         try:
             table = VoteTable(self._voting, self._table, self.review.keys())
-            self.questions.set_questions(table.list_questions())
+            self.questions.set_questions(table.list_questions(self.questions.answers()))
         except UserError as error:
             self._show_problem(error)
             return

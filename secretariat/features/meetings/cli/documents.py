@@ -37,6 +37,8 @@ def write_convocations_pdf(context: CommandContext, arguments: Namespace) -> Non
     echo(ngettext("{count} convocation: {file}", "{count} convocations: {file}", printed.count, file=target))
     for name, reason in printed.left_out:
         echo_error(_("Not printed: {name} ({reason})", name=name, reason=reason))
+    for name in printed.without_street:
+        echo_error(_("The address of {name} has no street. Check it before posting.", name=name))
 
 
 def print_attendance_sheet(context: CommandContext, arguments: Namespace) -> None:

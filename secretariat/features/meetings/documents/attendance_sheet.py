@@ -12,7 +12,6 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.rows import AttendanceDetail, MeetingAttendanceRow, MeetingDetail
-from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
 from secretariat.features.meetings.rules.presence import Elector
 from secretariat.features.meetings.rules.proxies import VALID_PROXY_STATUSES
 from secretariat.features.meetings.rules.states import AttendanceStatus
@@ -22,7 +21,7 @@ from secretariat.features.meetings.text.meeting_phrases import (
     format_representative,
 )
 from secretariat.features.meetings.text.name_formatting import prefix_with_of
-from secretariat.features.meetings.text.stays import format_remarks
+from secretariat.features.meetings.text.stays import format_remarks, name_holders
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
@@ -79,8 +78,7 @@ def _build_rows(detail: AttendanceDetail) -> list[AttendanceSheetRow]:
     """Build a row per member of the roll, with the votes and proxies of the opening."""
     electors = detail.counting.electors
     lines = {row.party_id: row for row in detail.rows}
-    names = {party_id: row.name for party_id, row in lines.items() if party_id}  # A guest may hold a proxy.
-    names |= {party_id: elector.name for party_id, elector in electors.items()}
+    names = name_holders(detail)
 
     givers_by_holder: dict[int, list[Elector]] = defaultdict(list)
     holder_by_giver: dict[int, str] = {}
@@ -114,9 +112,9 @@ def _build_rows(detail: AttendanceDetail) -> list[AttendanceSheetRow]:
 def _describe_member(elector: Elector, line: MeetingAttendanceRow, meeting: MeetingDetail) -> str:
     if meeting.kind not in ASSEMBLIES:
         return ", ".join(part for part in (line.title, elector.representative) if part)
-    if find_guardian_note(elector.reasons):
+    if elector.has_guardian and not elector.delegate:
         return format_representative(elector.representative, elector.reasons)
-    return "" if line.name == elector.name else line.name  # who came for an organisation
+    return "" if elector.person == elector.name else elector.person
 
 
 def _format_note(line: MeetingAttendanceRow, holder_by_giver: Mapping[int, str]) -> str:

@@ -34,6 +34,7 @@ from secretariat.features.meetings.minutes.rules.hash_chain import to_canonical_
 from secretariat.features.meetings.minutes.rules.version_content import VersionContent, matches_sealed
 from secretariat.features.meetings.models.meetings import Meeting, MeetingMinutes, Roll, RollLine
 from secretariat.features.meetings.models.voting import Election, Recusal, Resolution
+from secretariat.features.meetings.queries.attendance_list import load_attendance_list
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_attendance_records
 from secretariat.features.meetings.rules.association_identity import AssociationIdentity
 from secretariat.features.meetings.rules.minutes_text import join_paragraphs
@@ -168,6 +169,9 @@ def _hash_records(session: Session, meeting: Meeting) -> str:
         "convocation": [str(meeting.convened_on), meeting.convocation_channel],
         "venue": [str(meeting.starts), meeting.room, meeting.street, meeting.city],
     }
+    electors = load_attendance_list(session, meeting, meeting.held_on).electors.values()
+    if delegates := [[elector.name, elector.delegate] for elector in electors if elector.delegate]:
+        records["delegates"] = delegates
     return sha256(to_canonical_json(records).encode()).hexdigest()
 
 
@@ -175,6 +179,7 @@ def _describe_vote(session: Session, vote: Resolution | Election) -> list[object
     """Describe what a seal leaves out: the rule and the voters of a resolution, or the mandates of an election."""
     if isinstance(vote, Resolution):
         recusals = sorted(row.reason for row in load_records_by(session, Recusal.resolution_id, vote.id))
+        recusals += [vote.recused_proxy_votes] if vote.recused_proxy_votes else []
         return [vote.attendance_totals, vote.base.value, vote.fraction, vote.is_strict, vote.explanation, recusals]
 
     candidates = [

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
-from secretariat.db.column_types import EnumType, Json, NormalizedString, UtcDateTime
+from secretariat.db.column_types import EnumType, Identifier, Json, NormalizedString, UtcDateTime
 from secretariat.db.model_base import ANNOUNCED, DERIVED, Record
 from secretariat.features.association.rules import BlankProxyPolicy, MeetingKind
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
@@ -166,6 +166,9 @@ class RollLine(Record):
     name: Mapped[str]
     sort_key: Mapped[str] = mapped_column(NormalizedString)
     representative: Mapped[str] = mapped_column(default="")
+    # The representative, the guardian or else the member. It only tells which lines share a person, so it is no
+    # foreign key. None on a committee's roll, and on one whose proxies were counted by member.
+    person_id: Mapped[int | None] = mapped_column(Identifier, default=None)
     college: Mapped[str] = mapped_column(default="")
     votes: Mapped[int] = mapped_column(default=1)
     may_vote: Mapped[bool] = mapped_column(default=True)
@@ -173,6 +176,8 @@ class RollLine(Record):
     weight: Mapped[int] = mapped_column(default=1, server_default="1")
     # The right to vote was given by hand.
     is_admitted: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # It was given without stating that the dues are paid.
+    is_only_allowed: Mapped[bool] = mapped_column(default=False, server_default=false())
     reasons: Mapped[list[Any]] = mapped_column(Json, default=list)
     # Why the line was changed after freezing.
     correction: Mapped[str] = mapped_column(Text, default="", server_default="")
@@ -186,7 +191,7 @@ class Attendance(Record):
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
     name: Mapped[str]
-    organisation: Mapped[str] = mapped_column(default="")
+    organisation: Mapped[str] = mapped_column(default="")  # a guest's; for a company or a child, who came
     title: Mapped[str] = mapped_column(default="")
     presence: Mapped[AttendanceStatus] = mapped_column(EnumType(AttendanceStatus))
     represented_by: Mapped[str] = mapped_column(default="")

@@ -56,6 +56,8 @@ class Resolution(Record):
     own_subject: Mapped[AgendaSubject | None] = mapped_column(EnumType(AgendaSubject), default=None)
 
     attendance_totals: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)  # see ``totals``
+    # With totals, which name no holder: the votes of the proxies held by those who take no part.
+    recused_proxy_votes: Mapped[int] = mapped_column(default=0, server_default="0")
 
     item: Mapped[MeetingAgendaItem | None] = relationship(lazy="joined", viewonly=True)
 

@@ -28,7 +28,7 @@ from secretariat.features.meetings.queries.proxies import (
 from secretariat.features.meetings.rules.proxies import WAIVABLE_DEFECTS, ProxyStatus
 from secretariat.features.meetings.rules.states import ATTENDING_STATUSES, AttendanceStatus, MeetingState
 from secretariat.features.meetings.service_base import check_minutes_not_signed
-from secretariat.features.meetings.voting.service.decisions import decide_votes_again
+from secretariat.features.meetings.voting.service.decisions import decide_votes_again, load_vote_attendances
 from secretariat.features.members.models import Party
 
 
@@ -104,12 +104,14 @@ def set_departure_proxy(unit: WriteUnit, meeting: Meeting, leaver: Attendance, h
 
 
 @contextmanager
-def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date) -> Iterator[None]:
+def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date, *, is_tick: bool = False) -> Iterator[None]:
     """Allow a change of ticks or proxies, then list who is represented and decide the votes again.
 
+    With ``is_tick``, the roll and the rules stay as they are, so the votes need it only if their voters changed.
     Raises ``MinutesLockedError`` if the minutes are finished, and the error of ``switch_to_names``.
     """
     check_minutes_not_signed(meeting)
+    before = load_vote_attendances(unit.session, meeting) if is_tick else None
     yield
 
     unit.session.flush()
@@ -117,7 +119,8 @@ def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date) -> Itera
         switch_to_names(meeting)
 
     _mark_represented(unit, meeting, today)
-    decide_votes_again(unit, meeting)
+    if before is None or before != load_vote_attendances(unit.session, meeting):
+        decide_votes_again(unit, meeting)
 
 
 def switch_to_names(meeting: Meeting) -> None:
@@ -149,27 +152,26 @@ def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
             delete_proxy(unit, proxy)
 
     holder_ids: dict[int | None, int] = {}  # the first holder, by giver
+    names = {party_id: row.name for party_id, row in rows.items()}
     if rows and proxies:
         attendance = load_attendance_list(unit.session, meeting, today)
         for state in reversed(attendance.list_states()):
             holder_ids.update(state.all_represented.items())
 
         for party_id, elector in attendance.electors.items():
+            names[party_id] = elector.holder_name
             if party_id in holder_ids and party_id not in rows:
                 rows[party_id] = Attendance(
-                    meeting_id=meeting.id,
-                    party_id=party_id,
-                    name=elector.name,
-                    organisation=elector.representative,
-                    votes=elector.votes,
+                    meeting_id=meeting.id, party_id=party_id, name=elector.name, votes=elector.votes
                 )
 
     for giver_id, row in rows.items():
         if giver_id in holder_ids and row.presence not in ATTENDING_STATUSES:
             row.presence = AttendanceStatus.REPRESENTED
-            row.represented_by = unit.get(Party, holder_ids[giver_id]).name
-            unit.add(row)
+            row.represented_by = names.get(holder_ids[giver_id]) or unit.get(Party, holder_ids[giver_id]).name
+            unit.session.add(row)
         elif row.presence is AttendanceStatus.REPRESENTED:
             unit.delete(row)
-        else:
+        elif row.represented_by:
             row.represented_by = ""
+    unit.session.flush()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import contextmanager
 
 from secretariat.core.errors import UserError
@@ -26,7 +26,6 @@ from secretariat.features.meetings.queries.meetings import (
     load_meeting_statutes,
 )
 from secretariat.features.meetings.queries.vote_order import find_last_decided_vote, load_vote_order
-from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.rules.proxies import (
     ASSIGNABLE_STATUSES,
     VALID_PROXY_STATUSES,
@@ -113,11 +112,8 @@ class ProxiesService(MeetingsServiceBase):
         with self._store.write() as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = lock_meeting(unit, proxy.meeting_id)
-            giver = unit.get(Party, proxy.giver_id).name
-            holder = unit.get(Party, holder_id).name
-            unit.label(N_("Proxy of {name} given to {holder}"), name=giver, holder=holder)
-
             before = self._load_proxy_row(unit, meeting, proxy_id)
+            giver = before.giver
             if before.standing not in ASSIGNABLE_STATUSES:
                 raise InvalidProxyError(
                     N_("The proxy of {name} cannot be assigned: {reason}."),
@@ -129,11 +125,12 @@ class ProxiesService(MeetingsServiceBase):
                 self._hand_over(unit, meeting, proxy, before, holder_id)
 
             after = self._load_proxy_row(unit, meeting, proxy_id)
+            unit.label(N_("Proxy of {name} given to {holder}"), name=giver, holder=after.holder)
             if after.standing not in VALID_PROXY_STATUSES:
                 raise InvalidProxyError(
                     N_("{holder} cannot hold the proxy of {name}: {reason}."),
                     name=giver,
-                    holder=holder,
+                    holder=after.holder,
                     reason=_(after.standing.label),
                 )
 
@@ -147,20 +144,21 @@ class ProxiesService(MeetingsServiceBase):
 
             attendance = load_attendance_list(unit.session, meeting, self._today(unit))
             snapshot = attendance.at_end()
-            proxy_counts = Counter(snapshot.all_represented.values())
-            held_counts = {party_id: proxy_counts[party_id] for party_id in snapshot.present}
+            get_person = attendance.context.get_person
+            limit = attendance.context.statutes.max_proxies
+            held_counts = Counter(map(get_person, snapshot.all_represented.values()))
+            present_ids = [party_id for party_id in snapshot.electors if party_id in snapshot.present]  # by name
             waiting = [proxy for proxy in snapshot.evaluated_proxies if proxy.standing in ASSIGNABLE_STATUSES]
 
             assigned_count = 0
             with self._changing_proxies(unit, meeting):
                 for proxy in waiting:
-                    holder_id = _choose_holder(
-                        snapshot, held_counts, proxy.giver_id, attendance.context.statutes.max_proxies
-                    )
-                    if holder_id is None:
+                    others = (party_id for party_id in present_ids if party_id != proxy.giver_id)
+                    holder_id = min(others, key=lambda party_id: held_counts[get_person(party_id)], default=None)
+                    if holder_id is None or (limit is not None and held_counts[get_person(holder_id)] >= limit):
                         break
                     self._hand_over(unit, meeting, unit.load(Proxy, proxy.proxy_id), proxy, holder_id)
-                    held_counts[holder_id] += 1
+                    held_counts[get_person(holder_id)] += 1
                     assigned_count += 1
 
             if not assigned_count:
@@ -242,23 +240,23 @@ class ProxiesService(MeetingsServiceBase):
         electors = attendance.electors
         records = {row.id: row for row in proxy_queries.load_proxy_records(unit.session, meeting.id)}
 
-        def get_name(party_id: int | None) -> str:
+        def get_holder_name(party_id: int | None) -> str:
             if party_id is None:
                 return ""
-            return electors[party_id].name if party_id in electors else unit.get(Party, party_id).name
+            return electors[party_id].holder_name if party_id in electors else unit.get(Party, party_id).name
 
         rows = []
         for evaluated in attendance.judge_proxies() if attendance.totals else attendance.at_end().evaluated_proxies:
             record = records[evaluated.proxy_id]
             giver = electors.get(record.giver_id)
-            holder = get_name(evaluated.holder_id)
-            original_holder = get_name(record.holder_id)
+            holder = get_holder_name(evaluated.holder_id)
+            original_holder = get_holder_name(record.holder_id)
             rows.append(
                 ProxyRow(
                     id=record.id,
                     version=record.version,
                     giver_id=record.giver_id,
-                    giver=get_name(record.giver_id),
+                    giver=giver.name if giver else unit.get(Party, record.giver_id).name,
                     giver_number=giver.number if giver else "",
                     giver_votes=giver.votes if giver else 0,
                     sort_key=giver.sort_key if giver else "",
@@ -279,28 +277,10 @@ class ProxiesService(MeetingsServiceBase):
         return ProxiesDetail(
             meeting_id=meeting.id,
             limit=statutes.max_proxies,
-            article=_get_proxy_article(statutes.articles),
+            article=statutes.articles.get("max_proxies") or statutes.articles.get("proxies_allowed", ""),
             due_at=attendance.context.due_at,
             rows=tuple(rows),
             counting=counting,
             open_count=open_count,
             refused=len(rows) - counting - open_count,
         )
-
-
-def _choose_holder(
-    snapshot: PresenceSnapshot, held_counts: Mapping[int, int], giver_id: int, limit: int | None
-) -> int | None:
-    """Return the party who holds the fewest proxies, first by name, or None if nobody may take this giver's."""
-    eligible_ids = [
-        party_id for party_id, count in held_counts.items() if party_id != giver_id and (limit is None or count < limit)
-    ]
-    return min(
-        eligible_ids,
-        key=lambda party_id: (held_counts[party_id], snapshot.electors[party_id].sort_key, party_id),
-        default=None,
-    )
-
-
-def _get_proxy_article(articles: Mapping[str, str]) -> str:
-    return articles.get("max_proxies") or articles.get("proxies_allowed", "")

@@ -8,12 +8,15 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.models.voting import Resolution
-from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes, load_minutes_kind
+from secretariat.features.meetings.queries.meetings import (
+    load_agenda_records,
+    load_meeting_statutes,
+    load_minutes_kind,
+    load_resolutions,
+)
 from secretariat.features.meetings.rules.agenda_subjects import (
     SPECIAL_RULE_SUBJECTS,
     AgendaSubject,
@@ -83,7 +86,7 @@ def load_statutes_for_subject(
 def list_vote_statutes(session: Session, meeting: Meeting) -> list[Statutes]:
     """Return the rules that a vote may follow besides the meeting's own: by part, and by subject of an item or vote."""
     subjects = {item.subject for item in load_agenda_records(session, meeting.id)}
-    subjects.update(vote.subject for vote in load_records_by(session, Resolution.meeting_id, meeting.id))
+    subjects.update(vote.subject for vote in load_resolutions(session, meeting.id))
     subjects &= SPECIAL_RULE_SUBJECTS
     if meeting.kind is MeetingKind.MIXED:
         subjects.add(AgendaSubject.OTHER)

@@ -2,39 +2,53 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
-from secretariat.features.meetings.queries.attendance_list import load_attendance_list
-from secretariat.features.meetings.queries.meetings import load_attendance_records
-from secretariat.features.meetings.queries.proxies import load_proxy_records
-from secretariat.features.meetings.rows import MeetingAttendanceRow, RollDetail
-from secretariat.features.meetings.rules.electoral_roll import RollEntry, find_guardian_note
+from secretariat.features.meetings.rows import MeetingAttendanceRow
+from secretariat.features.meetings.rules.attendance_list import AttendanceList
+from secretariat.features.meetings.rules.presence import Elector
 from secretariat.features.meetings.rules.proxies import MOOT_STATUSES, EvaluatedProxy
 from secretariat.features.meetings.rules.states import ATTENDING_STATUSES, AttendanceStatus
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
+from secretariat.features.members.models import Contact, Party
+from secretariat.features.members.queries.contacts import select_current_contacts
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
-def load_attendance_rows(
-    session: Session, meeting: Meeting, roll: RollDetail, today: date
-) -> tuple[MeetingAttendanceRow, ...]:
-    """Load the attendance of everyone on the roll, followed by other attendees and guests."""
-    recorded: dict[int, Attendance] = {}
-    guests: list[Attendance] = []
-    for attendance in load_attendance_records(session, meeting.id):
-        if attendance.party_id is None:
-            guests.append(attendance)
-        else:
-            recorded[attendance.party_id] = attendance
+def load_possible_delegates(session: Session, meeting: Meeting, counting: AttendanceList) -> dict[int, list[str]]:
+    """Load by party id the known people who may come for each company or child on the roll of an assembly."""
+    if meeting.kind not in ASSEMBLIES:
+        return {}
 
-    is_assembly = meeting.kind in ASSEMBLIES
-    rows = [_build_roll_row(entry, recorded.pop(entry.party_id, None), is_assembly) for entry in roll.entries]
+    contacts = defaultdict(list)
+    query = select_current_contacts(meeting.held_on).with_only_columns(Contact.organisation_id, Party.name)
+    for organisation_id, name in session.execute(query):
+        contacts[organisation_id].append(name)
+
+    organisation_ids = set(session.scalars(select(Party.id).where(Party.kind == PartyKind.ORGANISATION)))
+    return {
+        party_id: sorted({elector.representative, *contacts[party_id]} - {""})
+        for party_id, elector in counting.electors.items()
+        if party_id in organisation_ids or elector.has_guardian
+    }
+
+
+def build_attendance_rows(
+    counting: AttendanceList, records: Sequence[Attendance], *, is_assembly: bool
+) -> tuple[MeetingAttendanceRow, ...]:
+    """Build the line of everyone on the roll, followed by other attendees and guests."""
+    recorded = {row.party_id: row for row in records if row.party_id is not None}
+    guests = [row for row in records if row.party_id is None]
+    rows = [_build_roll_row(row, recorded.pop(id_, None), is_assembly) for id_, row in counting.electors.items()]
 
     # Those who remain in ``recorded`` are not on the roll.
     for attendance in sorted((*recorded.values(), *guests), key=lambda row: build_name_sort_key(row.name)):
@@ -55,26 +69,20 @@ def load_attendance_rows(
                 left_after=attendance.left_after,
             )
         )
-    return tuple(_add_proxies(session, meeting, roll, rows, today))
+    return tuple(_add_proxies(counting, rows) if counting.proxies else rows)
 
 
-def _add_proxies(
-    session: Session, meeting: Meeting, roll: RollDetail, rows: list[MeetingAttendanceRow], today: date
-) -> list[MeetingAttendanceRow]:
+def _add_proxies(counting: AttendanceList, rows: list[MeetingAttendanceRow]) -> list[MeetingAttendanceRow]:
     """Show each proxy on its giver's line: as it first counted, or else as it stands."""
-    records = load_proxy_records(session, meeting.id)
-    if not records:
-        return rows
-
     proxies: dict[int | None, EvaluatedProxy] = {}
-    for state in load_attendance_list(session, meeting, today, roll=roll).list_states():
+    for state in counting.list_states():
         for proxy in state.evaluated_proxies:
             has_counted = proxy.giver_id in proxies and proxies[proxy.giver_id].counts
             if proxy.standing not in MOOT_STATUSES and not has_counted:
                 proxies[proxy.giver_id] = proxy
 
-    departure_holders = {record.giver_id: record.holder_id for record in records if record.is_given_in_session}
-    names = {row.party_id: row.name for row in rows} | {entry.party_id: entry.name for entry in roll.entries}
+    departure_holders = {proxy.giver_id: proxy.holder_id for proxy in counting.proxies if proxy.is_given_on_leaving}
+    names = {row.party_id: row.name for row in rows} | {id_: row.holder_name for id_, row in counting.electors.items()}
 
     def add_proxy(row: MeetingAttendanceRow) -> MeetingAttendanceRow:
         if row.left_after and row.party_id in departure_holders:
@@ -97,21 +105,14 @@ def _add_proxies(
     return [add_proxy(row) for row in rows]
 
 
-def _build_roll_row(entry: RollEntry, attendance: Attendance | None, is_assembly: bool) -> MeetingAttendanceRow:
-    attendee = attendance.organisation if attendance is not None and attendance.organisation != entry.name else ""
-    person = attendee or entry.representative  # Name the alternate who came, not the expected representative.
-
-    note = find_guardian_note(entry.reasons)
-    if note is not None:
-        name = entry.name
-        _message, values = note
-        detail = _("Tick if {name} votes for this child", name=values.get("name") or _("a parent"))
-    elif is_assembly and person:
-        name = person
+def _build_roll_row(entry: Elector, attendance: Attendance | None, is_assembly: bool) -> MeetingAttendanceRow:
+    name = entry.name
+    detail = entry.representative
+    if entry.has_guardian:
+        detail = _("Tick if {name} votes for this child", name=entry.delegate or detail or _("a parent"))
+    elif entry.person != entry.name:
+        name = entry.person
         detail = entry.name
-    else:
-        name = entry.name
-        detail = entry.representative
 
     return MeetingAttendanceRow(
         key=f"p{entry.party_id}",
@@ -120,7 +121,6 @@ def _build_roll_row(entry: RollEntry, attendance: Attendance | None, is_assembly
         number=entry.number,
         name=name,
         organisation=detail,
-        has_guardian=note is not None,
         title="" if is_assembly else entry.college,
         sort_key=entry.sort_key,
         presence=attendance.presence if attendance else None,

@@ -7,10 +7,8 @@ from datetime import date
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
-from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, MajorityBase, QuorumBase, Statutes
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
-from secretariat.features.meetings.models.voting import OnlineVote
 from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
 from secretariat.features.meetings.queries.attendance_list import load_attendance_list
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
@@ -20,6 +18,7 @@ from secretariat.features.meetings.queries.meetings import (
     load_meeting_statutes,
     load_resolutions,
 )
+from secretariat.features.meetings.queries.online_voters import has_online_votes
 from secretariat.features.meetings.rows import TotalsFormData
 from secretariat.features.meetings.rules.attendance_totals import TotalsRequirements
 from secretariat.features.meetings.rules.states import ATTENDING_OR_REPRESENTED, MeetingState
@@ -72,7 +71,7 @@ def _find_obstacle(session: Session, meeting: Meeting, statutes: Statutes, today
         return N_("This assembly has not taken place. Check its date.")
     if statutes.votes_by_college:
         return N_("Votes are counted by college. Tick the names of those present.")
-    if load_records_by(session, OnlineVote.meeting_id, meeting.id):
+    if has_online_votes(session, meeting.id):
         return N_("Some members voted online or by post. Tick the names, so that nobody is counted twice.")
     return ""
 

@@ -31,7 +31,7 @@ from secretariat.features.meetings.queries.convocation_progress import (
     select_convocation_states,
 )
 from secretariat.features.meetings.queries.meetings import (
-    count_results,
+    has_results,
     load_agenda_rows,
     load_document_rows,
     load_meeting_statutes,
@@ -70,8 +70,6 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
 
     presences = Counter(row.presence for row in session.execute(_select_presences(meeting.id)) if row.votes)
     committee, frozen_at = session.execute(_select_committee_and_roll(meeting.id, meeting.committee_id)).one()
-    is_over = meeting.is_past_on(today) or meeting.state is MeetingState.CLOSED
-    resolution_count, election_count = count_results(session, meeting.id) if is_over else (0, 0)
 
     return MeetingDetail(
         id=meeting.id,
@@ -117,7 +115,7 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
         last_sent_on=last_sent_on,
         unconvened=missing,
         postponements=postponements,
-        has_results=bool(resolution_count or election_count),
+        has_results=meeting.held_on <= today and has_results(session, meeting.id),
         minutes_kind=load_minutes_kind(session, meeting),
         sending=sending,
         roll_frozen_at=frozen_at,

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from datetime import date
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
+from secretariat.db.remembered_reads import read_once
 from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rows import AssociationDetail
@@ -48,6 +49,7 @@ def load_committee_name(session: Session, meeting: Meeting) -> str:
     return session.scalar(select(Committee.name).where(Committee.id == meeting.committee_id)) or ""
 
 
+@read_once(MeetingAgendaItem)
 def load_agenda_records(session: Session, meeting_id: int) -> list[MeetingAgendaItem]:
     return load_records_by(session, MeetingAgendaItem.meeting_id, meeting_id, MeetingAgendaItem.position)
 
@@ -94,6 +96,7 @@ def load_document_rows(session: Session, meeting_id: int) -> tuple[DocumentRow, 
     )
 
 
+@read_once(MeetingMinutes)
 def load_minutes_record(session: Session, meeting_id: int) -> MeetingMinutes | None:
     return find_record_by(session, MeetingMinutes.meeting_id, meeting_id)
 
@@ -145,13 +148,11 @@ def load_meeting_statutes(session: Session, meeting: Meeting) -> Statutes:
     return statutes.for_second_meeting() if meeting.rank == SECOND_CONVOCATION else statutes
 
 
-def count_results(session: Session, meeting_id: int) -> tuple[int, int]:
-    """Count the decided resolutions and the closed elections of a meeting."""
-    is_decided = Resolution.state.in_((ResolutionState.ADOPTED, ResolutionState.REJECTED))
-    decided = select(func.count(Resolution.id)).where(Resolution.meeting_id == meeting_id, is_decided)
-    closed = select(func.count(Election.id)).where(Election.meeting_id == meeting_id, Election.is_closed)
-    resolutions, elections = session.execute(select(decided.scalar_subquery(), closed.scalar_subquery())).one()
-    return resolutions, elections
+def has_results(session: Session, meeting_id: int) -> bool:
+    """Return whether a resolution or an election of a meeting has been decided."""
+    states = {resolution.state for resolution in load_resolutions(session, meeting_id)}
+    is_decided = ResolutionState.ADOPTED in states or ResolutionState.REJECTED in states
+    return is_decided or any(election.is_closed for election in load_elections(session, meeting_id))
 
 
 def load_postponement_records(session: Session, meeting_id: int) -> list[Postponement]:
@@ -165,16 +166,12 @@ def load_postponement_rows(session: Session, meeting: Meeting) -> tuple[Postpone
     return tuple(PostponementRow(planned_on=row.planned_on, convened_on=row.convened_on) for row in records)
 
 
+@read_once(Roll)
 def load_roll_record(session: Session, meeting_id: int) -> Roll | None:
     return find_record_by(session, Roll.meeting_id, meeting_id)
 
 
-def load_attendance_record(session: Session, meeting_id: int, party_id: int) -> Attendance | None:
-    return session.scalar(
-        select(Attendance).where(Attendance.meeting_id == meeting_id, Attendance.party_id == party_id)
-    )
-
-
+@read_once(Attendance)
 def load_attendance_records(session: Session, meeting_id: int) -> list[Attendance]:
     return load_records_by(session, Attendance.meeting_id, meeting_id)
 
@@ -203,5 +200,11 @@ def load_assembly_dates(session: Session, since: date) -> list[date]:
     return list(session.scalars(query.where(Meeting.state != MeetingState.CANCELLED)))
 
 
+@read_once(Resolution, MeetingAgendaItem)
 def load_resolutions(session: Session, meeting_id: int) -> list[Resolution]:
     return load_records_by(session, Resolution.meeting_id, meeting_id, Resolution.number)
+
+
+@read_once(Election)
+def load_elections(session: Session, meeting_id: int) -> list[Election]:
+    return load_records_by(session, Election.meeting_id, meeting_id)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.db.remembered_reads import read_once
 from secretariat.features.meetings.models.voting import OnlineBox, OnlineVote
 from secretariat.features.meetings.rules.online_voter import OnlineVoter
 
@@ -27,6 +28,7 @@ def load_online_voters(session: Session, key: str, number: int = 1) -> dict[int,
     return voters
 
 
+@read_once(OnlineBox, OnlineVote)
 def load_meeting_online_voters(session: Session, meeting_id: int) -> tuple[dict[int, OnlineVoter], ...]:
     """Load the online voters, by party id, of each vote or round of a meeting that has some."""
     query = select(OnlineBox, OnlineVote.counted_as).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
@@ -36,3 +38,9 @@ def load_meeting_online_voters(session: Session, meeting_id: int) -> tuple[dict[
         for party_id, votes, caster_id in box.voters:
             voters[party_id] = OnlineVoter(votes=votes, caster_id=caster_id, channel=channel)
     return tuple(polls.values())
+
+
+@read_once(OnlineVote)
+def has_online_votes(session: Session, meeting_id: int) -> bool:
+    """Return whether a file of online or postal votes was imported for a meeting."""
+    return session.scalar(select(OnlineVote.id).where(OnlineVote.meeting_id == meeting_id).limit(1)) is not None

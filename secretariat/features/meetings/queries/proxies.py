@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.db.remembered_reads import read_once
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import Statutes
 from secretariat.features.meetings.models.meetings import Meeting
@@ -15,6 +16,7 @@ from secretariat.features.meetings.models.proxies import Proxy, ProxyAssignment
 from secretariat.features.meetings.rules.convocation import compute_proxy_due_date
 
 
+@read_once(Proxy)
 def load_proxy_records(session: Session, meeting_id: int) -> list[Proxy]:
     """Load the proxy records of a meeting in order of receipt."""
     return load_records_by(session, Proxy.meeting_id, meeting_id, Proxy.received_at)
@@ -25,6 +27,7 @@ def load_assignment_records(session: Session, proxy_id: int) -> list[ProxyAssign
     return load_records_by(session, ProxyAssignment.proxy_id, proxy_id, ProxyAssignment.at)
 
 
+@read_once(Proxy, ProxyAssignment)
 def load_meeting_assignments(session: Session, meeting_id: int) -> list[ProxyAssignment]:
     """Load the changes of holder of all the proxies of a meeting, oldest first."""
     query = select(ProxyAssignment).join(Proxy, Proxy.id == ProxyAssignment.proxy_id)

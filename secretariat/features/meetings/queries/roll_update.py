@@ -36,13 +36,13 @@ def load_updated_roll(session: Session, meeting: Meeting, today: date, *, keeps_
 
     frozen = load_roll_record(session, meeting.id)
     frozen_entries = () if frozen is None else load_frozen_entries(session, frozen.id)
-    admitted_ids = {entry.party_id for entry in frozen_entries if entry.is_admitted and keeps_admissions}
+    admitted = {entry.party_id: entry for entry in frozen_entries if entry.is_admitted and keeps_admissions}
 
     entries = []
     for drawn in current:
         entry = replace(drawn, party_id=former_ids.get(drawn.party_id, drawn.party_id))
-        if entry.party_id in admitted_ids and not entry.may_vote:
-            entry = entry.admit()
+        if entry.party_id in admitted and not entry.may_vote:
+            entry = entry.admit(is_only_allowed=admitted[entry.party_id].is_only_allowed)
         entries.append(entry)
 
     # Two members who were both listed stay two, although only one record is left.

@@ -6,10 +6,14 @@ from datetime import date
 
 from sqlalchemy.orm import Session
 
-from secretariat.db.statement_cache import load_records_by
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Election, Resolution
-from secretariat.features.meetings.queries.meetings import load_agenda_records, load_minutes_record, load_resolutions
+from secretariat.features.meetings.queries.meetings import (
+    load_agenda_records,
+    load_elections,
+    load_minutes_record,
+    load_resolutions,
+)
 from secretariat.features.meetings.rules.minutes_text import list_block_keys
 from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.rules.vote_keys import build_election_key, build_vote_key
@@ -17,11 +21,7 @@ from secretariat.features.meetings.rules.vote_keys import build_election_key, bu
 
 def load_vote_order(session: Session, meeting_id: int) -> tuple[str, ...]:
     """Return the keys of the votes: those with a block, as the minutes order them, then the others by agenda item."""
-    item_ids: dict[str, int | None] = {}
-    for resolution in load_resolutions(session, meeting_id):
-        item_ids[get_vote_key(resolution)] = resolution.agenda_item_id
-    for election in load_records_by(session, Election.meeting_id, meeting_id):
-        item_ids[get_vote_key(election)] = election.agenda_item_id
+    item_ids = {get_vote_key(vote): vote.agenda_item_id for vote in _list_votes(session, meeting_id)}
 
     ranks: dict[int | None, int] = {item.id: rank for rank, item in enumerate(load_agenda_records(session, meeting_id))}
     by_agenda = sorted(item_ids, key=lambda key: ranks.get(item_ids[key], len(ranks)))
@@ -33,9 +33,12 @@ def load_vote_order(session: Session, meeting_id: int) -> tuple[str, ...]:
 
 def load_vote_titles(session: Session, meeting_id: int) -> dict[str, str]:
     """Return the title of each vote by key, in the order of the votes."""
-    votes = [*load_resolutions(session, meeting_id), *load_records_by(session, Election.meeting_id, meeting_id)]
-    titles = {get_vote_key(vote): vote.title for vote in votes}
+    titles = {get_vote_key(vote): vote.title for vote in _list_votes(session, meeting_id)}
     return {key: titles[key] for key in load_vote_order(session, meeting_id)}
+
+
+def _list_votes(session: Session, meeting_id: int) -> list[Resolution | Election]:
+    return [*load_resolutions(session, meeting_id), *load_elections(session, meeting_id)]
 
 
 def get_vote_key(vote: Resolution | Election) -> str:
@@ -57,10 +60,5 @@ def load_decided_keys(session: Session, meeting_id: int) -> list[str]:
         for resolution in load_resolutions(session, meeting_id)
         if resolution.state in (ResolutionState.ADOPTED, ResolutionState.REJECTED)
     }
-    for election in load_records_by(session, Election.meeting_id, meeting_id):
-        if election.is_closed:
-            decided_keys.add(get_vote_key(election))
-
-    if not decided_keys:
-        return []
+    decided_keys |= {get_vote_key(election) for election in load_elections(session, meeting_id) if election.is_closed}
     return [key for key in load_vote_order(session, meeting_id) if key in decided_keys]

@@ -28,7 +28,7 @@ from secretariat.features.members.queries.membership_history_completeness import
     load_undated_entries_after,
     precedes_member_list,
 )
-from secretariat.features.members.queries.role_holders import find_contact_name_by_role, load_role_holders
+from secretariat.features.members.queries.role_holders import find_contact_by_role, load_role_holders
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.age import is_younger_than
 from secretariat.features.members.rules.family_mail import format_guardian_name
@@ -42,6 +42,7 @@ class ChildMember(NamedTuple):
     name: str
     is_female: bool
     guardian: str
+    guardian_id: int | None
 
 
 def load_children(session: Session, age: int, on: date) -> dict[int, ChildMember]:
@@ -63,7 +64,8 @@ def load_children(session: Session, age: int, on: date) -> dict[int, ChildMember
     for party_id, name, civility, born_on, adult in session.execute(query):
         if is_younger_than(age, born_on, on):
             guardian_name = format_guardian_name(adult.civility, adult.first_name, adult.name) if adult else ""
-            children[party_id] = ChildMember(name, infer_gender(civility) is Gender.WOMAN, guardian_name)
+            is_female = infer_gender(civility) is Gender.WOMAN
+            children[party_id] = ChildMember(name, is_female, guardian_name, adult.id if adult else None)
     if not children or not load_member_kind(session).has_persons:
         return {}
 
@@ -99,6 +101,7 @@ def load_voters(session: Session, on: date, checks_dues: bool, *, held_on: date)
 
         rate = rates[member.category_id]
         is_voting, votes = rate.get_voting_right(on)
+        representative = find_contact_by_role(people.get(party_id, ()), ContactRoleKind.REPRESENTATIVE)
         voters.append(
             Voter(
                 membership_id=membership_id,
@@ -109,7 +112,8 @@ def load_voters(session: Session, on: date, checks_dues: bool, *, held_on: date)
                 category=rate.name,
                 is_voting_category=is_voting,
                 votes=votes,
-                representative=find_contact_name_by_role(people.get(party_id, ()), ContactRoleKind.REPRESENTATIVE),
+                representative=representative.name if representative else "",
+                representative_id=representative.person_id if representative else None,
                 college=college or "",
                 joined_on=member.joined_on,
                 entered_later_on=later_entries.get(membership_id),

@@ -28,6 +28,7 @@ class AttendanceList(Struct, frozen=True, kw_only=True):
 
     ``electors`` is the whole roll, by party id. ``non_voter_ids`` count for some quorum without voting. ``context``
     holds the statutes and who stayed for which votes. ``online_voters`` has those of each vote, by party id.
+    ``chair`` is the name given in the minutes; without it, blank proxies go to ``president_id``.
     """
 
     electors: Mapping[int, Elector]
@@ -38,6 +39,9 @@ class AttendanceList(Struct, frozen=True, kw_only=True):
     order: tuple[str, ...] = ()
     totals: AttendanceTotals | None = None
     online_voters: tuple[Mapping[int, OnlineVoter], ...] = ()
+    has_begun: bool = False
+    chair: str = ""
+    president_id: int | None = None
 
     def at_vote(self, key: str | None, online_ids: Collection[int] = ()) -> PresenceSnapshot:
         """Count at a vote, or at the opening for None. ``online_ids`` voted online and count in its quorum."""

@@ -66,6 +66,7 @@ class Voter(Struct, frozen=True, kw_only=True):
     is_voting_category: bool
     votes: int = 1
     representative: str = ""
+    representative_id: int | None = None
     college: str = ""
     joined_on: date | None = None
     entered_later_on: date | None = None  # set if entered after the meeting, without a joining date
@@ -81,10 +82,12 @@ class RollEntry(Struct, frozen=True, kw_only=True):
     """Describe a member on the roll, with their votes or the reasons for having none.
 
     ``reasons`` also says, even for a voter, that the guardian casts the vote: see :func:`find_guardian_note`.
-    ``weight`` is the number of votes that the member gets if admitted to vote by hand.
+    ``weight`` is the number of votes that the member gets if admitted to vote by hand; ``is_only_allowed`` if
+    nobody then stated that the dues are paid. ``person_id`` identifies who is expected to attend for the member.
+    ``delegate`` names who came instead; only the attendance list fills it.
     """
 
-    membership_id: int | None  # None on a committee's roll
+    membership_id: int | None = None  # None on a committee's roll
     party_id: int
     number: str
     name: str
@@ -96,11 +99,35 @@ class RollEntry(Struct, frozen=True, kw_only=True):
     reasons: tuple[Reason, ...] = ()
     weight: int = 1
     is_admitted: bool = False
+    is_only_allowed: bool = False
+    person_id: int | None = None
+    delegate: str = ""
 
-    def admit(self) -> RollEntry:
+    @property
+    def expected_person(self) -> str:
+        """Return the name of the representative, of the guardian, or else of the member."""
+        # A committee's roll has a member's company in place of a representative.
+        return self.representative if self.membership_id and self.representative else self.name
+
+    @property
+    def person(self) -> str:
+        """Return the name of who attends for the member."""
+        return self.delegate or self.expected_person
+
+    @property
+    def has_guardian(self) -> bool:
+        return find_guardian_note(self.reasons) is not None
+
+    @property
+    def holder_name(self) -> str:
+        """Return the name under which the member holds proxies: for a child, that of the adult."""
+        return self.person if self.has_guardian else self.name
+
+    def admit(self, *, is_only_allowed: bool) -> RollEntry:
         """Return the entry with the right to vote given by hand, and the votes of the member's rate."""
         note = find_guardian_note(self.reasons)
-        return replace(self, may_vote=True, votes=self.weight, reasons=(note,) if note else (), is_admitted=True)
+        voter = replace(self, may_vote=True, votes=self.weight, reasons=(note,) if note else ())
+        return replace(voter, is_admitted=True, is_only_allowed=is_only_allowed)
 
     @property
     def is_outside_quorum(self) -> bool:
@@ -124,8 +151,8 @@ class RollDifference(Struct, frozen=True, kw_only=True):
 def compare_rolls(frozen: Iterable[RollEntry], current: Iterable[RollEntry]) -> tuple[RollDifference, ...]:
     """List the members who are on one roll only, or whose votes, college or place in the quorum differ."""
 
-    def get_rights(entry: RollEntry) -> tuple[int, str, bool]:
-        return entry.votes, entry.college, entry.is_outside_quorum
+    def get_rights(entry: RollEntry) -> tuple[int, str, bool, bool]:
+        return entry.votes, entry.college, entry.is_outside_quorum, entry.is_only_allowed
 
     remaining = {entry.party_id: entry for entry in frozen}
     differences = []
@@ -219,6 +246,7 @@ def _build_entry(voter: Voter, reasons: list[Reason]) -> RollEntry:
         name=voter.name,
         sort_key=voter.sort_key,
         representative="" if is_too_young_to_vote(reasons) else voter.representative,
+        person_id=voter.representative_id or voter.party_id,
         college=voter.college,
         votes=voter.votes if may_vote else 0,
         weight=max(1, voter.votes),

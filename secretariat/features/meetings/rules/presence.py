@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, field
 
-from secretariat.core.i18n import Reason
 from secretariat.core.structs import Struct
+from secretariat.core.text_normalization import name_key
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
-from secretariat.features.meetings.rules.proxies import EvaluatedProxy
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.proxies import EvaluatedProxy, PersonKey
 from secretariat.features.meetings.rules.quorum import QuorumFigures
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.rules.stays import ParticipationMode
@@ -19,19 +19,20 @@ MODE_BY_ATTENDANCE = {
 }
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Elector:
-    """Describe a member on the roll. Without the right to vote, ``votes`` is 0 and ``reasons`` says why."""
+Elector = RollEntry
+"""An entry of the roll as the attendance list completes it, with any delegate."""
 
-    party_id: int
-    number: str
-    name: str
-    sort_key: str
-    representative: str
-    college: str
-    votes: int
-    may_vote: bool
-    reasons: tuple[Reason, ...] = field(default=(), hash=False)
+
+def identify_persons(electors: Collection[Elector]) -> dict[int, PersonKey]:
+    """Return by party id a key that the members attended by one person share.
+
+    A delegate is known only by name: she is the person of that name who is expected for another member, if any.
+    """
+    persons: dict[int, PersonKey] = {row.party_id: row.person_id or row.party_id for row in electors}
+    if delegates := {row.party_id: name_key(row.delegate) for row in electors if row.delegate and row.person_id}:
+        expected = {name_key(row.expected_person): persons[row.party_id] for row in electors}
+        persons |= {party_id: expected.get(key, key) for party_id, key in delegates.items()}
+    return persons
 
 
 class QuorumCount(Struct, frozen=True, kw_only=True):

@@ -6,10 +6,15 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime
 
+import msgspec
+
 from secretariat.core.i18n import N_, TextChoices, get_choice_labels
 from secretariat.core.structs import Struct
 from secretariat.features.association.rules import BlankProxyPolicy, HolderDeparturePolicy, Statutes
 from secretariat.features.meetings.rules.stays import Stay
+
+PersonKey = int | str
+"""What tells one person from another: a party id, or the name key of somebody without a record."""
 
 
 class ProxyStatus(TextChoices):
@@ -75,6 +80,7 @@ class ReceivedProxy(Struct, frozen=True, kw_only=True):
     received_at: datetime
     dated_on: date | None = None
     position: int = 0
+    is_given_on_leaving: bool = False
     is_withdrawn: bool = False
     is_overruled: bool = False
     handovers: tuple[Handover, ...] = ()
@@ -107,6 +113,7 @@ class ProxyContext(Struct, frozen=True, kw_only=True):
     ``president_id`` receives the blank proxies if the statutes say so. ``due_at`` is the deadline. ``stays`` is keyed
     by party id. ``non_voting_giver_ids`` have no vote but may be represented for the quorum. With ``is_over``, nobody
     else will arrive. ``cast_online`` pairs each member whose votes were cast online with whoever cast them.
+    ``persons`` says who attends for each member.
     """
 
     statutes: Statutes
@@ -117,6 +124,10 @@ class ProxyContext(Struct, frozen=True, kw_only=True):
     non_voting_giver_ids: Collection[int] = ()
     is_over: bool = False
     cast_online: Collection[tuple[int, int]] = ()
+    persons: Mapping[int, PersonKey] = msgspec.field(default_factory=dict)
+
+    def get_person(self, party_id: int) -> PersonKey:
+        return self.persons.get(party_id, party_id)
 
     def is_present(self, party_id: int, position: int) -> bool:
         return party_id in self.stays and self.stays[party_id].covers(position)
@@ -264,7 +275,7 @@ def _apply_limits(
     context: ProxyContext,
     position: int,
 ) -> None:
-    """Apply the limit per holder, who keeps the proxies that she received first."""
+    """Apply the limit per person, across the members that she attends for. She keeps the proxies received first."""
     limit = context.statutes.max_proxies
     if limit is None:
         return
@@ -275,23 +286,25 @@ def _apply_limits(
         at_opening = evaluate_proxies(received, context)
         usable_ids -= {proxy.proxy_id for proxy in at_opening if proxy.standing not in _USABLE_STATUSES}
 
-    def rank(proxy: ReceivedProxy) -> tuple[int, datetime, int]:
+    def rank(proxy: ReceivedProxy) -> tuple[bool, int, int, datetime, int]:
+        # The proxies of a member for whom nobody came must not use up the limit of somebody who is there.
+        stay = context.stays.get(holders[proxy.id] or 0)
         handover = proxy.find_handover(position)
-        return handover.position, handover.entered_at, proxy.id
+        return stay is None, stay.arrives if stay else 0, handover.position, handover.entered_at, proxy.id
 
-    held_counts: Counter[int] = Counter()
+    president_id = None if context.statutes.president_is_capped else context.president_id
+    uncapped = context.get_person(president_id) if president_id else None
+    held_counts: Counter[PersonKey] = Counter()
     for proxy in sorted(received, key=rank):
         holder = holders[proxy.id]
-        if statuses[proxy.id] is not ProxyStatus.COUNTS or holder is None:
-            continue
-        if holder == context.president_id and not context.statutes.president_is_capped:
+        if statuses[proxy.id] is not ProxyStatus.COUNTS or holder is None or context.get_person(holder) == uncapped:
             continue
 
         was_unusable = proxy.id not in usable_ids and proxy.find_handover(position).position == 0
-        if was_unusable or held_counts[holder] >= limit:
+        if was_unusable or held_counts[context.get_person(holder)] >= limit:
             statuses[proxy.id] = ProxyStatus.UNUSED
         else:
-            held_counts[holder] += 1
+            held_counts[context.get_person(holder)] += 1
 
 
 def _apply_presence(

@@ -22,7 +22,8 @@ class QuorumFigures(Struct, frozen=True, kw_only=True):
     """Hold the base and threshold of a quorum; ``threshold`` is None if there is none (AG-19).
 
     ``base`` is counted in votes if ``counts_votes``, else in members. ``floor`` and ``cap`` bound the threshold.
-    ``non_voter_ids`` are the parties who count towards it without voting, such as late payers. ``is_remote_assumed`` if
+    ``non_voter_ids`` are the parties who count towards it without voting, such as late payers; ``uncounted_ids`` vote
+    without counting, since they are not up to date. ``is_remote_assumed`` if
     the statutes are silent on video: ``video_decision`` is then the chair's, once taken.
     """
 
@@ -42,6 +43,7 @@ class QuorumFigures(Struct, frozen=True, kw_only=True):
     floor: int | None = None
     cap: int | None = None
     non_voter_ids: frozenset[int] = frozenset()
+    uncounted_ids: frozenset[int] = frozenset()
     counts_remote: bool = True
     is_remote_assumed: bool = False
     video_decision: bool | None = None
@@ -51,7 +53,7 @@ class QuorumFigures(Struct, frozen=True, kw_only=True):
         """Return the weight in the quorum of a present or represented party with ``votes``."""
         if self.counts_votes:
             return votes
-        return 1 if votes > 0 or party_id in self.non_voter_ids else 0
+        return int(party_id in self.non_voter_ids or (votes > 0 and party_id not in self.uncounted_ids))
 
 
 def compute_quorum_figures(
@@ -72,7 +74,12 @@ def compute_quorum_figures(
         if statutes.quorum_base is QuorumBase.ROLL and not entry.may_vote and not entry.is_outside_quorum
     ]
 
-    roll_base = votes if statutes.quorum_base is QuorumBase.VOTES else len(voters) + len(non_voter_ids)
+    counts_up_to_date = statutes.quorum_base is QuorumBase.ROLL_UP_TO_DATE
+    leaves_out_allowed = counts_up_to_date and statutes.quorum is not None
+    uncounted_ids = frozenset(entry.party_id for entry in voters if leaves_out_allowed and entry.is_only_allowed)
+
+    member_base = len(voters) + len(non_voter_ids) - len(uncounted_ids)
+    roll_base = votes if statutes.quorum_base is QuorumBase.VOTES else member_base
     if totals is not None and statutes.quorum_base is QuorumBase.VOTES:
         base = totals.count_member_votes(votes)
     elif totals is not None and totals.members is not None:
@@ -106,7 +113,8 @@ def compute_quorum_figures(
         counts_represented=statutes.quorum_counts_represented and statutes.proxies_allowed,
         article=statutes.articles.get("quorum", ""),
         counts_votes=statutes.quorum_base is QuorumBase.VOTES,
-        counts_up_to_date=statutes.quorum_base is QuorumBase.ROLL_UP_TO_DATE,
+        counts_up_to_date=counts_up_to_date,
+        uncounted_ids=uncounted_ids,
         is_plus_one=statutes.quorum_plus_one,
         floor=statutes.quorum_floor,
         cap=statutes.quorum_cap,

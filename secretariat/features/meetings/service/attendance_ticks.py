@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
-from typing import Any
 
 from sqlalchemy import select
 
@@ -12,9 +11,10 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.commands import RecordPresence
-from secretariat.features.meetings.models.meetings import Attendance, Meeting, RollLine
+from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.proxies.mutations import (
     changing_attendance,
     delete_given_proxies,
@@ -25,7 +25,6 @@ from secretariat.features.meetings.queries.meetings import (
 )
 from secretariat.features.meetings.rules.electoral_roll import (
     RollEntry,
-    find_guardian_note,
 )
 from secretariat.features.meetings.rules.states import (
     ABSENT_OR_EXCUSED,
@@ -55,60 +54,45 @@ def check_video_allowed(
 
 
 def mark_parties(
-    unit: WriteUnit,
-    meeting: Meeting,
-    party_ids: Sequence[int],
-    entries: Mapping[int, RollEntry],
-    command: RecordPresence,
-) -> None:
-    """Give parties an attendance status, adding the records that are missing. ``entries`` is the roll, by party id."""
-    unrecorded_ids = set(party_ids)
-    for attendance in load_attendance_records(unit.session, meeting.id):
-        if attendance.party_id in unrecorded_ids:
-            unrecorded_ids.remove(attendance.party_id)
-            set_presence(attendance, command)
+    unit: WriteUnit, meeting: Meeting, party_ids: Sequence[int], roll: Iterable[RollEntry], command: RecordPresence
+) -> list[Attendance]:
+    """Give parties an attendance status and return their lines, adding those that are missing."""
+    entries = {entry.party_id: entry for entry in roll}
+    recorded = {row.party_id: row for row in load_attendance_records(unit.session, meeting.id)}
 
-    new_rows = []
-    for party_id in party_ids:
-        if party_id in unrecorded_ids:
-            entry = entries.get(party_id)
-            name = entry.name if entry else unit.get(Party, party_id).name
-            new_rows.append(build_attendance_values(meeting.id, party_id, name, entry, command))
-    unit.insert_rows(Attendance, new_rows)
+    lines = []
+    for party_id in dict.fromkeys(party_ids):
+        entry = entries.get(party_id)
+        name = entry.name if entry else unit.get(Party, party_id).name
+        votes = entry.votes if entry else 0
+        line = recorded.get(party_id) or Attendance(meeting_id=meeting.id, party_id=party_id, name=name, votes=votes)
+        if entry and line.presence not in ATTENDING_STATUSES:  # The representative may have changed since a reply.
+            line.organisation = entry.representative
+        set_presence(line, command)
+        lines.append(line)
+
+    unit.add_all([line for line in lines if line.party_id not in recorded])
+    return lines
 
 
 def set_presence(attendance: Attendance, command: RecordPresence) -> None:
-    """Change the status of a line. A switch between room and video keeps its arrival and departure."""
+    """Change the status of a line. A switch between room and video keeps its arrival, its departure and who came."""
     if command.presence not in ATTENDING_STATUSES:
         attendance.arrived_after = None
         attendance.left_after = None
     elif attendance.presence not in ATTENDING_STATUSES:
         attendance.arrived_after = command.arrived_after
     attendance.presence = command.presence
+    attendance.organisation = collapse_spaces(command.organisation) or attendance.organisation or ""
+    attendance.title = command.title.strip() or attendance.title or ""
 
 
-def build_attendance_values(
-    meeting_id: int, party_id: int, name: str, entry: RollEntry | None, command: RecordPresence
-) -> dict[str, Any]:
-    """Build the columns of a new attendance record; ``entry`` is None for a party who is not on the roll."""
-    return {
-        "meeting_id": meeting_id,
-        "party_id": party_id,
-        "name": name,
-        "organisation": entry.representative if entry else "",
-        "presence": command.presence,
-        "arrived_after": command.arrived_after if command.presence in ATTENDING_STATUSES else None,
-        "represented_by": "",
-        "votes": entry.votes if entry else 0,
-    }
-
-
-def label_presences(unit: WriteUnit, party_ids: Sequence[int], presence: AttendanceStatus) -> None:
+def label_presences(unit: WriteUnit, lines: Sequence[Attendance], presence: AttendanceStatus) -> None:
     """Label the action with the person's name, or with the number of people marked."""
-    if len(party_ids) == 1:
-        unit.label(N_("{name}: {presence}"), name=unit.get(Party, party_ids[0]).name, presence=_(presence.label))
-    elif party_ids:
-        unit.label(N_("{count} people marked “{presence}”"), count=len(party_ids), presence=_(presence.label))
+    if len(lines) == 1:
+        unit.label(N_("{name}: {presence}"), name=lines[0].name, presence=_(presence.label))
+    else:
+        unit.label(N_("{count} people marked “{presence}”"), count=len(lines), presence=_(presence.label))
 
 
 def settle_proxies_of_absentees(
@@ -144,21 +128,13 @@ def settle_proxies_of_absentees(
     return party_ids
 
 
-def offer_to_add_children(
-    unit: WriteUnit, meeting: Meeting, party_ids: Sequence[int], roll: Iterable[RollEntry], presence: AttendanceStatus
+def offer_children(
+    unit: WriteUnit, meeting: Meeting, parent_ids: Sequence[int], roll: Iterable[RollEntry], presence: AttendanceStatus
 ) -> list[int]:
-    """Return the ids to mark, each once: these parties, then their children if they attend and the user agrees."""
-    child_ids = []
-    if presence in ATTENDING_STATUSES:
-        marked_ids = {row.party_id for row in load_attendance_records(unit.session, meeting.id)}
-        child_ids = offer_children(unit, party_ids, (entry for entry in roll if entry.party_id not in marked_ids))
-    return list(dict.fromkeys([*party_ids, *child_ids]))
-
-
-def offer_children(unit: WriteUnit, parent_ids: Sequence[int], unmarked: Iterable[RollEntry | RollLine]) -> list[int]:
-    """Ask whether to tick the unmarked children for whom these parents vote, and return the ids to tick."""
-    children = {entry.party_id: entry.name for entry in unmarked if find_guardian_note(entry.reasons)}
-    if not children:
+    """Ask whether to tick the unmarked children for whom attending parents vote, and return the ids to tick."""
+    marked_ids = {row.party_id for row in load_attendance_records(unit.session, meeting.id)}
+    children = {row.party_id: row.name for row in roll if row.party_id not in marked_ids and row.has_guardian}
+    if not children or presence not in ATTENDING_STATUSES:
         return []
 
     ward_ids = set(unit.session.scalars(select(Guardianship.minor_id).where(Guardianship.guardian_id.in_(parent_ids))))
@@ -189,5 +165,6 @@ def ask_whether_video_counts() -> bool:
             ),
             proposed=_("Do not count these members"),
             alternative=_("Count these members"),
+            has_default=False,
         )
     )

@@ -22,8 +22,8 @@ from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.proxies.mutations import changing_attendance
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot, load_statutes_for_subject
 from secretariat.features.meetings.queries.meetings import (
-    count_results,
     find_failed_quorum_date,
+    has_results,
     load_attendance_records,
     load_meeting_statutes,
     load_resolutions,
@@ -87,7 +87,7 @@ def changing_date(unit: WriteUnit, meeting: Meeting, today: date, *, is_correcti
 
 def _find_date_error(unit: WriteUnit, meeting: Meeting, former_on: date, today: date) -> UserError | None:
     held_on = meeting.held_on
-    has_votes = any(count_results(unit.session, meeting.id))
+    has_votes = has_results(unit.session, meeting.id)
     if former_on <= today < held_on and has_votes:
         return UserError(N_("This meeting has votes. Enter the day on which it took place."))
     if meeting.convened_on is not None and held_on < meeting.convened_on:

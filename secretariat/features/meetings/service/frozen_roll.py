@@ -44,16 +44,16 @@ def freeze_final_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
         save_frozen_roll(unit, meeting, detail)
 
 
-def ensure_frozen_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
-    """Freeze the roll of a meeting as of its reference date, unless it is frozen already."""
-    if load_roll_record(unit.session, meeting.id) is not None:
-        return
+def ensure_frozen_roll(unit: WriteUnit, meeting: Meeting, today: date) -> Roll:
+    """Return the frozen roll of a meeting, after freezing it as of its reference date if needed."""
+    if roll := load_roll_record(unit.session, meeting.id):
+        return roll
 
     detail = load_roll_detail(unit.session, meeting, load_meeting_statutes(unit.session, meeting), today)
-    save_frozen_roll(unit, meeting, detail)
     if meeting.kind in ASSEMBLIES:
         # Replies noted in advance carry the votes of an earlier forecast.
         copy_votes_to_attendance(unit, meeting, detail.entries)
+    return save_frozen_roll(unit, meeting, detail)
 
 
 def offer_roll_update(unit: WriteUnit, meeting: Meeting, today: date) -> None:
@@ -103,7 +103,7 @@ def delete_frozen_roll(unit: WriteUnit, meeting: Meeting) -> None:
         unit.delete(roll)
 
 
-def save_frozen_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail, correction: str = "") -> None:
+def save_frozen_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail, correction: str = "") -> Roll:
     """Store the electoral roll of an assembly, or the member list of a committee, as frozen."""
     roll = unit.add(
         Roll(
@@ -114,6 +114,7 @@ def save_frozen_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail, corr
         )
     )
     save_roll_lines(unit, roll.id, detail.entries, correction)
+    return roll
 
 
 def save_roll_lines(unit: WriteUnit, roll_id: int, entries: Sequence[RollEntry], correction: str = "") -> None:
@@ -133,6 +134,8 @@ def save_roll_lines(unit: WriteUnit, roll_id: int, entries: Sequence[RollEntry],
                 "may_vote": entry.may_vote,
                 "weight": entry.weight,
                 "is_admitted": entry.is_admitted,
+                "is_only_allowed": entry.is_only_allowed,
+                "person_id": entry.person_id,
                 "correction": correction,
                 "membership_id": entry.membership_id,
                 "reasons": serialize_reasons(entry.reasons),

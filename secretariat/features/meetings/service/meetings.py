@@ -34,6 +34,7 @@ from secretariat.features.meetings.queries.meeting_list import load_meeting_rows
 from secretariat.features.meetings.queries.meetings import (
     find_meeting_by_reference,
     has_dependent_records,
+    has_results,
     load_agenda_records,
     load_committee_name,
     load_document_records,
@@ -126,18 +127,21 @@ class MeetingsService(
             roll = roll or self._load_roll(unit, meeting)
             return load_expected_quorum(unit.session, meeting, roll, self._today(unit))
 
-    def settle_quorum(self, meeting_id: int) -> bool:
+    def settle_quorum(self, meeting_id: int, *, counts_video: bool | None = None) -> bool:
         """Ask what a ticked attendance list leaves open, and return whether the meeting has now been adjourned.
 
-        The questions are whether members on video count, and what followed a missed quorum. Raises
-        ``MinutesLockedError`` if the minutes are finished.
+        The questions are whether members on video count, and what followed a missed quorum. The first is asked
+        once, and ``counts_video`` only corrects its answer. Raises ``MinutesLockedError`` if the minutes are finished.
         """
         with self._store.write(N_("Attendance recorded")) as unit:
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
             with changing_attendance(unit, meeting, today):
                 states = load_attendance_list(unit.session, meeting, today).list_states()
-                if any(state.quorum.video_counts is not None for state in states):
+                if counts_video is not None:
+                    meeting.counts_video = counts_video
+                    return False
+                if meeting.counts_video is None and any(state.quorum.video_counts for state in states):
                     meeting.counts_video = ask_whether_video_counts()
             quorum = load_meeting_quorum(unit.session, meeting, self._load_roll(unit, meeting), today)
 
@@ -150,7 +154,7 @@ class MeetingsService(
 
             is_missed = bool(quorum.room or quorum.remote) and not quorum.is_reached
             is_undecided = meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED)
-            if not (is_missed and is_undecided) or self._load_detail(unit, meeting_id).has_results:
+            if not (is_missed and is_undecided) or has_results(unit.session, meeting_id):
                 return False
 
             meeting.went_ahead = _ask_whether_held(quorum)

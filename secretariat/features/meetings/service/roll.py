@@ -8,9 +8,11 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.questions import chooses_alternative
 from secretariat.db.statement_cache import load_records_by
-from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import ASSEMBLIES, QuorumBase
 from secretariat.features.meetings.models.meetings import Meeting, RollLine
 from secretariat.features.meetings.proxies.mutations import changing_attendance
+from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
 from secretariat.features.meetings.queries.electoral_roll import (
     load_frozen_entries,
     load_missing_roll_entries,
@@ -28,7 +30,11 @@ from secretariat.features.meetings.service.frozen_roll import (
     save_roll_lines,
 )
 from secretariat.features.meetings.service_base import MeetingsServiceBase, check_minutes_not_signed, lock_meeting
-from secretariat.features.meetings.text.roll_update import build_admissions_question, build_update_question
+from secretariat.features.meetings.text.roll_update import (
+    build_admissions_question,
+    build_payment_question,
+    build_update_question,
+)
 
 
 class RollFrozenError(UserError):
@@ -121,23 +127,32 @@ class RollActions(MeetingsServiceBase):
             return tuple(entry.name for entry in entries)
 
     def admit_voters(self, meeting_id: int, party_ids: Sequence[int]) -> None:
-        """State that members may vote at a meeting whatever their records say, e.g. for dues paid at the door."""
-        with self._store.write(N_("Right to vote confirmed")) as unit:
-            meeting = unit.get(Meeting, meeting_id)
-            check_minutes_not_signed(meeting)
-            ensure_frozen_roll(unit, meeting, self._today(unit))
-            roll = load_roll_record(unit.session, meeting_id)
-            assert roll is not None
+        """Let members vote at a meeting whatever their records say.
 
-            entries = {entry.party_id: entry for entry in load_frozen_entries(unit.session, roll.id)}
+        If a quorum counts those who are up to date, asks whether they have paid, as somebody may at the door.
+        """
+        with self._store.write(N_("Right to vote confirmed")) as unit:
+            meeting = lock_meeting(unit, meeting_id)
             with changing_attendance(unit, meeting, self._today(unit)):
+                roll = ensure_frozen_roll(unit, meeting, self._today(unit))
+                entries = load_frozen_entries(unit.session, roll.id)
+                voteless = {row.party_id: row for row in entries if row.party_id in party_ids and not row.may_vote}
+                has_paid = bool(voteless) and _ask_whether_paid(unit, meeting, [row.name for row in voteless.values()])
+
                 for line in load_records_by(unit.session, RollLine.roll_id, roll.id):
-                    if line.party_id in party_ids and not line.may_vote:
-                        entry = entries[line.party_id].admit()
-                        entries[line.party_id] = entry
+                    if line.party_id in voteless:
+                        entry = voteless[line.party_id].admit(is_only_allowed=not has_paid)
                         line.may_vote = True
                         line.is_admitted = True
+                        line.is_only_allowed = entry.is_only_allowed
                         line.votes = entry.votes
                         line.reasons = serialize_reasons(entry.reasons)
                         line.correction = _("Right to vote confirmed")
-                copy_votes_to_attendance(unit, meeting, entries.values())
+                copy_votes_to_attendance(unit, meeting, load_frozen_entries(unit.session, roll.id))
+
+
+def _ask_whether_paid(unit: WriteUnit, meeting: Meeting, names: Sequence[str]) -> bool:
+    """Return whether the user states that members have paid; False, without asking, if no quorum depends on it."""
+    all_rules = (load_meeting_statutes(unit.session, meeting), *list_vote_statutes(unit.session, meeting))
+    matters = any(rules.sets_quorum and rules.quorum_base is QuorumBase.ROLL_UP_TO_DATE for rules in all_rules)
+    return matters and chooses_alternative(build_payment_question(names))

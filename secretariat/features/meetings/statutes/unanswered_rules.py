@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from sqlalchemy import select
-
 from secretariat.core.i18n import _, screen_language
 from secretariat.core.questions import ChoiceQuestion, ask_choices
 from secretariat.db.unit_of_work import WriteUnit
@@ -63,24 +61,15 @@ def _iter_raised_topics(unit: WriteUnit) -> Iterator[tuple[int, RuleTopic]]:
     for meeting in load_written(Meeting, "video_link"):
         if meeting.video_link:
             yield meeting.id, topics.VIDEO
-    for meeting_id in _list_meetings_joined_by_video(unit):
-        yield meeting_id, topics.VIDEO
+    for line_id, (_before, after) in unit.find_changed_rows(Attendance, "presence").items():
+        if after["presence"] == AttendanceStatus.REMOTE:
+            yield after.get("meeting_id") or unit.get(Attendance, line_id).meeting_id, topics.VIDEO
 
     for resolution in load_written(Resolution, "figures"):
         if resolution.figures is not None:
             tally = VoteFigures.from_json(resolution.figures).tally
             if 0 < tally.for_count == tally.against_count:
                 yield resolution.meeting_id, topics.TIE
-
-
-def _list_meetings_joined_by_video(unit: WriteUnit) -> list[int]:
-    # The list inserts its lines in blocks, which ``find_changed_rows`` does not report.
-    changes = [change for change in unit.row_changes if change.table == Attendance.__tablename__]
-    if not changes:
-        return []
-    written_ids = {row_id for change in changes for row_id in range(change.first_id, change.last_id + 1)}
-    query = select(Attendance.id, Attendance.meeting_id).where(Attendance.presence == AttendanceStatus.REMOTE)
-    return [meeting_id for row_id, meeting_id in unit.session.execute(query) if row_id in written_ids]
 
 
 def settle_topic(unit: WriteUnit, meeting: Meeting, topic: RuleTopic) -> None:

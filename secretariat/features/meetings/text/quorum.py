@@ -105,7 +105,9 @@ def explain_quorum(figures: QuorumFigures) -> tuple[str, ...]:
         steps.append(_("Members present or represented count towards the quorum."))
     else:
         steps.append(_("Only members present count towards the quorum."))
-    if figures.non_voter_ids:
+    if figures.uncounted_ids:
+        steps.append(_("Members who were only allowed to vote do not count for the quorum."))
+    elif figures.non_voter_ids:
         steps.append(_("Members who are late with their dues count for the quorum, but do not vote."))
     elif figures.base > figures.voter_count and not (figures.counts_votes or figures.is_base_stated):
         steps.append(_("Members who cannot vote are included in the total, but are not counted as present."))

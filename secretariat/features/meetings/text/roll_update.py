@@ -49,6 +49,17 @@ def build_admissions_question(names: Sequence[str]) -> ActionQuestion:
     )
 
 
+@screen_language()
+def build_payment_question(names: Sequence[str]) -> ActionQuestion:
+    """Build the question about the members being given a vote. Its alternative states that they have paid."""
+    return ActionQuestion(
+        title=_("Are these members up to date with their dues?"),
+        text=_("Only those who have paid count for the quorum.") + f"\n\n{format_list(_shorten(names))}",
+        proposed=_("Only let them vote"),
+        alternative=_("They have paid"),
+    )
+
+
 def _shorten(texts: Sequence[str]) -> list[str]:
     if len(texts) <= _MAX_LISTED:
         return list(texts)
@@ -60,6 +71,8 @@ def _format_right(entry: RollEntry | None) -> str:
         return _("off the roll")
     if not entry.may_vote:
         return _("without a vote ({reason})", reason=format_reasons(entry.reasons))
+    if entry.is_only_allowed:
+        return _("only allowed to vote")
     if entry.college:
         return f"{format_vote_count(entry.votes)} ({entry.college})"
     return format_vote_count(entry.votes)

@@ -17,6 +17,15 @@ def format_moment(key: str, vote_titles: Mapping[str, str]) -> str:
     return _("after “{title}”", title=vote_titles[key])
 
 
+def name_holders(detail: AttendanceDetail) -> dict[int, str]:
+    """Return by party id who carries the proxies given to each line: « Bellab (Julien Petit) », or a child's parent."""
+    names = {row.party_id: row.name for row in detail.rows if row.party_id}  # A guest may hold a proxy.
+    for party_id, elector in detail.counting.electors.items():
+        is_person = elector.holder_name == elector.person
+        names[party_id] = elector.person if is_person else f"{elector.name} ({elector.person})"
+    return names
+
+
 def format_remarks(row: MeetingAttendanceRow, detail: AttendanceDetail, names: Mapping[int, str]) -> str:
     """Format a line's online vote, arrival, departure and proxy given on leaving; empty if it has none."""
     vote_titles = detail.vote_titles

@@ -22,7 +22,7 @@ class MeetingAlertStrip(ResultStrip):
     def __init__(self, context: UiContext, view: QWidget) -> None:
         super().__init__("warn", parent=view)
         self._context = context
-        self._query = LiveQuery(view, context, lane="background")
+        self.query = LiveQuery(view, context, lane="background")
         self._watched: tuple[int, Sequence[int | None] | None] | None = None
 
     def watch(self, meeting_id: int, candidate_ids: Sequence[int | None] | None = None) -> None:
@@ -37,7 +37,7 @@ class MeetingAlertStrip(ResultStrip):
         def load(app: Application) -> list[str]:
             return [alert for load_alerts in loaders for alert in load_alerts(app, meeting_id, candidate_ids)]
 
-        self._query.set_query(load, self._show_alerts)
+        self.query.set_query(load, self._show_alerts)
 
     def _show_alerts(self, alerts: list[str]) -> None:
         self.set_result("warn", "\n".join(alerts))

@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
-from typing import NamedTuple
+from itertools import chain
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QWidget
 
+from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.name_comparison import is_name_prefix
+from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteesRoute
 from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
-from secretariat.core.text_normalization import capitalise_first, search_key
+from secretariat.core.text_normalization import capitalise_first, parse_search_terms, search_key
+from secretariat.db.change_feed import Changes
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rules import GOVERNING_KINDS, CommitteeKind
 from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, format_members_question
@@ -29,20 +33,28 @@ from secretariat.features.meetings.rows import (
     TotalsFormData,
 )
 from secretariat.features.meetings.rules.attendance_list import AttendanceList
-from secretariat.features.meetings.rules.states import PRESENCE_LABELS, AttendanceStatus, MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import (
+    ATTENDING_STATUSES,
+    PRESENCE_LABELS,
+    AttendanceStatus,
+    MeetingState,
+    MinutesState,
+)
 from secretariat.features.meetings.text.quorum import format_quorum_count
-from secretariat.features.meetings.text.stays import format_moment, format_remarks
+from secretariat.features.meetings.text.stays import format_moment, format_remarks, name_holders
 from secretariat.features.meetings.ui.alert_strip import MeetingAlertStrip
 from secretariat.features.meetings.ui.attendance_table import (
     PRESENCE_KEYS,
     AttendanceTable,
     AttendanceTableRow,
     build_attendance_columns,
-    build_holder_choice,
+    build_holder_choices,
     came_in_person,
     exclude_represented,
+    get_search_key,
     has_void_proxy,
     is_attending,
+    is_tick_change,
     takes_part,
 )
 from secretariat.features.meetings.ui.outdated_roll_strip import OutdatedRollStrip
@@ -79,6 +91,7 @@ _EXPECTED_CHIP = "all"
 _ATTENDING_CHIP = "attending"
 _MISSING_CHIP = "missing"
 _MAX_REASONS_SHOWN = 2
+_ALERT_PAUSE_MS = 3_000  # the alerts read every record, so they wait for a pause in the arrivals
 _UNKNOWN_NAME_LENGTH = 3  # letters that match nobody this early are a search, not a slip in the holder’s name
 
 
@@ -122,6 +135,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._detail: AttendanceDetail | None = None
         self._holder_key = ""  # the letter that led to the holder’s field
         self._live = LiveQuery(self, context)
+        self._live.find_incremental_query = self._find_tick_query
 
         self.search = SearchField(_("Type a name, then press Enter…"), widths=(120, 248))
         set_accepts_scans(self.search)
@@ -137,15 +151,19 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.table = AttendanceTable(self.model)
         card = wrap_in_card(self.table)
 
-        self.holder: NamePicker[MeetingAttendanceRow] = NamePicker(hint=_("Name of the holder"))
+        self.holder: NamePicker[Any] = NamePicker(hint=_("Name of the holder"))  # a party id, or a guest’s row
         with_accessible_name(self.holder, _("Name of the holder"), width=180)
+        self.delegate = with_accessible_name(PersonNameEdit(_("Name of who came")), _("Name of who came"), width=180)
+        self.delegate.lists_on_click = True
         marks = self._build_marks()
 
         self.guest = PersonNameEdit(_("Name of a guest or other person"))
         with_accessible_name(self.guest, self.guest.placeholderText(), width=248)
         self.lists_names = QCheckBox(_("List the names in the minutes"))
         self.lists_names.clicked.connect(self._set_names_listed)
-        restrict(Permission.SECRETARIAT, self.holder, self.guest, self.lists_names)
+        self.counts_video = QCheckBox(_("Count the members on video for the quorum"))
+        self.counts_video.clicked.connect(self._set_video_counted)
+        restrict(Permission.SECRETARIAT, self.holder, self.delegate, self.guest, self.lists_names, self.counts_video)
         self.quorum_label = label("", wrap=True)
         self.stay_button = button(_("Arrival or departure…"), on=self._edit_stay)
         guest_row = row(
@@ -184,6 +202,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._committee: _Committee | None = None  # None for an assembly, and once the minutes are finished
         self._build_strips()
         self._alerts = MeetingAlertStrip(context, self)  # Below the table, so that it moves no line under the mouse.
+        self._alerts.query.set_low_priority(_ALERT_PAUSE_MS)
 
         # The proxy strip comes and goes while people are ticked: below the list, it moves no row.
         fill_layout(
@@ -198,7 +217,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
             (card, 1),
             self._missing_member,
             self._alerts,
-            self.quorum_label,
+            row((self.quorum_label, 1), self.counts_video),
             self.proxy_strip,
             marks,
             guest_row,
@@ -218,6 +237,10 @@ class AttendanceView(MeetingSubview, ScanHandler):
                 self._remote_mark = mark
             if presence is AttendanceStatus.REPRESENTED:
                 marks.addWidget(self.holder)
+
+        delegate_button = button(_("Somebody else came"), compact=True, on=self._record_delegate)
+        self._delegate_mark = wrap_layout(row(delegate_button, self.delegate, spacing=6))
+        marks.addWidget(self._delegate_mark)
 
         self.clear_button = button(_("Clear the attendance"), "quiet", compact=True, on=self._clear_attendance)
         marks.addWidget(self.clear_button)
@@ -259,6 +282,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.table.typed.connect(self._on_letter_typed)
         self.holder.returnPressed.connect(self._record_typed_holder)
         self.holder.textEdited.connect(self._search_if_not_holder)
+        self.delegate.returnPressed.connect(self._record_delegate)
         self.guest.textEdited.connect(self._load_guest_names)
         self.guest.returnPressed.connect(self._add_guest)
 
@@ -281,6 +305,10 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.header.set_texts(_("Attendance"), detail.title)
 
         self._live.set_query(lambda app: app.meetings.attendance_detail(detail.id), self._show_attendance)
+
+    def _find_tick_query(self, changes: Changes) -> Callable[[Application], AttendanceDetail] | None:
+        detail = self._detail
+        return (lambda app: app.meetings.reload_ticks(detail)) if detail and is_tick_change(changes) else None
 
     def offer_totals(self) -> None:
         """Ask for the totals of the signed sheet, unless this meeting is counted by name."""
@@ -313,6 +341,10 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _set_names_listed(self, lists_attendees: bool) -> None:
         meeting_id = self._meeting_id
         act(self._context, lambda _p: self._app.meetings.set_attendees_listed(meeting_id, lists_attendees), owner=self)
+
+    def _set_video_counted(self, is_counted: bool) -> None:
+        meeting_id = self._meeting_id
+        act(self._context, lambda _p: self._app.meetings.settle_quorum(meeting_id, counts_video=is_counted), owner=self)
 
     def _show_totals(self, detail: MeetingDetail) -> None:
         """Show an assembly's totals, and the choices that remain open until its minutes are finished."""
@@ -371,7 +403,27 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
     def _on_current_changed(self, line: AttendanceTableRow | None) -> None:
         self.admit_selected.setVisible(line is not None and bool(line.row.no_vote_reason))
+        if self._detail is not None and line is not None:
+            self.delegate.set_names(self._detail.possible_delegates.get(line.row.party_id or 0, ()))
         self._show_void_proxy()
+
+    @needs(Permission.SECRETARIAT)
+    def _record_delegate(self) -> None:
+        """Tick the selected company or child under the name of who came, or correct that name."""
+        lines = self.table.selected_rows()
+        name = str(self.delegate.value() or "")
+        if self._detail is None or len(lines) != 1 or lines[0].row.party_id not in self._detail.possible_delegates:
+            self._context.notify(_("Select the one member for whom this person came."), kind="refused")
+        elif name:
+            is_remote = lines[0].row.presence is AttendanceStatus.REMOTE
+            self._mark(
+                [lines[0].row], AttendanceStatus.REMOTE if is_remote else AttendanceStatus.PRESENT, delegate=name
+            )
+            self.delegate.clear()
+            self.search.clear()
+            self.search.take_focus()
+        else:
+            self.delegate.setFocus()
 
     def _show_void_proxy(self) -> None:
         """Explain why the selected member's proxy is not counted, or else the first such proxy."""
@@ -402,62 +454,76 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self.holder.setFocus()
             return
 
-        meeting_id = self._meeting_id
-        service = self._app.meetings
-        expected = [row.party_id for row in rows if row.party_id is not None]
-        guests = [row for row in rows if row.party_id is None]
-        arrived_after = self._get_arrival()
-
-        def work(_progress: object) -> None:
-            if expected:
-                # The command needs one party to be valid; the service applies it to each of them.
-                command = RecordPresence(
-                    meeting_id=meeting_id,
-                    presence=presence,
-                    party_id=expected[0],
-                    holder_id=holder.party_id if holder else None,
-                    holder_attendance_id=holder.attendance_id if holder else None,
-                    arrived_after=arrived_after,
-                )
-                service.record_presences(expected, command)
-            for guest in guests:
-                service.record_presence(
-                    RecordPresence(
-                        meeting_id=meeting_id,
-                        presence=presence,
-                        name=guest.name,
-                        attendance_id=guest.attendance_id,
-                    )
-                )
-
-        act(self._context, work, owner=self)
+        self._mark(rows, presence, holder=holder)
         if presence is AttendanceStatus.REPRESENTED:
             # Enter and the button both record a proxy: using both must not give one for the next member.
             self.holder.clear()
         else:
             self.table.step(1)
 
+    def _mark(
+        self,
+        rows: Sequence[MeetingAttendanceRow],
+        presence: AttendanceStatus,
+        *,
+        holder: int | MeetingAttendanceRow | None = None,
+        delegate: str = "",
+    ) -> None:
+        """Record a presence. A company that was found by the name of one of its contacts is attended by that person."""
+        if len(rows) == 1 and presence in ATTENDING_STATUSES and not delegate:
+            names = self._list_searched_delegates(rows[0])
+            if len(names) > 1:
+                self._ask_delegate(rows[0], self.search.text())
+                return
+            delegate = "".join(names)
+
+        service = self._app.meetings
+        party_ids = [row.party_id for row in rows if row.party_id is not None]
+        guests = [row for row in rows if row.party_id is None]
+        checks_roll = not self.roll_strip.is_roll_current
+        build_command = partial(
+            RecordPresence, meeting_id=self._meeting_id, presence=presence, arrived_after=self._get_arrival()
+        )
+
+        def work(_progress: object) -> None:
+            if party_ids:
+                # The command needs one party to be valid; the service applies it to each of them.
+                command = build_command(
+                    party_id=party_ids[0],
+                    organisation=delegate,
+                    holder_id=holder if isinstance(holder, int) else None,
+                    holder_attendance_id=holder.attendance_id if isinstance(holder, MeetingAttendanceRow) else None,
+                )
+                service.record_presences(party_ids, command, checks_roll=checks_roll)
+            for guest in guests:
+                service.record_presence(build_command(name=guest.name, attendance_id=guest.attendance_id))
+
+        act(self._context, work, owner=self)
+
+    def _ask_delegate(self, attendee: MeetingAttendanceRow, text: str) -> None:
+        self.table.select_id(attendee.key)
+        self.delegate.setFocus()
+        self.delegate.clear()
+        self.delegate.insert(text)
+        self._context.notify(_("Choose who came for {name}, then press Enter.", name=attendee.organisation))
+
+    def _list_searched_delegates(self, attendee: MeetingAttendanceRow) -> list[str]:
+        """List the contacts through whom the search finds a line; none if it matches what the line shows."""
+        text = self.search.text()
+        shown = search_key(attendee.number, attendee.name, attendee.organisation)
+        terms = [term for term in parse_search_terms(text) if term not in shown]
+        names = self._detail.possible_delegates.get(attendee.party_id or 0, ()) if self._detail and terms else ()
+        return [name for name in names if all(term in search_key(name) for term in terms)]
+
     @needs(Permission.SECRETARIAT)
     def _tick(self, lines: Sequence[AttendanceTableRow], is_ticked: bool) -> None:
         """Mark rows as present, or clear their attendance. Rows that are already so keep their mark."""
         rows = [line.row for line in lines if came_in_person(line) != is_ticked]
         meeting_id = self._meeting_id
-        service = self._app.meetings
-
         if is_ticked:
-            party_ids = [attendee.party_id for attendee in rows if attendee.party_id is not None]
-            if party_ids:
-                command = RecordPresence(
-                    meeting_id=meeting_id,
-                    presence=AttendanceStatus.PRESENT,
-                    party_id=party_ids[0],
-                    arrived_after=self._get_arrival(),
-                )
-                act(self._context, lambda _p: service.record_presences(party_ids, command), owner=self)
-        else:
-            attendance_ids = [attendee.attendance_id for attendee in rows if attendee.attendance_id]
-            if attendance_ids:
-                act(self._context, lambda _p: service.clear_presences(meeting_id, attendance_ids), owner=self)
+            self._mark(rows, AttendanceStatus.PRESENT)
+        elif attendance_ids := [attendee.attendance_id for attendee in rows if attendee.attendance_id]:
+            act(self._context, lambda _p: self._app.meetings.clear_presences(meeting_id, attendance_ids), owner=self)
 
     def _get_arrival(self) -> str | None:
         """Return the vote after which those who are ticked now arrived, if any."""
@@ -550,7 +616,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
                 self._start_search(word)
 
     def _is_name_or_code_prefix(self, text: str) -> bool:
-        names = (f"{line.row.name} {line.row.organisation}" for line in self.model.rows)
+        names = [f"{line.row.name} {line.row.organisation}" for line in self.model.rows]
+        names += chain(*self._detail.possible_delegates.values()) if self._detail else ()
         return is_code_or_prefix(text) or any(is_name_prefix(text, name) for name in names)
 
     def _start_search(self, text: str) -> None:
@@ -572,7 +639,12 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _add_guest(self) -> None:
         name = self.guest.text().strip()
         if name:
-            command = RecordPresence(meeting_id=self._meeting_id, presence=AttendanceStatus.PRESENT, name=name)
+            command = RecordPresence(
+                meeting_id=self._meeting_id,
+                presence=AttendanceStatus.PRESENT,
+                name=name,
+                arrived_after=self._get_arrival(),
+            )
             act(self._context, lambda _p: self._app.meetings.record_presence(command), owner=self)
             self.guest.clear()
 
@@ -602,12 +674,15 @@ class AttendanceView(MeetingSubview, ScanHandler):
         is_governing = self._committee is not None and self._committee.kind in GOVERNING_KINDS
         self._missing_member.setVisible(is_governing and not members_question)
 
-        names = {attendee.party_id: attendee.name for attendee in rows if attendee.party_id}
+        names = name_holders(attendance)
+        delegates = attendance.possible_delegates
         lines = [
             AttendanceTableRow(
                 id=attendee.key,
                 row=attendee,
-                search_key=search_key(attendee.number, attendee.name, attendee.organisation),
+                search_key=get_search_key(
+                    attendee.number, attendee.name, attendee.organisation, *delegates.get(attendee.party_id or 0, ())
+                ),
                 stay=capitalise_first(format_remarks(attendee, attendance, names)),
             )
             for attendee in rows
@@ -623,7 +698,12 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.stay_button.setVisible(_has_minutes_to_write(detail) and detail.totals is None)
         self._show_voteless(lines, detail)
         self._show_void_proxy()
-        self.holder.set_choices(build_holder_choice(attendee, attendee) for attendee in rows)
+        guests = [NameChoice[Any](attendee, attendee.name) for attendee in rows if attendee.party_id is None]
+        self.holder.set_choices([*build_holder_choices(attendance, rows), *guests])
+        self._delegate_mark.setVisible(bool(delegates) and _has_unfinished_minutes(detail))
+        video_decision = attendance.counting.figures.video_decision
+        self.counts_video.setVisible(video_decision is not None and _has_unfinished_minutes(detail))
+        self.counts_video.setChecked(bool(video_decision))
 
         votes = sum(line.row.votes for line in lines if is_attending(line))
         if detail.totals is not None:
@@ -660,7 +740,13 @@ class AttendanceView(MeetingSubview, ScanHandler):
             if all(line is parent or parent.row.name in line.row.organisation for line in lines):
                 lines = named
 
-        if self.search.text().strip() and len(lines) == 1:
+        if not self.search.text().strip() or len(lines) != 1:
+            return
+
+        names = self._list_searched_delegates(lines[0].row) if len(lines) == 1 else []
+        if len(names) > 1 or (names and came_in_person(lines[0])):  # A colleague replaces nobody unasked.
+            self._ask_delegate(lines[0].row, self.search.text())
+        else:
             self._tick(lines, True)
             self.search.clear()
             self.search.take_focus()
@@ -669,6 +755,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         """Tick the holder of a scanned card, or ask who holds a scanned proxy form."""
         meeting_id = self._meeting_id
         arrived_after = self._get_arrival()
+        ticked_ids = {line.row.party_id for line in self.model.rows if came_in_person(line)}
 
         def check_in(_progress: object) -> ScannedVoter:
             voter = self._app.meetings.read_code(meeting_id, code)
@@ -677,7 +764,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
                     meeting_id=meeting_id,
                     presence=AttendanceStatus.PRESENT,
                     party_id=voter.party_id,
-                    organisation=voter.bearer,
+                    organisation="" if voter.party_id in ticked_ids else voter.bearer,
                     arrived_after=arrived_after,
                 )
                 self._app.meetings.record_presence(command)

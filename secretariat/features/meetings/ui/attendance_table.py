@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import NamedTuple, TypeVar
+from functools import lru_cache
+from typing import NamedTuple
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QMouseEvent
@@ -12,15 +13,18 @@ from PySide6.QtWidgets import QTableView
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.structs import Struct
+from secretariat.core.text_normalization import search_key
 from secretariat.core.tones import Tone
-from secretariat.features.meetings.rows import MeetingAttendanceRow
-from secretariat.features.meetings.rules.proxies import VOID_STATUSES, ProxyStatus
+from secretariat.db.change_feed import Changes
+from secretariat.features.meetings.rows import AttendanceDetail, MeetingAttendanceRow
+from secretariat.features.meetings.rules.proxies import VOID_STATUSES, PersonKey, ProxyStatus
 from secretariat.features.meetings.rules.states import ATTENDING_STATUSES, PRESENCE_LABELS, AttendanceStatus
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 
-T = TypeVar("T")
+# Every line is built again after each tick, and folding its names is most of that work.
+get_search_key = lru_cache(maxsize=20_000)(search_key)
 
 
 class _PillStyle(NamedTuple):
@@ -76,12 +80,40 @@ def takes_part(line: AttendanceTableRow) -> bool:
     return is_attending(line) or line.row.proxy is not None
 
 
-def build_holder_choice(value: T, row: MeetingAttendanceRow) -> NameChoice[T]:
-    """Offer a line as the holder of a proxy, under the person's name and that of her organisation."""
-    if row.has_guardian or not row.organisation:
-        return NameChoice(value, row.name, number=row.number)
-    label = _("{name} ({detail})", name=row.name, detail=row.organisation)
-    return NameChoice(value, row.name, label, number=row.number, aliases=(row.organisation,))
+def is_tick_change(changes: Changes) -> bool:
+    """Return whether a change touched only attendance lists."""
+    return changes.tables.keys() == {"attendance"}
+
+
+def build_holder_choices(detail: AttendanceDetail, rows: Iterable[MeetingAttendanceRow]) -> list[NameChoice[int]]:
+    """Offer lines as holders of a proxy: a company, which its contacts find too, or an adult once for her family.
+
+    The values are party ids. A guest who has none yet is left out.
+    """
+    choices = []
+    families: dict[PersonKey, list[MeetingAttendanceRow]] = {}
+    for row in filter(lambda row: row.party_id, rows):
+        elector = detail.counting.electors.get(row.party_id or 0)
+        if elector is None:
+            choices.append(_build_choice(row, row.name, row.organisation))
+        elif elector.holder_name != elector.person:
+            contacts = detail.possible_delegates.get(elector.party_id, ())
+            choices.append(_build_choice(row, elector.name, elector.person, *contacts))
+        else:
+            families.setdefault(detail.counting.context.get_person(elector.party_id), []).append(row)
+
+    for family in families.values():
+        # The proxy goes to the member with whom it is likeliest to count.
+        family.sort(key=lambda row: (row.presence not in ATTENDING_STATUSES, not row.votes, bool(row.organisation)))
+        elector = detail.counting.electors[family[0].party_id or 0]
+        choices.append(
+            _build_choice(family[0], elector.holder_name, elector.representative, *(row.name for row in family))
+        )
+    return choices
+
+
+def _build_choice(row: MeetingAttendanceRow, name: str, *aliases: str) -> NameChoice[int]:
+    return NameChoice(row.party_id or 0, name, number=row.number, aliases=aliases, key=get_search_key(name, *aliases))
 
 
 def _get_style(line: AttendanceTableRow) -> _PillStyle:

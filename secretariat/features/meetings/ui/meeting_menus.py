@@ -100,7 +100,7 @@ class MeetingMenus:
             needs=Permission.SECRETARIAT,
         )
         held.setVisible(detail.held_on <= detail.today)
-        failed.setVisible(held.isVisible() and detail.shows_quorum)
+        failed.setVisible(held.isVisible() and detail.shows_quorum and not detail.has_results)
 
         menu.addAction(
             _("Cancel the meeting"),

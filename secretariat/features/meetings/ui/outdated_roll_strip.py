@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.features.meetings.rules.electoral_roll import RollDifference
+from secretariat.features.meetings.ui.attendance_table import is_tick_change
 from secretariat.features.meetings.ui.meeting_labels import format_truncated_names
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -26,12 +27,18 @@ class OutdatedRollStrip(ResultStrip):
         self._context = context
         self._meeting_id = 0
         self._live = LiveQuery(view, context)
+        self._live.is_already_shown = is_tick_change  # Drawing up the roll again would hold up the queue at the door.
         self.update_button = button(_("Update the roll"), compact=True, on=self._update_roll)
         self.add_action(self.update_button)
 
     def open_meeting(self, meeting_id: int) -> None:
         self._meeting_id = meeting_id
         self._live.set_query(lambda app: app.meetings.roll_differences(meeting_id), self._show_differences)
+
+    @property
+    def is_roll_current(self) -> bool:
+        """Return whether the frozen roll is known to agree with the records."""
+        return self.isHidden() and not self._live.is_loading
 
     def _show_differences(self, differences: Sequence[RollDifference]) -> None:
         if not differences:

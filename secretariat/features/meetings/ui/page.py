@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route, StatutesRoute, TaskMeetingRoute
+from secretariat.db.change_feed import Changes
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.dues.routes import RenewalsRoute
 from secretariat.features.mail.routes import MailingRoute
@@ -27,6 +28,7 @@ from secretariat.features.meetings.routes import (
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.alert_strip import MeetingAlertStrip
+from secretariat.features.meetings.ui.attendance_table import is_tick_change
 from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
 from secretariat.features.meetings.ui.meeting_actions import MeetingActions
 from secretariat.features.meetings.ui.meeting_list import MeetingList
@@ -85,6 +87,7 @@ class MeetingsPage(Page, ScanHandler):
         self.app = context.opened
         self._requested_id: int | None = None
         self._is_editing_minutes = False
+        self._is_ticking = False
         self._came_from_minutes = False
 
         self.list = MeetingList()
@@ -368,7 +371,7 @@ class MeetingsPage(Page, ScanHandler):
         self.list.view.setFocus()
 
     def _on_subview_changed(self, _index: int) -> None:
-        """Give the whole tab to the minutes editor, and ignore its autosaves in the other queries."""
+        """Give the whole tab to the minutes editor, and ignore its autosaves, or the ticks, in the other queries."""
         is_writing = isinstance(self.right.currentWidget(), MinutesView)
         self.list.setHidden(is_writing)
         # These views bring their own header, and need the height.
@@ -377,10 +380,17 @@ class MeetingsPage(Page, ScanHandler):
         was_writing = self._is_editing_minutes
         self._is_editing_minutes = is_writing
         self._came_from_minutes = was_writing
+        was_ticking = self._is_ticking
+        self._is_ticking = self._is_showing("attendance")
         for live in (self._list_query, self._meeting_query):
-            live.is_already_shown = is_minutes_only_change if is_writing else lambda _changes: False
-            if was_writing and not is_writing:
+            live.is_already_shown = self._is_hidden_change
+            if was_writing or was_ticking:
                 live.refresh()
+
+    def _is_hidden_change(self, changes: Changes) -> bool:
+        if self._is_ticking:
+            return is_tick_change(changes)
+        return self._is_editing_minutes and is_minutes_only_change(changes)
 
     def open_menu_at(self, position: QPoint) -> None:
         """Open the actions menu of the meeting shown at a screen position."""

@@ -33,6 +33,7 @@ from secretariat.features.meetings.rules.proxies import (
     WAIVABLE_DEFECTS,
     ProxyStatus,
 )
+from secretariat.features.meetings.ui.attendance_table import build_holder_choices
 from secretariat.features.meetings.ui.proxy_columns import build_proxy_columns
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
@@ -158,9 +159,12 @@ class ProxiesView(MeetingSubview, ScanHandler):
         entry_card.add(fields, self.status_strip)
 
         table = wrap_in_card(self.table)
-        self.withdraw = button(_("Withdraw"), icon="back", on=self._withdraw)
-        self.remove = button(_("Delete (entered by mistake)"), "quiet", icon="trash", on=self._remove)
-        self.overrule = button(_("Count anyway"), on=self._overrule)
+        service = self._app.proxies
+        self.withdraw = button(_("Withdraw"), icon="back", on=lambda: self._change_selected(service.withdraw))
+        self.remove = button(
+            _("Delete (entered by mistake)"), "quiet", icon="trash", on=lambda: self._change_selected(service.remove)
+        )
+        self.overrule = button(_("Count anyway"), on=lambda: self._change_selected(service.overrule))
         self.overrule.hide()
 
         foot = row(
@@ -192,7 +196,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
         self.chips.chosen.connect(self._filter)
         self.table.current_changed.connect(self._update_actions)
-        self.table.remove_requested.connect(lambda _row: self._withdraw())
+        self.table.remove_requested.connect(lambda _row: self._change_selected(self._app.proxies.withdraw))
         self.table.activated_row.connect(lambda _row: self.target.setFocus())
 
     # Display
@@ -222,14 +226,15 @@ class ProxiesView(MeetingSubview, ScanHandler):
             return
 
         counting = data.attendance.counting
-        choices = [_build_choice(elector) for elector in counting.electors.values()]
-        self.giver.set_choices(choices)
-        self.holder.set_choices(choices)
+        self.giver.set_choices(map(_build_choice, counting.electors.values()))
+        members = [line for line in data.attendance.rows if line.is_on_roll]
+        self.holder.set_choices(build_holder_choices(data.attendance, members))
 
         # Once people are ticked, a proxy can be assigned only to one of them.
         present_ids = counting.at_end().present
         has_attendees = bool(present_ids)
-        self.target.set_choices(choice for choice in choices if choice.value in present_ids or not has_attendees)
+        attendees = [line for line in members if line.party_id in present_ids]
+        self.target.set_choices(build_holder_choices(data.attendance, attendees or members))
 
         self.model.replace(proxies.rows)
         self.chips.set_counts(
@@ -304,6 +309,8 @@ class ProxiesView(MeetingSubview, ScanHandler):
             elif voter.is_proxy_form:
                 self._show_status("warn", _(_UNFINISHED))
             else:
+                # Only one line of a family is offered as a holder, but any of its cards may be scanned.
+                self.holder.add_choice(next(row for row in self.giver.choices.values() if row.value == voter.party_id))
                 self.holder.set_value(voter.party_id)
                 self._focus_date()
 
@@ -406,22 +413,11 @@ class ProxiesView(MeetingSubview, ScanHandler):
             self._run_action(lambda: self._app.proxies.assign(chosen.id, party_id, chosen.version))
 
     @needs(Permission.SECRETARIAT)
-    def _withdraw(self) -> None:
+    def _change_selected(self, change: Callable[[int, int], None]) -> None:
+        """Call a method of the service with the id and the version of the selected proxy."""
         chosen = self.table.select_action_row()
         if chosen is not None:
-            self._run_action(lambda: self._app.proxies.withdraw(chosen.id, version=chosen.version))
-
-    @needs(Permission.SECRETARIAT)
-    def _overrule(self) -> None:
-        chosen = self.table.select_action_row()
-        if chosen is not None:
-            self._run_action(lambda: self._app.proxies.overrule(chosen.id, chosen.version))
-
-    @needs(Permission.SECRETARIAT)
-    def _remove(self) -> None:
-        chosen = self.table.select_action_row()
-        if chosen is not None:
-            self._run_action(lambda: self._app.proxies.remove(chosen.id, chosen.version))
+            self._run_action(lambda: change(chosen.id, chosen.version))
 
     @needs(Permission.SECRETARIAT)
     def _distribute(self) -> None:

@@ -13,7 +13,7 @@ from secretariat.features.meetings.rows import AttendanceDetail, MeetingAttendan
 from secretariat.features.meetings.rules.states import ATTENDING_STATUSES
 from secretariat.features.meetings.rules.vote_keys import OPENING_KEY
 from secretariat.features.meetings.text.stays import format_moment
-from secretariat.features.meetings.ui.attendance_table import build_holder_choice
+from secretariat.features.meetings.ui.attendance_table import build_holder_choices
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog, build_fact_draft_name
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.combo_field import ComboField
@@ -44,11 +44,8 @@ class StayDialog(FactDialog):
             help=_("For somebody who left and came back, choose an arrival after the departure."),
         )
 
-        holders = [
-            build_holder_choice(other.party_id, other)
-            for other in detail.rows
-            if other.party_id not in (None, row.party_id) and other.presence in ATTENDING_STATUSES
-        ]
+        others = [other for other in detail.rows if other.key != row.key and other.presence in ATTENDING_STATUSES]
+        holders = build_holder_choices(detail, others)
         picker = NamePicker(holders, hint=_("Nobody"), unknown=N_("Nobody who is ticked has this name."))
         field = self.form.add("holder_id", _("Proxy given on leaving to"), picker)
         field.setVisible(row.is_on_roll and detail.meeting.statutes.proxies_allowed)

@@ -149,6 +149,7 @@ class _VoteForm:
         for line in self._list_recusal_lines():
             form.add(f"recused_{line}", _("Takes no part in the vote"), NamePicker(voters), 6)
             form.add_text(f"reason_{line}", _("Reason"), span=6)
+        form.add("recused_proxy_votes", _("Votes of the proxies that they hold"), build_count_field(), 6)
 
     def _list_recusal_lines(self) -> range:
         return range(self._recusal_count + _SPARE_RECUSAL_LINES)
@@ -178,6 +179,7 @@ class _VoteForm:
             "method": typed.method,
             "casting": typed.casting,
             "explanation": typed.explanation,
+            "recused_proxy_votes": typed.recused_proxy_votes or None,
             "shows_more": bool(typed.recusals or typed.totals),
         }
 
@@ -212,6 +214,7 @@ class _VoteForm:
         last_line = max((line + 1 for line in lines if form.value(f"recused_{line}")), default=0)
         for line in lines:
             shown |= dict.fromkeys((f"recused_{line}", f"reason_{line}"), shows_more and line <= last_line)
+        shown["recused_proxy_votes"] = bool(last_line and self._choices.context.totals)
 
         for key, is_shown in shown.items():
             form.fields[key].setVisible(is_shown or bool(form.value(key)))
@@ -244,6 +247,7 @@ class _VoteForm:
             majority=parse_majority_key(typed["majority"]) if typed["majority"] else None,
             base=typed["base"],
             recusals={typed[f"recused_{line}"]: typed[f"reason_{line}"] for line in lines if typed[f"recused_{line}"]},
+            recused_proxy_votes=typed["recused_proxy_votes"] or 0,
             totals=self._dialog.read_totals(typed),
             explanation=typed["explanation"],
             position=self._position,

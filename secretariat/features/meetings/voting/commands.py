@@ -42,6 +42,7 @@ class RecordVote(Struct, frozen=True, kw_only=True):
         casting: The chair's choice in a tie.
         majority: The share of the votes, and whether it must be exceeded.
         recusals: The reason of each voter who takes no part, by party id.
+        recused_proxy_votes: The votes of the proxies that they hold, if the meeting only has totals.
         totals: The attendance at this vote, if it differs from the totals of the meeting.
         explanation: Why the vote did not take place, or took place although it was not on the agenda (AG-10).
         position: Where its block goes in the minutes, as a number of paragraphs; None leaves it.
@@ -64,6 +65,7 @@ class RecordVote(Struct, frozen=True, kw_only=True):
     majority: tuple[Fraction, bool] | None = None
     base: MajorityBase | None = None
     recusals: Mapping[int, str] | None = None
+    recused_proxy_votes: int = 0
     totals: AttendanceTotals | None = None
     explanation: str | None = None
     position: int | None = None

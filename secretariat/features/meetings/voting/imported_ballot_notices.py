@@ -75,11 +75,9 @@ def _find_givers_of_lapsed_proxies(unit: WriteUnit) -> set[int]:
     changed_ids = unit.find_changed_rows(Proxy, Proxy.giver_id.key, Proxy.withdrawn_at.key)
     proxies = [unit.get(Proxy, proxy_id) for proxy_id in changed_ids]
     touched = {(proxy.meeting_id, proxy.giver_id) for proxy in proxies}
-    for change in unit.row_changes:
-        if change.table == Attendance.__tablename__:  # Ticks are inserted in blocks of ids.
-            is_changed = Attendance.id.between(change.first_id, change.last_id)
-            rows = unit.session.scalars(select(Attendance).where(is_changed))
-            touched |= {(row.meeting_id, row.party_id) for row in rows if row.party_id is not None}
+    if line_ids := unit.list_changed_ids(Attendance):
+        lines = unit.session.scalars(select(Attendance).where(Attendance.id.between(min(line_ids), max(line_ids))))
+        touched |= {(row.meeting_id, row.party_id) for row in lines if row.id in line_ids and row.party_id is not None}
     for deletion in unit.find_deleted_rows(Proxy):
         touched.add((deletion.before["meeting_id"], deletion.before["giver_id"]))
 

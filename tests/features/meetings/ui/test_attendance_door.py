@@ -12,13 +12,18 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.routes import CommitteesRoute
 from secretariat.core.signed_qr_codes import build_proxy_code
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rows import MeetingAttendanceRow
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.rules.vote_keys import build_vote_key
 from secretariat.features.meetings.ui.attendance_entry_view import AttendanceView
 from secretariat.features.meetings.ui.stay_dialog import StayDialog
+from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.theme import Theme
+from tests.helpers.club import create_club
+from tests.helpers.families import add_families
 from tests.helpers.services.board_sample import at, prepare_board
 from tests.helpers.services.evoting_sample import prepare_evoting
 from tests.helpers.services.holding import record_vote, tick
@@ -234,3 +239,64 @@ def test_the_door_shows_who_voted_online_and_the_quorum_that_they_make(
     assert door.view.quorum_label.text().endswith("dont 2 en ligne.")
     assert not door.view.proxy_strip.isVisible()
     assert [line.row.party_id for line in door.view.model.rows if line.stay == "A voté en ligne"] == [sample.members[3]]
+
+
+def add_colleagues(app: Application, company_id: int, *first_names: str) -> None:
+    for first_name in first_names:
+        contact = NewContact(civility="Monsieur", first_name=first_name, last_name="Petit")
+        app.members.add_contact(AddContact(organisation_id=company_id, contact=contact))
+
+
+def test_a_contact_is_found_at_the_door_and_as_a_holder(app: Application, door: Door) -> None:
+    sample = prepare(app)
+    add_colleagues(app, sample.members["Abeille"], "Julien")
+    door.open(sample.meeting_id)
+
+    door.tick("julien")
+    assert door.read_row(sample.members["Abeille"]).name == "Julien Petit"
+
+    door.select(sample.members["Tramontane"])
+    door.user.type("julien", into=door.view.holder)
+    door.user.press("Return")
+    assert door.read_row(sample.members["Tramontane"]).represented_by == "Abeille Data"
+
+
+def test_a_name_that_two_contacts_share_asks_who_came(app: Application, door: Door) -> None:
+    sample = prepare(app)
+    add_colleagues(app, sample.members["Abeille"], "Julien", "Marc")
+    door.open(sample.meeting_id)
+
+    door.tick("petit")
+    assert door.read_row(sample.members["Abeille"]).presence is None
+    door.user.type(" marc")
+    door.user.press("Return")
+    row = door.read_row(sample.members["Abeille"])
+    assert (row.presence, row.name) == ("present", "Marc Petit")
+
+
+def test_a_ticked_line_takes_the_name_of_somebody_unknown(app: Application, door: Door) -> None:
+    sample = prepare(app)
+    tick(app, sample.meeting_id, [sample.members["Abeille"]], AttendanceStatus.REMOTE)
+    door.open(sample.meeting_id)
+
+    door.select(sample.members["Abeille"])
+    door.user.type("Nina Roux", into=door.view.delegate)
+    door.user.press("Return")
+    row = door.read_row(sample.members["Abeille"])
+    assert (row.presence, row.name, row.organisation) == ("remote", "Nina Roux", "Abeille Data")
+
+
+def test_a_parent_is_offered_once_as_a_holder(app: Application, door: Door) -> None:
+    create_club(app)
+    family = add_families(app)
+    set_rule(app, "voting_age", 18, MeetingKind.ORDINARY)
+    door.open(app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today)))
+    tick(app, door.meeting_id, [family.lea])
+    door.user.wait(300)
+
+    holders = {label: choice.value for label, choice in door.view.holder.choices.items()}
+    assert holders == {
+        "Jean-Pierre Barbier": family.jean_pierre,
+        "Monique Barbier": family.monique,
+        "Sophie Martin": family.lea,
+    }

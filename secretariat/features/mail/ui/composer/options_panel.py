@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import textwrap
 from collections import Counter
 from collections.abc import Collection, Sequence
@@ -14,6 +13,7 @@ from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_shortened_names
+from secretariat.core.postal_addresses import lacks_street
 from secretariat.features.mail.common_message import MAX_BCC_ADDRESSES
 from secretariat.features.mail.rows import Addressee, Enclosure
 from secretariat.features.mail.sender_details import format_missing_sender_details
@@ -256,7 +256,7 @@ class ComposerOptionsPanel(QFrame):
         self._is_paper_only = bool(envelopes) and not emails
         for holder in self._email_only_rows:
             holder.setVisible(not self._is_paper_only)
-        self._show_missing_streets([group[0].name for group in envelopes if _lacks_street(group[0].address_lines)])
+        self._show_missing_streets([group[0].name for group in envelopes if lacks_street(group[0].address_lines)])
 
         shared_emails = [group for group in emails if len(group) > 1]
         shared_envelopes = [group for group in envelopes if len(group) > 1]
@@ -355,17 +355,6 @@ class ComposerOptionsPanel(QFrame):
             box.setEnabled(not is_read_only)
         for option in (self.bcc, self.parent_copies):
             option.setEnabled(not is_read_only)
-
-
-def _lacks_street(lines: Sequence[str]) -> bool:
-    """Return whether no street or locality, which are in capitals on an envelope, precedes the postcode."""
-    postcode_indexes = [index for index, line in enumerate(lines) if re.match(r"\d{5} ", line)]
-    if not postcode_indexes or postcode_indexes[-1] == 0:
-        return False
-
-    previous_index = postcode_indexes[-1] - 1
-    follows_name = previous_index == 0
-    return follows_name or lines[previous_index] != lines[previous_index].upper()
 
 
 def _describe_sharing(

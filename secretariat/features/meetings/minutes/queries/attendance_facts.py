@@ -146,7 +146,7 @@ class MeetingAttendance:
     def _format_holder(self, giver_id: int, holder_id: int) -> FormattedName:
         """Name the holder of a proxy. The giver stands in for one who is known only by the name typed on her line."""
         if holder_id != giver_id:
-            return self.names.format_party(holder_id)
+            return self.names.format_holder(holder_id)
         return FormattedName(text=next((row.represented_by for row in self._rows if row.party_id == giver_id), ""))
 
     def _format_row(self, row: Attendance, roll_ids: Collection[int]) -> FormattedName:
@@ -158,6 +158,7 @@ class MeetingAttendance:
     def list_movements(self, titles: Mapping[str, str]) -> tuple[MovementFact, ...]:
         """List the arrivals and departures. ``titles`` gives the title of each vote by key, in order."""
         rows = {row.party_id: row for row in self._rows if row.party_id and row.presence in ATTENDING_STATUSES}
+        guests = [row for row in self._rows if row.party_id is None]
         movements = []
         for key, next_key in zip((OPENING_KEY, *titles), (*titles, None), strict=True):
             arrived_ids = [party_id for party_id, row in rows.items() if row.arrived_after == key]
@@ -166,9 +167,11 @@ class MeetingAttendance:
 
             left = []
             for party_id in left_ids:
-                holder = self.names.format_party(holders[party_id]) if party_id in holders else None
+                holder = self.names.format_holder(holders[party_id]) if party_id in holders else None
                 left.append((self.names.format_party(party_id), holder))
-            if arrived_ids or left:
-                arrived = self.names.format_parties(arrived_ids)
+            left += [(FormattedName(text=row.name), None) for row in guests if row.left_after == key]
+            arrived = self.names.format_parties(arrived_ids)
+            arrived += tuple(FormattedName(text=row.name) for row in guests if row.arrived_after == key)
+            if arrived or left:
                 movements.append(MovementFact(after=titles.get(key, ""), arrived=arrived, left=tuple(left)))
         return tuple(movements)

@@ -21,6 +21,7 @@ from secretariat.features.committees.terms import select_in_office
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election
 from secretariat.features.meetings.rules.electoral_roll import RollEntry, find_guardian_note
+from secretariat.features.meetings.rules.states import ATTENDING_STATUSES
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.text.name_formatting import FormattedName, build_formatted_name
 from secretariat.features.members.models import Party
@@ -64,8 +65,12 @@ class ParticipantNames:
         self._meeting_id = meeting.id
         self._is_assembly = meeting.kind in ASSEMBLIES
         self._electors = {entry.party_id: entry for entry in roll}
-        # The list names whoever came for an organisation in place of its representative.
-        self._persons = {row.party_id: row.organisation for row in attendance if row.organisation != row.name}
+        # The list names whoever came for an organisation or a child in place of its representative.
+        self._persons = {
+            row.party_id: row.organisation
+            for row in attendance
+            if row.presence in ATTENDING_STATUSES and row.organisation != row.name
+        }
         self._parties: dict[int, _PartyDetails] = {}
         self._load(self._electors)
 
@@ -126,23 +131,32 @@ class ParticipantNames:
 
         if elector and (note := find_guardian_note(elector.reasons)):
             child = build_formatted_name(name, civility)
-            return FormattedName(text=f"{child.text} ({format_reasons((note,))})", gender=child.gender)
+            is_guardian = self.get_person(party_id) in (name, elector.representative)
+            adult = format_reasons((note,)) if is_guardian else self.format_holder(party_id).text
+            return FormattedName(text=f"{child.text} ({adult})", gender=child.gender)
 
         if kind is PartyKind.PERSON or not self._is_assembly:
             office = "" if self._is_assembly else self._offices.get(name_key(name), "")
             return replace(build_formatted_name(name, civility), office=office)
 
         person = self._persons.get(party_id) or (elector.representative if elector else "")
-        return build_formatted_name(person, self._civilities.get(name_key(person), ""), name)
+        comer = self.format_typed_name(person)
+        return FormattedName(text=f"{name} ({comer.text})" if comer else name)
+
+    def format_holder(self, party_id: int) -> FormattedName:
+        """Name who carries the proxies given to a party: for a child, the adult who attends."""
+        elector = self._electors.get(party_id)
+        if elector and find_guardian_note(elector.reasons) and self.get_person(party_id) != elector.name:
+            return self.format_typed_name(self.get_person(party_id)) or self.format_party(party_id)
+        return self.format_party(party_id)
 
     def get_person(self, party_id: int) -> str:
         """Return the name of the person who attends for a party on the roll: herself, a guardian or a delegate."""
         elector = self._electors[party_id]
+        person = self._persons.get(party_id) or elector.representative
         if self._get_party(party_id).kind is not PartyKind.PERSON and self._is_assembly:
-            return self._persons.get(party_id) or elector.representative
-        if find_guardian_note(elector.reasons) and elector.representative:
-            return elector.representative
-        return elector.name
+            return person
+        return person if person and find_guardian_note(elector.reasons) else elector.name
 
     def format_parties(self, party_ids: Iterable[int]) -> tuple[FormattedName, ...]:
         """Format the names of several parties, in alphabetical order."""

@@ -48,6 +48,7 @@ from secretariat.features.meetings.voting.queries.resolutions import find_roll_s
 from secretariat.features.meetings.voting.queries.typed_elections import (
     EMPTY_ABSTENTIONS_KEY,
     EMPTY_AGAINST_KEY,
+    describe_missing_votes,
     read_answer_count,
 )
 from secretariat.features.meetings.voting.queries.voters import load_vote_voters
@@ -255,6 +256,7 @@ def _load_round(
             if candidate.id in counts
         ),
         online=_describe_online_votes(session, get_vote_key(election), record.number),
+        missing=describe_missing_votes(session, election, record),
         is_approved=election.kind is ElectionKind.APPROVAL,
         votes_present=0 if election.is_by_board else figures.get("votes_present", 0),
         needed=figures["needed"] if figures.get("is_absolute") else 0,

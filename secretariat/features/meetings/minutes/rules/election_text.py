@@ -74,7 +74,7 @@ def _format_round_counts(fact: RoundFact, election: ElectionFact) -> str:
     voters = ""
     if fact.votes_present and not fact.ballot_count:
         voters = _("The members taking part have {votes}.", votes=format_vote_count(fact.votes_present))
-    return join_sentences(line, voters, fact.online, majority)
+    return join_sentences(line, fact.missing, voters, fact.online, majority)
 
 
 def _format_votes_table(fact: RoundFact) -> str:

@@ -140,6 +140,7 @@ class RoundFact(Struct, frozen=True, kw_only=True):
     tie_break: TieBreak = TieBreak.OLDEST
     is_approved: bool = False  # by a vote for or against each candidate
     online: str = ""  # the sentence on the ballots cast online or by post
+    missing: str = ""  # the sentence on the ballots that the votes do not account for
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -6,6 +6,7 @@ from collections import Counter
 
 from sqlalchemy.orm import Session
 
+from secretariat.core.i18n import ngettext
 from secretariat.features.meetings.models.voting import Candidate, Election, ElectionRound
 from secretariat.features.meetings.queries.vote_order import get_vote_key
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, VoteProcedure
@@ -129,3 +130,25 @@ def _load_added_online(session: Session, election: Election, number: int) -> Onl
 
 def _subtract(total: int | None, online: int) -> int | None:
     return None if total is None else total - online
+
+
+def describe_missing_votes(session: Session, election: Election, round_: ElectionRound) -> str:
+    """Say how many valid ballots of a round the votes do not account for; empty if they add up or are only partial."""
+    rows = load_candidate_votes(session, round_.id)
+    if election.kind is ElectionKind.TOGETHER and election.against_count is not None:
+        counted = (election.for_count or 0) + election.against_count + (election.abstention_count or 0)
+    elif not rows or (election.stated or {}).get(EMPTY_AGAINST_KEY):
+        return ""
+    elif election.kind is ElectionKind.APPROVAL:
+        counted = max(row.votes + row.against + row.abstentions for row in rows)
+    else:
+        counted = sum(row.votes for row in rows)  # A valid ballot has at least one name.
+
+    missing = round_.ballot_count - round_.blank_count - round_.null_count - counted
+    if missing <= 0:
+        return ""
+    return ngettext(
+        "One ballot is counted neither in the votes, nor as blank or spoilt.",
+        "{count} ballots are counted neither in the votes, nor as blank or spoilt.",
+        missing,
+    )

@@ -110,6 +110,7 @@ def load_vote_command(session: Session, resolution: Resolution) -> RecordVote:
         method=method,
         casting=figures.casting if figures else None,
         recusals={row.party_id: row.reason for row in load_recusal_rows(session, resolution.id)},
+        recused_proxy_votes=resolution.recused_proxy_votes,
         totals=resolution.totals,
         explanation=resolution.explanation,
     )

@@ -42,6 +42,8 @@ def load_vote_voters(session: Session, meeting: Meeting, vote: Resolution | Elec
     channels = {party_id: voter.channel for party_id, voter in online.voters.items()}
     prevails = load_meeting_statutes(session, meeting).advance_vote_prevails
     electorate = build_electorate(attendance, recused_ids, channels, prevails)
+    if recused_ids and isinstance(vote, Resolution):
+        electorate = replace(electorate, recused_proxy_votes=vote.recused_proxy_votes)
     return VoteVoters(electorate, QuorumSnapshot.from_count(attendance.quorum), online)
 
 
@@ -54,7 +56,7 @@ def load_rule_for_voters(session: Session, meeting: Meeting, rule: MajorityRule,
     channels = [
         voters.channels.get(party_id)
         for party_id, elector in voters.electors.items()
-        if is_same_name(chair, elector.name) or is_same_name(chair, elector.representative)
+        if is_same_name(chair, elector.name) or is_same_name(chair, elector.person)
     ]
     takes_no_part = bool(channels) and set(channels) <= {None, VoteChannel.PROXY}
     return replace(rule, has_casting_vote=False) if takes_no_part else rule

@@ -40,20 +40,21 @@ class Electorate(Struct, frozen=True, kw_only=True):
     """The figures of the signed sheet, which stand for ``channels`` when no voter is known by name."""
     recused_votes: int = 0
     """The votes of those who take no part, which ``totals`` include."""
+    recused_proxy_votes: int = 0
+    """Likewise for the proxies that they hold."""
 
     @property
     def votes(self) -> int:
         """Return the total number of votes that may be cast."""
         if self.totals is not None:
-            return max(self.totals.vote_count - self.recused_votes, 0)
+            return max(self.totals.vote_count - self.recused_votes - self.recused_proxy_votes, 0)
         return sum(self.electors[party_id].votes for party_id in self.channels)
 
     def count_channel_votes(self, channel: VoteChannel) -> int:
         """Sum the votes held by the voters who take part through this channel."""
         if self.totals is not None:
-            in_room = max(self.totals.present_votes - self.recused_votes, 0)
-            votes = {VoteChannel.ROOM: in_room, VoteChannel.PROXY: self.totals.represented_votes}
-            return votes.get(channel, 0)
+            by_proxy = max(self.totals.represented_votes - self.recused_proxy_votes, 0)
+            return {VoteChannel.ROOM: max(self.votes - by_proxy, 0), VoteChannel.PROXY: by_proxy}.get(channel, 0)
         return sum(
             self.electors[party_id].votes
             for party_id, voter_channel in self.channels.items()

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.models.meetings import Meeting
-from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.queries.attendance_list import load_attendance_list
-from secretariat.features.meetings.queries.meetings import load_resolutions
+from secretariat.features.meetings.queries.meetings import load_elections, load_resolutions
 from secretariat.features.meetings.queries.vote_order import load_decided_keys, load_vote_titles
+from secretariat.features.meetings.rules.presence import PresenceSnapshot
 from secretariat.features.meetings.voting.service.elections import decide_election_again
 from secretariat.features.meetings.voting.service.resolution_records import renumber_resolutions
 from secretariat.features.meetings.voting.service.resolution_results import decide_resolution_again
@@ -27,7 +27,7 @@ def decide_votes_again(unit: WriteUnit, meeting: Meeting) -> None:
     renumber_resolutions(unit.session, meeting.id)
     for resolution in load_resolutions(unit.session, meeting.id):
         unit.notices.extend(decide_resolution_again(unit, meeting, resolution))
-    for election in load_records_by(unit.session, Election.meeting_id, meeting.id):
+    for election in load_elections(unit.session, meeting.id):
         unit.notices.extend(decide_election_again(unit, meeting, election))
 
 
@@ -63,10 +63,14 @@ def reordering_votes(unit: WriteUnit, meeting: Meeting) -> Iterator[None]:
 
 def _load_voter_ids(session: Session, meeting: Meeting) -> dict[str, set[int]]:
     """Load who was present or represented at each vote that has a result."""
+    return {key: {*row.present, *row.represented} for key, row in load_vote_attendances(session, meeting).items()}
+
+
+def load_vote_attendances(session: Session, meeting: Meeting) -> dict[str, PresenceSnapshot]:
+    """Load the attendance at each vote that has a result, without the proxies that did not count in it."""
     keys = load_decided_keys(session, meeting.id)
     if not keys:
         return {}
 
     attendance = load_attendance_list(session, meeting, meeting.held_on)
-    snapshots = {key: attendance.at_vote(key) for key in keys}
-    return {key: {*snapshot.present, *snapshot.represented} for key, snapshot in snapshots.items()}
+    return {key: replace(attendance.at_vote(key), evaluated_proxies=()) for key in keys}

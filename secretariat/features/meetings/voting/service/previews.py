@@ -21,9 +21,12 @@ from secretariat.features.meetings.rules.vote_enums import ResolutionState
 from secretariat.features.meetings.text.meeting_phrases import format_reasons, format_vote_count
 from secretariat.features.meetings.voting.choices import VotePreview
 from secretariat.features.meetings.voting.commands import RecordElection, RecordVote
-from secretariat.features.meetings.voting.queries.elections import load_election_row, load_round_rows
+from secretariat.features.meetings.voting.queries.elections import load_election_row, load_round_rows, load_rounds
 from secretariat.features.meetings.voting.queries.resolutions import find_late_resolution_ids, get_resolution_rule
-from secretariat.features.meetings.voting.queries.typed_elections import load_standing_candidates
+from secretariat.features.meetings.voting.queries.typed_elections import (
+    describe_missing_votes,
+    load_standing_candidates,
+)
 from secretariat.features.meetings.voting.queries.voters import VoteVoters, load_vote_voters
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
@@ -98,6 +101,8 @@ def rehearse_election(unit: WriteUnit, meeting: Meeting, command: RecordElection
     except UserError as error:
         return _add_problem(preview, error, excess)
 
+    shortfalls = (describe_missing_votes(unit.session, election, row) for row in load_rounds(unit.session, election.id))
+    preview = replace(preview, warnings=(*filter(None, shortfalls), *preview.warnings))
     is_tied = ListVote.from_json(election.stated).casting is not None
     result = " ".join(_describe_election(unit.session, election, count))
     winner_ids = {

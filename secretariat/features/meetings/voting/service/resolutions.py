@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from dataclasses import asdict, replace
 from datetime import date
 
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
@@ -53,6 +55,7 @@ def save_resolution(unit: WriteUnit, meeting: Meeting, command: RecordVote, toda
         _set_majority(unit, meeting, resolution, command)
     if command.recusals is not None:
         _replace_recusals(unit, resolution, command.recusals)
+        _set_recused_proxy_votes(meeting, resolution, command)
     if command.explanation is not None:
         resolution.explanation = command.explanation.strip()
 
@@ -119,3 +122,15 @@ def _replace_recusals(unit: WriteUnit, resolution: Resolution, reasons: Mapping[
 
     for recusal in former.values():
         unit.delete(recusal)
+
+
+def _set_recused_proxy_votes(meeting: Meeting, resolution: Resolution, command: RecordVote) -> None:
+    """Store the proxies that are not cast. Raises ``ValidationError`` if the totals do not have as many."""
+    totals = command.totals or meeting.totals
+    resolution.recused_proxy_votes = command.recused_proxy_votes if command.recusals else 0
+    if totals is not None:
+        has_one_each = totals.votes is None and not totals.includes_represented
+        most = totals.represented if has_one_each else totals.proxy_votes or totals.vote_count - 1
+        if not 0 <= resolution.recused_proxy_votes <= most:
+            error = UserError(N_("These members have {count} votes at most. Check the figures."), count=most)
+            raise ValidationError({"recused_proxy_votes": error})
