@@ -157,6 +157,8 @@ class MinutesRow(Struct, frozen=True, kw_only=True):
     body: str
     chaired_by: str
     secretary: str
+    scrutineers: str = ""
+    closes: time | None = None
 
 
 class ConvocationProgress(Struct, frozen=True, kw_only=True):

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from tests.helpers.assemblies.papers import read_pdf
 from tests.helpers.cli.runner import Run
 
 
@@ -106,6 +107,14 @@ def test_extract_with_a_malformed_list_of_resolutions_is_a_usage_error(
     result = run("--db", demo, "extract", "2027-AGO-01", f"--resolutions={text}", target)
     assert result.code == 2
     assert not target.exists()
+
+
+def test_extract_takes_the_paragraph_that_has_some_words(run: Run, demo: Path, tmp_path: Path) -> None:
+    reference = json.loads(run("--db", demo, "register", "list", "--json").out)[0]["reference"]
+    target = tmp_path / "extrait.pdf"
+    assert run("--db", demo, "extract", reference, "--paragraph", "introuvable", target).code == 1
+    assert run("--db", demo, "extract", reference, "--paragraph", "est presidee par", target).code == 0
+    assert "est présidée par" in read_pdf(target.read_bytes())
 
 
 def test_extract_of_an_unknown_resolution_is_refused(run: Run, demo: Path, tmp_path: Path) -> None:

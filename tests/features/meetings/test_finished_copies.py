@@ -1,6 +1,7 @@
 """Test that extracts, Word copies and the documents for the prefecture quote the finished minutes."""
 
 import io
+import re
 from dataclasses import replace
 from datetime import date
 
@@ -10,7 +11,10 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.meetings.minutes.documents.certified_extract import build_certified_extract
+from secretariat.features.meetings.minutes.documents.certified_extract import (
+    build_certified_extract,
+    list_optional_paragraphs,
+)
 from secretariat.features.meetings.voting.commands import RecordElection, StatedCandidate
 from secretariat.features.members.commands import EditMember
 from tests.helpers.assemblies.papers import read_pdf
@@ -61,6 +65,37 @@ def test_an_extract_quotes_a_decision_that_had_no_vote_and_nothing_else_of_the_t
     assert "5 membres présents" in extract
     assert "Décision : Ouvrir un compte." in extract
     assert [word for word in ("privé", "piano", "900 euros") if word in extract] == []
+
+
+def test_an_extract_carries_the_text_before_the_first_title_and_the_ticked_paragraphs(
+    app: Application, assembly: PaperAssembly
+) -> None:
+    text = "Le quorum manque.\n\n## 1. Budget\n\nAvant.\n\nSecret.\n\n{{vote 1}}\n\nAprès.\n\n{{election 1}}"
+    app.minutes.save_text(assembly.id, None, text)
+    app.minute_book.finish(assembly.id)
+    offered = {row.text: row for row in list_optional_paragraphs(app.minute_book.extract_choices(assembly.id))}
+    assert list(offered)[1:] == ["Avant.", "Secret.", "Après."]
+
+    file = io.BytesIO()
+    app.minute_book.print_extract(assembly.id, (1,), file, paragraphs=[offered["Après."], offered["Avant."]])
+
+    assert re.search(
+        r"5 membres présents\. Le quorum manque\. Budget Avant\. Résolution.* Après\.", read_pdf(file.getvalue())
+    )
+    assert "Secret" not in read_pdf(file.getvalue())
+    assert "Le quorum manque." in read_pack(app, assembly.id)[2]
+    assert any("Le quorum manque." in notice for notice in app.minute_book.build_filing_pack(assembly.id).missing)
+
+
+def test_an_extract_heads_an_election_with_its_own_title_rather_than_another_subject(
+    app: Application, assembly: PaperAssembly
+) -> None:
+    app.minutes.save_text(assembly.id, None, "## 1. Budget\n\n{{vote 1}}\n\n## 2. Questions diverses\n\n{{election 1}}")
+
+    extract = read_extract(app, assembly.id, 1)
+
+    assert "Questions diverses" not in extract
+    assert extract.count("Élection du bureau") == 1
 
 
 def test_renaming_the_association_and_people_changes_no_copy_of_finished_minutes(

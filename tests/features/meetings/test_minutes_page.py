@@ -324,10 +324,10 @@ def test_a_qualified_majority_and_a_recusal_are_printed_with_their_vote(assembly
 
     text = flat(assembly.app.minutes.page(assembly.id).blocks[key].text)
 
-    assert "Anne Fubert ne prend part ni au débat ni au vote (conjointe du vendeur)." in text
+    assert "Anne Fubert ne prend pas part au vote (conjointe du vendeur)." in text
     assert text.endswith(
         "par 3 voix pour et une contre. Majorité requise : deux tiers au moins des suffrages exprimés."
-        " Anne Fubert ne prend part ni au débat ni au vote (conjointe du vendeur)."
+        " Anne Fubert ne prend pas part au vote (conjointe du vendeur)."
     )
 
 
@@ -530,3 +530,53 @@ def test_an_excused_guest_is_named_apart_from_the_members_of_an_assembly(
     )
 
     assert "5 membres présents. Invité excusé : Zoé Roy." in read_minutes(app, assembly.id)
+
+
+def test_minutes_typed_afterwards_list_their_headings_as_the_agenda_on_request(
+    app: Application, assembly: PaperAssembly
+) -> None:
+    app.minutes.save_text(assembly.id, None, TEXT + "\n## 3. Sortie\n\nEn juin.")
+    assert "Ordre du jour" not in read_minutes(app, assembly.id)
+
+    change_header(app, assembly.id, lists_agenda=True)
+    assert "Ordre du jour :\n\n1. Budget\n2. Élection du bureau\n3. Sortie\n" in read_minutes(app, assembly.id)
+    assert "hors ordre du jour" not in read_minutes(app, assembly.id)
+
+    app.minutes.leave_out(assembly.id, "agenda")
+    assert not app.minutes.page(assembly.id).header.lists_agenda
+
+
+@pytest.mark.parametrize("ending", ["", "\nFait à Riom, le 13 mars."])
+def test_scrutineers_and_the_closing_hour_are_printed_and_return_with_a_discarded_correction(
+    app: Application, assembly: PaperAssembly, ending: str
+) -> None:
+    app.minutes.save_text(assembly.id, None, TEXT + ending)
+    change_header(app, assembly.id, scrutineers="Mme Léa Roux et Mme Zoé Roy")
+    app.minute_book.finish(assembly.id, closes=time(21, 30))
+    finished = app.minutes.page(assembly.id)
+    assert "Scrutatrices : Mme Léa Roux et Mme Zoé Roy." in read_minutes(app, assembly.id)
+    assert "La séance est levée à 21 h 30.\n\nFait " in read_minutes(app, assembly.id)
+
+    app.minute_book.correct(assembly.id)
+    change_header(app, assembly.id, scrutineers="", closes=None, lists_agenda=True)
+    app.minute_book.discard_correction(assembly.id)
+
+    assert app.minutes.page(assembly.id) == finished
+    assert app.minute_book.verify() is None
+
+
+@pytest.mark.parametrize(
+    ("title", "is_announced"),
+    [("Élection des dirigeants", True), ("Élections", True), ("Élection du vérificateur aux comptes", False)],
+)
+def test_elections_of_the_board_and_the_bureau_stand_under_the_item_that_announces_both(
+    app: Application, assembly: PaperAssembly, title: str, is_announced: bool
+) -> None:
+    assembly.add_item(title)
+    convene(assembly)
+
+    for kind, offices in ((CommitteeKind.BOARD, ()), (CommitteeKind.BUREAU, (MandateFunction.TREASURER,))):
+        candidate = StatedCandidate(person=assembly.people[2], offices=offices)
+        election = RecordElection(meeting_id=assembly.id, committee_id=kind, candidates=(candidate,))
+        key = build_election_key(app.voting.record_election(election))
+        assert ("hors ordre du jour" not in app.minutes.page(assembly.id).blocks[key].text) is is_announced

@@ -71,6 +71,9 @@ def test_minutes_seal_their_text_annexes_and_results_under_fixed_names(
             "chair": "Anne Aubert",
             "secretary": "",
             "left_out": [],
+            "scrutineers": "",
+            "closing_hour": "",
+            "lists_agenda": False,
         },
         "annexes": [{"title": "Budget", "file_name": "budget.txt", "digest": sha256(ANNEX).hexdigest()}],
         "resolutions": [

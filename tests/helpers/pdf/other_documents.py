@@ -5,7 +5,7 @@ from __future__ import annotations
 import io
 from dataclasses import replace
 
-from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent, write_minutes
+from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
 from secretariat.pdf.printed_list import Align, PdfColumn, PrintedList, write_listing
 from secretariat.pdf.signature_blocks import DocumentSignatory
@@ -77,10 +77,6 @@ def build_sample_minutes_pdf(body: str = BODY, **changes) -> bytes:  # type: ign
         title="Procès-verbal de l’assemblée générale",
         state="Projet",
         facts=(("Lieu", "Amphi Cassin"), ("Quorum", "Atteint")),
-        agenda=("Rapport moral",),
-        attendees=tuple(
-            Attendee(name=f"Personne {n}", mode=mode, detail="Pixel") for n, mode in enumerate(list(AttendeeGroup) * 3)
-        ),
         body=body,
         signatories=SIGNATORIES,
         mark="Empreinte 7ead81a4",

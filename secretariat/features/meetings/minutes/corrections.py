@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import asdict, replace
+from datetime import time
 from hashlib import sha256
 
 from sqlalchemy import select
@@ -133,6 +134,9 @@ def _restore_sealed_values(minutes: MeetingMinutes, content: VersionContent) -> 
     minutes.chaired_by = sealed.get("chair", "")
     minutes.secretary = sealed.get("secretary", "")
     minutes.left_out = sealed.get("left_out") or None
+    minutes.scrutineers = sealed.get("scrutineers", "")
+    minutes.closes = time.fromisoformat(sealed["closing_hour"]) if sealed.get("closing_hour") else None
+    minutes.lists_agenda = sealed.get("lists_agenda", False)
     minutes.kind = MinutesKind(content.kind)
 
 

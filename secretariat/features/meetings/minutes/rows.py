@@ -10,6 +10,7 @@ import msgspec
 from secretariat.core.structs import Struct
 from secretariat.features.meetings.minutes.book_rows import SignedDocumentRow
 from secretariat.features.meetings.minutes.rules.paragraphs import join_sentences
+from secretariat.features.meetings.minutes.rules.signing_line import has_signing_line
 from secretariat.features.meetings.rules.minutes_text import join_paragraphs, parse_block, split_paragraphs
 from secretariat.features.meetings.rules.states import MinutesKind
 from secretariat.pdf.signature_blocks import DocumentSignatory
@@ -24,6 +25,9 @@ class MinutesHeader(Struct, frozen=True, kw_only=True):
     place: str
     chair: str
     secretary: str
+    scrutineers: str
+    closes: time | None
+    lists_agenda: bool = False
 
 
 class OpeningSentence(Struct, frozen=True, kw_only=True):
@@ -71,10 +75,12 @@ class MinutesPage(Struct, frozen=True, kw_only=True):
 
     Attributes:
         state_line: The line under the subtitle, which marks a draft or a later version.
+        is_brief: Whether the opening says only who came, as in a committee's « compte rendu ».
         is_quotable: Whether a Word copy can be made.
         has_unprepared_votes: Whether the agenda announces a vote or an election that has no block yet.
         people: The names to offer as chair or minute-taker, officers first.
         attendance: The attendance in one line; empty if none was entered.
+        closing: The sentence on the closing hour; empty if none was entered.
     """
 
     meeting_id: int
@@ -87,12 +93,14 @@ class MinutesPage(Struct, frozen=True, kw_only=True):
     versions: tuple[SignedDocumentRow, ...]
     is_started: bool
     is_finished: bool = False
+    is_brief: bool = False
     is_quotable: bool = True
     has_unprepared_votes: bool = False
     people: tuple[str, ...] = ()
     attendance: str = ""
     opening: tuple[OpeningSentence, ...] = ()
     blocks: Mapping[str, MinutesBlock] = msgspec.field(default_factory=dict)
+    closing: str = ""
     signing_line: str = ""
     followed: tuple[FollowedTask, ...] = ()
     issues: tuple[MinutesIssue, ...] = ()
@@ -104,7 +112,10 @@ class MinutesPage(Struct, frozen=True, kw_only=True):
         for paragraph in split_paragraphs(self.text):
             block = self.blocks.get(parse_block(paragraph))
             parts.append(block.text if block else paragraph)
-        return join_paragraphs((*parts, self.signing_line))
+        parts.append(self.signing_line)
+        signing_ranks = [rank for rank, part in enumerate(parts) if has_signing_line(part)]
+        parts.insert(signing_ranks[-1] if signing_ranks else len(parts), self.closing)
+        return join_paragraphs(parts)
 
 
 def join_opening(sentences: Iterable[OpeningSentence]) -> str:

@@ -13,7 +13,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.core.structs import Struct
 from secretariat.features.meetings.rules.minutes_text import split_annexes
-from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_ITEM, ITEM_BODY, NEXT_ITEM
+from secretariat.pdf.accessibility_tags import FIRST_ITEM, ITEM_BODY, NEXT_ITEM
 from secretariat.pdf.archive_metadata import EmbeddedFile
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, PlacedText, Strip, gap, keep_last_lines_with_next, paragraph
@@ -28,9 +28,8 @@ from secretariat.pdf.text_wrapping import break_lines
 from secretariat.pdf.writer import PdfWriter, create_pdf
 
 _LABEL_WIDTH = 42.0
-_LIST_TEXT_SIZE = 9.5  # of the facts and the agenda
+_LIST_TEXT_SIZE = 9.5  # of the facts
 _LIST_PITCH = 4.9
-_AGENDA_INDENT = 8.0
 _LINES_KEPT_WITH_OUTCOME = 2
 
 
@@ -61,6 +60,7 @@ class MinutesContent(Struct, frozen=True, kw_only=True):
         body: Markdown text.
         state: Line under the title, such as « Projet soumis à approbation ».
         facts: (label, text) pairs: date, place, chair, secretary, quorum…
+        agenda, attendees: Only in the Word copy of minutes that an earlier version finished, whose PDF is archived.
         mark: Line in the last footer of a PDF (its fingerprint), or in each footer of a Word document.
     """
 
@@ -102,15 +102,7 @@ def write_minutes(
 def _lay_out_minutes(pdf: PdfWriter, minutes: MinutesContent) -> list[Block]:
     lines = tuple(text for text in (minutes.subtitle, minutes.state) if text)
     start = build_heading_strips(minutes.title, lines, wide=TEXT_WIDTH)
-    start += _lay_out_facts(minutes.facts) + _lay_out_agenda(minutes.agenda)
-
-    # Without facts, the body describes the opening and comes first, as on screen; the names go last.
-    names = [strip for block in lay_out_markdown(format_attendee_groups(minutes.attendees)) for strip in block.strips]
-    last_blocks = []
-    if minutes.facts:
-        start += names
-    elif names:
-        last_blocks.append(Block(tuple(names)))
+    start += _lay_out_facts(minutes.facts)
 
     signatures = build_signature_strips(pdf, minutes.signatories, signing_height=22.0)
     body_text, annexes_text = split_annexes(minutes.body)
@@ -122,7 +114,7 @@ def _lay_out_minutes(pdf: PdfWriter, minutes: MinutesContent) -> list[Block]:
         body = keep_last_lines_with_next(body)
         signatures = [*(strip._replace(keeps_with_next=True) for strip in signatures[:-1]), signatures[-1]]
 
-    return [Block(tuple(start)), *body, Block(tuple(signatures)), *annexes, *last_blocks]
+    return [Block(tuple(start)), *body, Block(tuple(signatures)), *annexes]
 
 
 def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
@@ -193,22 +185,6 @@ def _lay_out_facts(facts: Sequence[tuple[str, str]]) -> list[Strip]:
     return strips
 
 
-def _lay_out_agenda(items: Sequence[str]) -> list[Strip]:
-    if not items:
-        return []
-
-    size = _LIST_TEXT_SIZE
-    text_width = TEXT_WIDTH - _AGENDA_INDENT
-    strips = _lay_out_heading(_("Agenda"))
-    for number, text in enumerate(items, start=1):
-        rows = paragraph(text, x=MARGIN + _AGENDA_INDENT, wide=text_width, size=size, pitch=_LIST_PITCH, mark=ITEM_BODY)
-        item_tag = NEXT_ITEM if number > 1 else FIRST_ITEM
-        number_text = PlacedText(MARGIN, rows[0].texts[0].baseline, ((Face.REGULAR, f"{number}."),), size, item_tag)
-        rows[0] = Strip(_LIST_PITCH, (number_text, *rows[0].texts), keeps_with_next=rows[0].keeps_with_next)
-        strips += rows
-    return strips
-
-
 def format_attendee_groups(attendees: Sequence[Attendee]) -> str:
     """Format the attendance list as Markdown: one paragraph for each group, with its count and its names."""
     paragraphs = []
@@ -223,7 +199,3 @@ def format_attendee_groups(attendees: Sequence[Attendee]) -> str:
                 _("**{label}** ({count}): {names}", label=_(mode.value), count=len(names), names=", ".join(names))
             )
     return "\n\n".join(paragraphs)
-
-
-def _lay_out_heading(text: str) -> list[Strip]:
-    return [gap(3.0), *paragraph(text, size=11.0, pitch=6.2, face=Face.BOLD, keeps_with_next=True, mark=CHAPTER)]

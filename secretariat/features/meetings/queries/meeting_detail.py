@@ -10,6 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.date_arithmetic import add_months
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import Reason
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.association import queries as association_queries
@@ -71,38 +72,11 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
     presences = Counter(row.presence for row in session.execute(_select_presences(meeting.id)) if row.votes)
     committee, frozen_at = session.execute(_select_committee_and_roll(meeting.id, meeting.committee_id)).one()
 
-    return MeetingDetail(
-        id=meeting.id,
-        version=meeting.version,
-        reference=meeting.reference,
-        kind=meeting.kind,
-        title=meeting.title,
-        held_on=meeting.held_on,
-        starts=meeting.starts,
-        ends=meeting.ends,
-        time_zone=meeting.time_zone,
+    return copy_fields(
+        MeetingDetail,
+        meeting,
         today=today,
-        committee_id=meeting.committee_id,
         committee=committee or "",
-        room=meeting.room,
-        street=meeting.street,
-        postcode=meeting.postcode,
-        city=meeting.city,
-        video_link=meeting.video_link,
-        video_opens=meeting.video_opens,
-        rank=meeting.rank,
-        convened_by=meeting.convened_by,
-        candidacy_text=meeting.candidacy_text,
-        voting_link=meeting.voting_link,
-        voting_instructions=meeting.voting_instructions,
-        prints_standard_texts=meeting.prints_standard_texts,
-        proxies_due_on=meeting.proxies_due_on,
-        proxies_due_at=meeting.proxies_due_at,
-        roll_on=meeting.roll_on,
-        state=meeting.state,
-        minutes_state=meeting.minutes_state,
-        convened_on=meeting.convened_on,
-        convocation_channel=meeting.convocation_channel,
         statutes=statutes,
         agenda=agenda,
         documents=load_document_rows(session, meeting.id),
@@ -121,15 +95,10 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
         roll_frozen_at=frozen_at,
         presences=presences,
         is_past=meeting.is_past_on(today),
-        totals=meeting.totals,
-        lists_attendees=meeting.lists_attendees,
-        blank_proxies=meeting.blank_proxies,
         gaps=load_convocation_gaps(
             session, meeting, len(agenda), today, is_informal=statutes.leaves_informal(meeting.kind)
         ),
         latest_on=_compute_latest_date(meeting, statutes, association),
-        candidacies_due_on=meeting.candidacies_due_on,
-        first_meeting_id=meeting.first_meeting_id,
     )
 
 
@@ -163,20 +132,10 @@ def compute_convocation_digest(detail: MeetingDetail) -> str:
     content = (
         detail.kind.value,
         detail.title,
-        detail.held_on,
-        detail.starts,
-        detail.room,
-        detail.street,
-        detail.postcode,
-        detail.city,
-        detail.video_link,
-        detail.video_opens,
+        [getattr(detail, name) for name in Meeting.list_announced_columns()],
         detail.rank,
         detail.convened_by,
         detail.candidacy_text,
-        detail.voting_link,
-        detail.voting_instructions,
-        detail.prints_standard_texts,
         detail.proxies_due_on,
         detail.proxies_due_at,
         detail.roll_on,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Collection, Mapping
 from datetime import date
 
 from secretariat.core.rich_text import MarkdownLine, join_run_texts, parse_markdown
@@ -18,6 +19,10 @@ _OFFICE_ELECTION = re.compile(
 _BOARD_ELECTION = re.compile(
     r"\b((re)?elections?|elire|renouvellement)\b.*"
     r"(?<!par le )\b(conseil|ca|administrat(eur|rice)s?|comite directeur|dirigeants|tiers sortant|board)\b"
+)
+
+_ANY_ELECTION = re.compile(
+    r"^elections?\W*$|\b(elections?|renouvellement)\b.*\b(dirigeante?s?|conseil.* et .*bureau|bureau et .*conseil)\b"
 )
 
 _MEETING_OFFICERS = re.compile(r"\bde (la )?seance|\bbureau de (vote|l.assemblee|l.ag\b)|d.honneur")
@@ -119,6 +124,21 @@ def is_office_election_title(title: str) -> bool:
     """Return whether a title, such as « Élection du trésorier », elects officers of the association."""
     folded = normalize(title)
     return bool(_OFFICE_ELECTION.search(folded)) and not _MEETING_OFFICERS.search(folded)
+
+
+def find_election_item(
+    titles: Mapping[int, str], taken_ids: Collection[int | None], *, elects_bureau: bool
+) -> int | None:
+    """Return the id of the agenda item that announces the election of the bureau, or else of the board, if any does.
+
+    An item that names the body comes first, unless it is taken by another election. « Élection des dirigeants » is for
+    both bodies.
+    """
+    for item_id, title in titles.items():
+        elects_board = is_board_election_title(title) and bool(_BOARD_ELECTION.search(normalize(title)))
+        if item_id not in taken_ids and (is_office_election_title(title) if elects_bureau else elects_board):
+            return item_id
+    return next((item_id for item_id, title in titles.items() if _ANY_ELECTION.search(normalize(title))), None)
 
 
 def mentions_board(text: str) -> bool:

@@ -50,7 +50,7 @@ def strip_blocks(text: str) -> str:
     return join_paragraphs(part for part in split_paragraphs(text) if not parse_block(part))
 
 
-def _parse_heading(paragraph: str) -> str:
+def parse_heading(paragraph: str) -> str:
     """Return a heading as plain text without its number; empty for another paragraph."""
     match = _HEADING.match(paragraph.replace("\\", ""))
     return match["title"].strip("* ") if match else ""
@@ -61,7 +61,7 @@ def find_block_headings(text: str) -> dict[str, str]:
     headings = {}
     heading = ""
     for paragraph in split_paragraphs(text):
-        heading = _parse_heading(paragraph) or heading
+        heading = parse_heading(paragraph) or heading
         if key := parse_block(paragraph):
             headings[key] = heading
     return headings
@@ -69,7 +69,7 @@ def find_block_headings(text: str) -> dict[str, str]:
 
 def find_section_end(text: str, title: str) -> int | None:
     """Return the position that ends the section with this heading; None if there is none."""
-    headings = [_parse_heading(paragraph) for paragraph in split_paragraphs(text)]
+    headings = [parse_heading(paragraph) for paragraph in split_paragraphs(text)]
     start = next((rank for rank, heading in enumerate(headings) if is_same_name(heading, title)), None)
     if start is None:
         return None
@@ -82,7 +82,7 @@ def find_text_above(text: str, key: str) -> list[str]:
     rank = parts.index(format_block(key))
 
     def is_prose(part: str) -> bool:
-        return not _parse_heading(part) and not parse_block(part).startswith(("vote", "election"))
+        return not parse_heading(part) and not parse_block(part).startswith(("vote", "election"))
 
     above = list(takewhile(is_prose, reversed(parts[:rank])))[::-1]
     return [part for part in above if not parse_block(part)]
@@ -92,7 +92,7 @@ def has_text_beside(text: str, key: str) -> bool:
     """Return whether a paragraph is typed just above or just below a block."""
     parts = split_paragraphs(text)
     rank = parts.index(format_block(key))
-    return any(not (_parse_heading(part) or parse_block(part)) for part in parts[max(rank - 1, 0) : rank + 2])
+    return any(not (parse_heading(part) or parse_block(part)) for part in parts[max(rank - 1, 0) : rank + 2])
 
 
 def _is_empty_topic(paragraph: str, following: str) -> bool:

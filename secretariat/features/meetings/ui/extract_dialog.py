@@ -2,22 +2,31 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from functools import partial
+from typing import TypeVar
 
-from PySide6.QtCore import QSize, Signal
+from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
+from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.association.rows import SignerRow
 from secretariat.features.association.signers import select_signers
-from secretariat.features.meetings.minutes.documents.certified_extract import WHOLE_TEXT_NOTICE, needs_whole_text
+from secretariat.features.meetings.minutes.documents.certified_extract import (
+    WHOLE_TEXT_NOTICE,
+    format_plain_text,
+    list_optional_paragraphs,
+    list_preamble,
+    needs_whole_text,
+)
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, VotePassage
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.ui.icon_row import build_icon_row
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, wrap_layout
+from secretariat.ui.pdf_output import PdfWriteFunction
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, fill_layout, label, row, wrap_layout
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -26,14 +35,11 @@ _SIZE = QSize(640, 560)
 
 _MAX_CHECKBOX_LENGTH = 72
 
+Key = TypeVar("Key")
+
 
 class ExtractDialog(ModalDialog):
-    """Ask for the contents and the signatory of a certified extract of the minutes.
-
-    ``chosen`` emits ``(resolution numbers, whether to include elections, decisions, signatory's name and title)``.
-    """
-
-    chosen = Signal(tuple, bool, tuple, str, str)
+    """A dialog that asks for the contents and the signatory of a certified extract of the minutes."""
 
     def __init__(
         self,
@@ -43,6 +49,7 @@ class ExtractDialog(ModalDialog):
         signers: Sequence[SignerRow],
     ) -> None:
         super().__init__(parent, _("Certified extract"), detail.title, size=_SIZE)
+        self._meeting_id = detail.id
         votes = minutes.votes
         usual = select_signers(signers)
         usual_names = format_list([signer.name for signer in usual])
@@ -57,7 +64,7 @@ class ExtractDialog(ModalDialog):
         self.boxes = {
             vote.number: _build_checkbox(
                 _("No. {number}: {title}", number=vote.number, title=vote.title),
-                re.sub(r"[*\\]", "", vote.text) or vote.title,  # without its Markdown marks
+                format_plain_text(vote.text) or vote.title,
             )
             for vote in votes
             if vote.number is not None
@@ -76,7 +83,19 @@ class ExtractDialog(ModalDialog):
         self._votes = votes
         self.whole_text_warning = wrap_layout(column(build_icon_row("alert", "warn", _(WHOLE_TEXT_NOTICE))))
         holder = Panel("card", margins=(12, 8, 12, 8), spacing=6)
-        holder.add(*self._all_boxes, None)
+        self.preamble = label(format_plain_text("\n\n".join(list_preamble(minutes))), wrap=True)
+        if self.preamble.text():
+            introduction = _("The extract gives the attendance, the quorum and this text of yours:")
+            holder.add(label(introduction, "field"), self.preamble, divider_line())
+        holder.add(*self._all_boxes)
+
+        self.paragraph_boxes = {}
+        for passage in list_optional_paragraphs(minutes):
+            text = format_plain_text(passage.text) or _("Picture")
+            self.paragraph_boxes[passage] = _build_checkbox(" ".join(text.split()), text)
+        if self.paragraph_boxes:
+            holder.add(divider_line(), label(_("Other paragraphs"), "field"), *self.paragraph_boxes.values())
+        holder.add(None)
 
         self.all_button = button(pgettext("resolutions", "All"), "link", compact=True)
         self.none_button = button(pgettext("resolutions", "None"), "link", compact=True)
@@ -105,7 +124,7 @@ class ExtractDialog(ModalDialog):
         self.submit_button = self.add_form_buttons(_("Show the extract"), icon="file", on=self.submit, is_default=True)
 
         form.submitted.connect(self.submit)
-        for box in self._all_boxes:
+        for box in (*self._all_boxes, *self.paragraph_boxes.values()):
             box.toggled.connect(lambda _is_on: self._update_count())
 
         form.set_values({"name": usual_names, "quality": self._signatory_titles.get(usual_names, "")})
@@ -114,7 +133,7 @@ class ExtractDialog(ModalDialog):
 
     def selected_numbers(self) -> tuple[int, ...]:
         """Return the numbers of the ticked resolutions."""
-        return tuple(number for number, box in self.boxes.items() if box.isChecked())
+        return _list_ticked(self.boxes)
 
     @property
     def _includes_elections(self) -> bool:
@@ -124,17 +143,23 @@ class ExtractDialog(ModalDialog):
         return self._includes_elections if vote.number is None else self.boxes[vote.number].isChecked()
 
     def submit(self) -> None:
-        """Close the dialog and emit ``chosen`` if the form is valid and at least one box is ticked."""
+        """Accept the dialog if the form is valid and at least one box is ticked."""
         if self.form.validate_all() and self.submit_button.isEnabled():
             self.accept()
-            decisions = tuple(text for text, box in self.decision_boxes.items() if box.isChecked())
-            self.chosen.emit(
-                self.selected_numbers(),
-                self._includes_elections,
-                decisions,
-                self.name.text().strip(),
-                self.quality.text().strip(),
-            )
+
+    def bind_choices(self, app: Application) -> PdfWriteFunction:
+        """Return the function that writes the extract as it is chosen now."""
+        print_extract = partial(
+            app.minute_book.print_extract,
+            self._meeting_id,
+            self.selected_numbers(),
+            with_elections=self._includes_elections,
+            decisions=_list_ticked(self.decision_boxes),
+            paragraphs=_list_ticked(self.paragraph_boxes),
+            name=self.name.text().strip(),
+            quality=self.quality.text().strip(),
+        )
+        return lambda target, progress: print_extract(target, progress=progress)
 
     def _set_all_checked(self, *, is_ticked: bool) -> None:
         for box in self._all_boxes:
@@ -148,8 +173,12 @@ class ExtractDialog(ModalDialog):
     def _update_count(self) -> None:
         count = sum(box.isChecked() for box in self._all_boxes)
         self.count_label.setText(ngettext("{count} resolution selected", "{count} resolutions selected", count))
-        self.submit_button.setEnabled(count > 0)
+        self.submit_button.setEnabled(bool(count or _list_ticked(self.paragraph_boxes)))
         self.whole_text_warning.setVisible(needs_whole_text(filter(self._is_chosen, self._votes)))
+
+
+def _list_ticked(boxes: Mapping[Key, QCheckBox]) -> tuple[Key, ...]:
+    return tuple(key for key, box in boxes.items() if box.isChecked())
 
 
 def _build_checkbox(text: str, tip: str) -> QCheckBox:

@@ -79,33 +79,8 @@ class MeetingPrintActions:
             self._context.notify(_("This meeting has no resolutions, so no extract can be created."), kind="refused")
             return
         dialog = ExtractDialog(self._owner, detail, minutes, signers)
-        dialog.chosen.connect(partial(self._print_extract, detail))
+        dialog.accepted.connect(lambda: self._preview(detail, _("Certified extract"), dialog.bind_choices(self._app)))
         dialog.open()
-
-    def _print_extract(
-        self,
-        detail: MeetingDetail,
-        numbers: tuple[int, ...],
-        with_elections: bool,
-        decisions: tuple[str, ...],
-        name: str,
-        quality: str,
-    ) -> None:
-        app = self._app
-        self._preview(
-            detail,
-            _("Certified extract"),
-            lambda target, progress: app.minute_book.print_extract(
-                detail.id,
-                numbers,
-                target,
-                with_elections=with_elections,
-                decisions=decisions,
-                name=name,
-                quality=quality,
-                progress=progress,
-            ),
-        )
 
     def _choose_election(self, detail: MeetingDetail, elections: Sequence[ElectionRow]) -> None:
         if not elections:

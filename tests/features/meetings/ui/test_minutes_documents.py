@@ -29,6 +29,7 @@ def test_extract_dialog_takes_the_ticked_resolutions_and_proposes_who_certifies(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle, qtbot: QtBot
 ) -> None:
     name_signatories(app, meeting)
+    app.minutes.save_text(meeting, None, "Le **quorum** manque.\n\n## Banque\n\nUn débat.")
     settle()
     detail = page.view.detail
     assert detail is not None
@@ -38,6 +39,8 @@ def test_extract_dialog_takes_the_ticked_resolutions_and_proposes_who_certifies(
     extract = dialog(ExtractDialog)
     assert (extract.name.text(), extract.quality.text()) == ("Alix Renard", "Présidente")
     assert not extract.submit_button.isEnabled()
+    assert extract.preamble.text() == "Le quorum manque."
+    assert [box.isChecked() for box in extract.paragraph_boxes.values() if box.text() == "Un débat."] == [False]
 
     extract.boxes[2].setChecked(True)
     extract.boxes[4].setChecked(True)

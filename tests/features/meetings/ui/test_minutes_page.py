@@ -242,6 +242,17 @@ def test_the_header_rewrites_the_opening_and_a_sentence_is_left_out_then_restore
     assert "à 20 h" in editor_text(view)
     assert "salle des fêtes" in editor_text(view)
 
+    user.type("22h15")
+    user.press("Tab")
+    user.type("Léa Roux", into=view.header.scrutineers)
+    user.press("Tab")
+    club.context.opened.minutes.save_text(view.meeting_id, None, "## 1. Budget")
+    settle(club)
+    view.header.lists_agenda.click()
+    settle(club)
+    for words in ("La séance est levée à 22 h 15.", "Scrutateur : Léa Roux.", "Ordre du jour :"):
+        assert words in editor_text(view)
+
     click_passage(view, "meeting")
     menu = QApplication.activePopupWidget()
     menu.actions()[1].trigger()

@@ -3,7 +3,7 @@
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
@@ -176,6 +176,21 @@ def test_a_changed_article_leads_to_its_rule_and_the_new_statutes_join_the_pack(
         assert "Statuts.pdf" in visible_text(dialog(PrefecturePackDialog))
         dialog(PrefecturePackDialog).reject()
     assert routes == [StatutesRoute(app.meetings.detail(assembly).held_on)]
+
+
+def test_a_declaration_stays_due_after_more_than_a_year(
+    page: MeetingsPage, app: Application, meeting: int, settle: Settle, clock: FixedClock
+) -> None:
+    ending_mandate = app.committees.mandates(app.meetings.detail(meeting).committee_id)[-1]
+    app.committees.end_mandate(EndMandate(mandate_id=ending_mandate.id, ended_on=date(2027, 6, 17)))
+    name_signatories(app, meeting)
+    app.minute_book.finish(meeting)
+    clock.instant += timedelta(days=500)
+
+    _view, panel = show_minutes(page, settle, meeting)
+
+    assert "Déclarer le changement de dirigeants" in visible_text(panel)
+    assert panel.buttons["pack"].property("kind") == "primary"
 
 
 def test_finished_minutes_offer_the_filing_pack_the_declaration_the_mailing_and_an_extract(

@@ -2,24 +2,93 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from itertools import groupby
+from collections.abc import Collection, Iterable, Sequence
+from itertools import groupby, takewhile
+from typing import NamedTuple
 
 from secretariat.core.french_wording import drop_repeated_association
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_long_date
-from secretariat.core.rich_text import escape_markdown_inline
+from secretariat.core.rich_text import MarkdownLine, escape_markdown_inline, join_run_texts, parse_markdown
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, VotePassage
+from secretariat.features.meetings.minutes.rules.marked_lines import read_decisions
 from secretariat.features.meetings.minutes.rules.paragraphs import format_markdown_heading
-from secretariat.features.meetings.minutes.rules.signing_line import remove_signing_line
+from secretariat.features.meetings.minutes.rules.signing_line import has_signing_line, remove_signing_line
 from secretariat.features.meetings.pdf.minutes import MinutesContent
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.agenda_titles import guess_subject
+from secretariat.features.meetings.rules.minutes_text import parse_heading, split_paragraphs
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
 WHOLE_TEXT_NOTICE = N_(
     "The extract will contain the whole text of the minutes, because a vote cannot be told from the rest. "
     "Read it before you hand it over."
 )
+
+
+class ExtractPassage(NamedTuple):
+    """A passage of printed minutes in Markdown, with its position among their characters and the heading above it."""
+
+    position: int
+    heading: str
+    text: str
+
+
+def format_plain_text(markdown: str) -> str:
+    """Return the words of a passage, with a line for each paragraph, list item or row of a table."""
+    lines = []
+    for part in parse_markdown(markdown):
+        rows = [(part.runs,)] if isinstance(part, MarkdownLine) else part.rows
+        lines += [" · ".join(map(join_run_texts, cells)) for cells in rows]
+    return "\n".join(lines)
+
+
+def list_preamble(minutes: QuotableMinutes) -> list[str]:
+    """List the paragraphs typed before the first title. A text without a title has none: they would be all of it."""
+    typed = split_paragraphs(minutes.typed_text)
+    # Version 1.2.0 stored a reference in place of each title.
+    first = list(takewhile(lambda part: not part.startswith(("#", "{{item")), typed))
+    printed = split_paragraphs(minutes.document.body)
+    return [] if first == typed else [part for part in first if part in printed]
+
+
+def list_optional_paragraphs(minutes: QuotableMinutes) -> list[ExtractPassage]:
+    """List the paragraphs that are no vote or decision, and that an extract carries only on request."""
+    carried = (minutes.opening, minutes.attendance, minutes.rules, *list_preamble(minutes))
+    quoted = {part for text in (*carried, *(vote.text for vote in minutes.votes)) for part in split_paragraphs(text)}
+
+    passages = []
+    heading = ""
+    end = 0
+    for part in split_paragraphs(minutes.document.body):
+        end = minutes.document.body.find(part, end) + len(part)
+        heading = parse_heading(part) or heading
+        is_decision = len(read_decisions(part)) == len(part.splitlines())
+        if not (parse_heading(part) or part in quoted or is_decision or has_signing_line(part)):
+            passages.append(ExtractPassage(end - len(part), heading, part))
+    return passages
+
+
+def _locate_votes(
+    minutes: QuotableMinutes, chosen: Collection[VotePassage], preamble: list[str]
+) -> list[ExtractPassage]:
+    """Return the passages of the chosen votes. An election under another subject's heading goes under its own title."""
+    passages = []
+    position = 0
+    for vote in filter(lambda vote: vote.text, minutes.votes):
+        parts = split_paragraphs(vote.text)
+        for part in parts:
+            position = max(position, minutes.document.body.find(part, position))
+
+        heading = vote.heading
+        has_own_title = parts[0] == f"**{escape_markdown_inline(vote.title)}**"
+        if vote.is_election and has_own_title and guess_subject(heading) is not AgendaSubject.ELECTION:
+            heading = vote.title
+            del parts[0]
+        if vote in chosen:
+            passages.append(ExtractPassage(position, heading, "\n\n".join(p for p in parts if p not in preamble)))
+    return passages
 
 
 def needs_whole_text(votes: Iterable[VotePassage]) -> bool:
@@ -32,11 +101,15 @@ def build_certified_extract(
     votes: Sequence[VotePassage],
     *,
     decisions: Sequence[str] = (),
+    paragraphs: Sequence[ExtractPassage] = (),
     source_note: str,
     signing_line: str,
     signatories: tuple[DocumentSignatory, ...],
 ) -> MinutesContent:
-    """Build an extract that quotes the attendance, votes and decisions (AG-35); ``source_note`` names its source."""
+    """Build an extract that quotes the attendance, the preamble and what was chosen (AG-35).
+
+    ``source_note`` names its source.
+    """
     source = minutes.document
     introduction = _(
         "Extract of the minutes {of_meeting} of {association}, held on {date}.",
@@ -55,10 +128,16 @@ def build_certified_extract(
         blocks.append(minutes.attendance)
         if any(not vote.is_election for vote in votes):
             blocks.append(minutes.rules)
-        for heading, passages in groupby(votes, key=lambda vote: vote.heading):
+        preamble = list_preamble(minutes)
+        blocks += preamble
+        chosen = sorted((*_locate_votes(minutes, votes, preamble), *paragraphs), key=lambda passage: passage.position)
+        for heading, passages in groupby(chosen, key=lambda passage: passage.heading):
             blocks.append(heading and format_markdown_heading(escape_markdown_inline(heading)))
             blocks += [passage.text for passage in passages]
-        blocks += [_("**Decision:** {text}", text=escape_markdown_inline(text)) for text in decisions]
+        quoted_decisions = read_decisions("\n".join(blocks))
+        for text in decisions:
+            if text not in quoted_decisions:
+                blocks.append(_("**Decision:** {text}", text=escape_markdown_inline(text)))
 
     blocks.append(escape_markdown_inline(source_note))
     blocks += ["**{}**".format(_("Certified true extract")), signing_line]

@@ -19,8 +19,8 @@ from secretariat.features.meetings.rules.minutes_text import find_block_headings
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
-# An extract does not say who held whose proxy at an assembly, or who came late: a bank need not know.
-_QUOTED_ATTENDANCE = ("attendance", "minors", "non_voters", "guests", "overruled", "quorum")
+# An extract says only on request who held whose proxy at an assembly, or who came late: a bank need not know.
+_QUOTED_ATTENDANCE = ("attendance", "minors", "non_voters", "online", "guests", "excused_guests", "overruled", "quorum")
 
 
 class VotePassage(Struct, frozen=True, kw_only=True):
@@ -43,7 +43,7 @@ class QuotableMinutes(Struct, frozen=True, kw_only=True):
     """Hold printed minutes, with the Markdown passages of which an extract is made.
 
     ``of_meeting`` reads « de l’assemblée générale ordinaire ». Only earlier versions have ``rules``, on how all
-    the resolutions were voted.
+    the resolutions were voted. ``typed_text`` is the user's own text, which a version seals in its record.
     """
 
     document: MinutesContent
@@ -56,6 +56,7 @@ class QuotableMinutes(Struct, frozen=True, kw_only=True):
     rules: str = ""
     votes: tuple[VotePassage, ...] = ()
     decisions: tuple[str, ...] = ()  # those taken without a vote, as plain text
+    typed_text: str = ""
 
     def select_votes(self, numbers: Sequence[int], *, with_elections: bool) -> list[VotePassage]:
         """Return the resolutions that have these numbers, and the elections if asked, in the order of the minutes."""
@@ -85,7 +86,7 @@ class QuotableMinutes(Struct, frozen=True, kw_only=True):
         }
 
     @classmethod
-    def from_json(cls, data: Mapping[str, Any], logo: bytes | None) -> QuotableMinutes:
+    def from_json(cls, data: Mapping[str, Any], logo: bytes | None, typed_text: str = "") -> QuotableMinutes:
         """Read the values of ``to_json``, and add a logo to the letterhead."""
         head = data["letterhead"]
         letterhead = Letterhead(
@@ -129,6 +130,7 @@ class QuotableMinutes(Struct, frozen=True, kw_only=True):
             rules=data["rules"],
             votes=votes,
             decisions=tuple(data.get("decisions", ())),
+            typed_text=typed_text,
         )
 
 
@@ -161,6 +163,7 @@ def build_quotable_minutes(
             for block in votes
         ),
         decisions=tuple(read_decisions(page.text)),
+        typed_text=page.text,
     )
 
 

@@ -82,6 +82,8 @@ def load_stored_header(session: Session, meeting: Meeting) -> MinutesHeader:
         place=", ".join(filter(None, (meeting.room, meeting.street, meeting.city))),
         chair=minutes.chaired_by,
         secretary=minutes.secretary,
+        scrutineers=minutes.scrutineers,
+        closes=minutes.closes,
     )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date, timedelta
 
 from sqlalchemy.orm import Session
@@ -68,6 +69,7 @@ def load_meeting_facts(
         agenda=tuple(item.title for item in agenda),
         chair=names.add_office(names.format_typed_name(header.chair)),
         secretary=names.add_office(names.format_typed_name(header.secretary)),
+        scrutineers=tuple(filter(None, map(names.format_typed_name, re.split(r"[,;]| et ", header.scrutineers)))),
         attendance=attendance.build_opening_fact(),
         lists_attendees=meeting.lists_attendees,
         movements=attendance.list_movements({vote.key: vote.subject.title for vote in votes}),

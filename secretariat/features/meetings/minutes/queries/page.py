@@ -11,7 +11,7 @@ from datetime import date
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, document_language
-from secretariat.core.locale_formatting import format_long_date, join_details
+from secretariat.core.locale_formatting import format_long_date, format_time, join_details
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_logo
@@ -50,6 +50,7 @@ from secretariat.features.meetings.queries.meetings import (
     load_minutes_row,
 )
 from secretariat.features.meetings.queries.signatories import load_usual_signers
+from secretariat.features.meetings.rules.agenda_titles import read_heading_titles
 from secretariat.features.meetings.rules.minutes_text import find_block_headings, join_paragraphs
 from secretariat.features.meetings.rules.states import MinutesKind, MinutesState
 from secretariat.features.meetings.text.meeting_phrases import format_meeting_time, format_of_meeting
@@ -59,51 +60,35 @@ def load_minutes_page(session: Session, meeting: Meeting, today: date) -> Minute
     """Load draft minutes from the present records, and finished ones from their last version."""
     if meeting.minutes_state is not MinutesState.SEALED:
         return load_draft_page(session, meeting, today)
-    content = find_last_content(session, meeting.id)
-    if content is None or content.printed is None:
-        return _load_unquotable_page(session, meeting, today)
 
-    document = QuotableMinutes.from_json(content.printed, None).document
+    content = find_last_content(session, meeting.id)
+    printed = content and content.printed
+    document = QuotableMinutes.from_json(printed, None).document if printed else None
+    source = document or load_draft_page(session, meeting, today)  # Without a document, the records give the rest.
     versions = load_signed_document_rows(session, meeting)
     with document_language():
         return MinutesPage(
             meeting_id=meeting.id,
             header=load_stored_header(session, meeting),
-            title=document.title,
-            subtitle=document.subtitle,
-            state_line=format_version_line(versions[:-1], versions[-1].signed_on),
-            text=format_whole_text(document),
-            signatories=document.signatories,
-            versions=versions,
-            is_started=True,
-            is_finished=True,
-        )
-
-
-def _load_unquotable_page(session: Session, meeting: Meeting, today: date) -> MinutesPage:
-    """Show finished minutes that have only their text, under the title and the signatures of the records."""
-    draft = load_draft_page(session, meeting, today)
-    text = find_finished_text(session, meeting.id)
-    if text is None:  # No PDF says who attended, either.
-        text = load_minutes_row(session, meeting.id).body
-        if not has_written_opening(text):
-            text = join_paragraphs((join_opening(draft.opening), text.strip()))
-
-    versions = draft.versions
-    with document_language():
-        return MinutesPage(
-            meeting_id=meeting.id,
-            header=load_stored_header(session, meeting),
-            title=draft.title,
-            subtitle=draft.subtitle,
+            title=source.title,
+            subtitle=source.subtitle,
             state_line=format_version_line(versions[:-1], versions[-1].signed_on) if versions else "",
-            text=text,
-            signatories=draft.signatories,
+            text=_load_only_text(session, source) if isinstance(source, MinutesPage) else format_whole_text(source),
+            signatories=source.signatories,
             versions=versions,
             is_started=True,
             is_finished=True,
-            is_quotable=False,
+            is_quotable=document is not None,
         )
+
+
+def _load_only_text(session: Session, draft: MinutesPage) -> str:
+    """Load the text of minutes that were finished without their printed passages."""
+    text = find_finished_text(session, draft.meeting_id)
+    if text is not None:
+        return text
+    text = load_minutes_row(session, draft.meeting_id).body  # No PDF says who attended, either.
+    return text if has_written_opening(text) else join_paragraphs((join_opening(draft.opening), text.strip()))
 
 
 def load_draft_page(session: Session, meeting: Meeting, today: date) -> MinutesPage:
@@ -120,14 +105,16 @@ def load_draft_page(session: Session, meeting: Meeting, today: date) -> MinutesP
         facts = load_meeting_facts(session, meeting, detail, attendance, header)
         followed = load_followed_tasks(session, meeting)
         is_brief = header.kind is MinutesKind.SHORT and meeting.kind not in ASSEMBLIES
-        opening = build_opening(facts, is_brief=is_brief)
+        left_out = (minutes and minutes.left_out) or ()
+        offers_agenda = bool((minutes and minutes.lists_agenda) or (facts.agenda and not is_brief))
+        agenda = (facts.agenda or read_heading_titles(text)) if offers_agenda else ()
+        opening = build_opening(facts, agenda, is_brief=is_brief)
         if followed:
             opening.append(OpeningSentence(key="tasks", text=format_followed_tasks(followed, meeting.held_on)))
 
-        left_out = (minutes and minutes.left_out) or ()
         page = MinutesPage(
             meeting_id=meeting.id,
-            header=header,
+            header=replace(header, lists_agenda=offers_agenda and "agenda" not in left_out),
             title=format_minutes_title(header.kind, meeting.kind, detail.committee, meeting.title),
             subtitle=_format_subtitle(header, is_brief=is_brief),
             state_line=_("Draft"),
@@ -135,10 +122,12 @@ def load_draft_page(session: Session, meeting: Meeting, today: date) -> MinutesP
             signatories=build_minutes_signatories(facts),
             versions=load_signed_document_rows(session, meeting),
             is_started=minutes is not None,
+            is_brief=is_brief,
             has_unprepared_votes=has_unprepared_votes(session, meeting),
             people=tuple(dict.fromkeys(filter(None, people))),
             opening=tuple(replace(sentence, is_left_out=sentence.key in left_out) for sentence in opening),
             blocks=build_blocks(facts, find_block_headings(text)),
+            closing=_("The meeting is closed at {hour}.", hour=format_time(header.closes)) if header.closes else "",
             signing_line="" if has_signing_line(text) else format_blank_signing_line(),
             followed=followed,
         )

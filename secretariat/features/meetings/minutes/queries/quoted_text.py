@@ -44,7 +44,9 @@ def load_quoted_text(session: Session, meeting: Meeting, today: date) -> Quotabl
 
     document = find_last_document(session, meeting.id)
     digest = document.logo_digest if isinstance(document, SignedDocument) else None
-    return QuotableMinutes.from_json(content.printed, load_attachment_content(session, digest) if digest else None)
+    logo = load_attachment_content(session, digest) if digest else None
+    typed_text = content.record["minutes"]["text"] if content.draft is None else content.draft
+    return QuotableMinutes.from_json(content.printed, logo, typed_text)
 
 
 def load_draft_text(session: Session, meeting: Meeting, today: date) -> QuotableMinutes:

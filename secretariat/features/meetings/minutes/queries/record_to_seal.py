@@ -49,6 +49,9 @@ def _describe_text(minutes: MeetingMinutes) -> dict[str, Any]:
         "chair": minutes.chaired_by,
         "secretary": minutes.secretary,
         "left_out": minutes.left_out or [],
+        "scrutineers": minutes.scrutineers,
+        "closing_hour": minutes.closes.isoformat() if minutes.closes else "",
+        "lists_agenda": minutes.lists_agenda,
     }
 
 

@@ -215,6 +215,7 @@ class MeetingFacts(Struct, frozen=True, kw_only=True):
     agenda: tuple[str, ...] = ()  # as convened
     chair: FormattedName | None = None
     secretary: FormattedName | None = None
+    scrutineers: tuple[FormattedName, ...] = ()
     attendance: AttendanceFact = AttendanceFact()
     lists_attendees: bool = False  # An assembly names them only on request.
     movements: tuple[MovementFact, ...] = ()

@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import date
 
 from secretariat.core.french_wording import drop_repeated_association
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_short_date, format_time
 from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
@@ -21,7 +21,12 @@ from secretariat.features.meetings.minutes.rules.quorum_text import format_openi
 from secretariat.features.meetings.rules.committee_names import format_committee
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
 from secretariat.features.meetings.text.meeting_phrases import format_meeting_kind
-from secretariat.features.meetings.text.name_formatting import prefix_with_of
+from secretariat.features.meetings.text.name_formatting import (
+    FormattedName,
+    is_all_women,
+    join_formatted_names,
+    prefix_with_of,
+)
 from secretariat.features.meetings.text.postponement import format_postponement_history
 from secretariat.features.members.rules.members import Channel
 
@@ -37,10 +42,14 @@ _VENUE_WORDS = {
 }
 
 
-def build_opening(facts: MeetingFacts, *, is_brief: bool) -> list[OpeningSentence]:
-    """Write who met and when, the convocation, the attendance and the quorum. A brief one starts at who came."""
+def build_opening(facts: MeetingFacts, agenda: Sequence[str], *, is_brief: bool) -> list[OpeningSentence]:
+    """Write who met and when, the convocation, ``agenda``, the attendance and the quorum.
+
+    A brief opening starts at the agenda.
+    """
     facts = escape_fact(replace(facts, votes=()))
     paragraphs = [] if is_brief else _list_first_paragraphs(facts)
+    paragraphs.append({"agenda": _format_agenda(agenda)})
     paragraphs += list_attendance_paragraphs(facts)
     if facts.quorum is not None and not (is_brief and facts.quorum.threshold is None):
         paragraphs.append({"quorum": format_opening_quorum(facts.quorum, facts)})
@@ -56,9 +65,8 @@ def build_opening(facts: MeetingFacts, *, is_brief: bool) -> list[OpeningSentenc
 def _list_first_paragraphs(facts: MeetingFacts) -> list[dict[str, str]]:
     return [
         {"meeting": _format_meeting(facts), "place": _format_venue(facts)},
-        _list_officer_sentences(facts),
+        {**_list_officer_sentences(facts), "scrutineers": _format_scrutineers(facts.scrutineers)},
         _list_convocation_sentences(facts),
-        {"agenda": _format_agenda(facts.agenda)},
     ]
 
 
@@ -179,8 +187,17 @@ def _list_officer_sentences(facts: MeetingFacts) -> dict[str, str]:
     return sentences
 
 
+def _format_scrutineers(people: Sequence[FormattedName]) -> str:
+    if not people:
+        return ""
+    names = join_formatted_names(people)
+    if is_all_women(people):
+        return ngettext("Woman scrutineer: {names}.", "Women scrutineers: {names}.", len(people), names=names)
+    return ngettext("Scrutineer: {names}.", "Scrutineers: {names}.", len(people), names=names)
+
+
 def _format_agenda(titles: Sequence[str]) -> str:
-    lines = "\n".join(f"{number}. {title}" for number, title in enumerate(titles, start=1))
+    lines = "\n".join(f"{number}. {escape_markdown_inline(title)}" for number, title in enumerate(titles, start=1))
     return _("Agenda:") + f"\n\n{lines}" if titles else ""
 
 

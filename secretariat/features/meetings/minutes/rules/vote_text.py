@@ -144,8 +144,8 @@ def _build_result(fact: ResolutionFact, chair: FormattedName | None, name: str =
 
 def _format_recusal(voter: FormattedName, reason: str) -> str:
     if reason:
-        return _("{name} takes no part in the debate or the vote ({reason}).", name=voter.text, reason=reason)
-    return _("{name} takes no part in the debate or the vote.", name=voter.text)
+        return _("{name} takes no part in the vote ({reason}).", name=voter.text, reason=reason)
+    return _("{name} takes no part in the vote.", name=voter.text)
 
 
 def _format_rule(fact: ResolutionFact) -> str:

@@ -83,6 +83,13 @@ class MinutesTextActions(MeetingsServiceBase):
                 minutes.kind = after.kind
             if after.starts != before.starts:
                 meeting.starts = after.starts
+            if after.closes != before.closes:
+                minutes.closes = after.closes
+            if after.scrutineers != before.scrutineers:
+                minutes.scrutineers = collapse_spaces(after.scrutineers)
+            if after.lists_agenda != before.lists_agenda:
+                minutes.lists_agenda = after.lists_agenda
+                _set_left_out(minutes, "agenda", is_left_out=not after.lists_agenda)
             if after.place != before.place:
                 meeting.room = collapse_spaces(after.place)
                 meeting.street = ""
@@ -105,8 +112,7 @@ class MinutesTextActions(MeetingsServiceBase):
         """Leave a sentence out of the opening, or restore it."""
         with self._store.write() as unit:
             _meeting, minutes = _open_minutes(unit, meeting_id)
-            others = set(minutes.left_out or ()) - {key}
-            minutes.left_out = sorted(others | {key} if is_left_out else others)
+            _set_left_out(minutes, key, is_left_out=is_left_out)
 
     def tick_task(self, meeting_id: int, task_id: int, is_done: bool = True) -> None:
         """Mark a to-do of an earlier meeting as done, or as still to do."""
@@ -196,6 +202,11 @@ def _open_minutes(unit: WriteUnit, meeting_id: int) -> tuple[Meeting, MeetingMin
     meeting = lock_unsigned_meeting(unit, meeting_id)
     unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
     return meeting, get_or_create_minutes(unit, meeting)
+
+
+def _set_left_out(minutes: MeetingMinutes, key: str, *, is_left_out: bool) -> None:
+    others = set(minutes.left_out or ()) - {key}
+    minutes.left_out = sorted(others | {key} if is_left_out else others)
 
 
 def _confirm_undone_mandates(names: Sequence[str]) -> None:

@@ -14,7 +14,7 @@ from secretariat.features.association.letterhead_data import build_paper_signato
 from secretariat.features.association.rows import SignerRow
 from secretariat.features.association.signers import load_signers, select_signers
 from secretariat.features.meetings.minutes.book_rows import SignedDocumentRow
-from secretariat.features.meetings.minutes.documents.certified_extract import build_certified_extract
+from secretariat.features.meetings.minutes.documents.certified_extract import ExtractPassage, build_certified_extract
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
 from secretariat.features.meetings.minutes.queries.quoted_text import can_quote_minutes, load_quoted_text
 from secretariat.features.meetings.minutes.queries.seals import find_current_version
@@ -46,20 +46,22 @@ class MinutesExtractActions(MeetingsServiceBase):
         *,
         with_elections: bool = False,
         decisions: Collection[str] = (),
+        paragraphs: Sequence[ExtractPassage] = (),
         name: str = "",
         quality: str = "",
         progress: Progress | None = None,
     ) -> int:
-        """Write a certified extract with the chosen resolutions and decisions (AG-35); return the page count.
+        """Write a certified extract with the chosen resolutions, decisions and paragraphs; return the page count.
 
         ``name`` and ``quality`` identify the certifier, by default those who sign the letters today.
         Raises ``NoSuchResolutionError`` if a resolution is unknown or nothing is chosen, and
         ``MinutesNotQuotableError`` if the minutes offer no extract.
         """
+        certifier = SignerRow(name=name, title=quality) if name else None
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             document = self._build_extract(
-                unit, meeting, numbers, with_elections=with_elections, decisions=decisions, name=name, quality=quality
+                unit, meeting, numbers, decisions, paragraphs, with_elections=with_elections, certifier=certifier
             )
 
         if document is None:
@@ -71,11 +73,11 @@ class MinutesExtractActions(MeetingsServiceBase):
         unit: ReadUnit,
         meeting: Meeting,
         numbers: Sequence[int],
+        decisions: Collection[str],
+        paragraphs: Sequence[ExtractPassage] = (),
         *,
-        with_elections: bool,
-        decisions: Collection[str] = (),
-        name: str = "",
-        quality: str = "",
+        with_elections: bool = True,
+        certifier: SignerRow | None = None,
     ) -> MinutesContent | None:
         """Build the extract that ``print_extract`` describes; None if it would quote nothing."""
         today = self._today(unit)
@@ -84,12 +86,12 @@ class MinutesExtractActions(MeetingsServiceBase):
             raise NoSuchResolutionError(N_("This meeting has no resolution no. {number}."), number=min(unknown))
         votes = minutes.select_votes(numbers, with_elections=with_elections)
         quoted_decisions = [text for text in minutes.decisions if text in decisions]
-        if not votes and not quoted_decisions:
+        # The minutes may have changed since the paragraphs were chosen.
+        paragraphs = [paragraph for paragraph in paragraphs if paragraph.text in minutes.document.body]
+        if not (votes or quoted_decisions or paragraphs):
             return None
 
-        signers = select_signers(load_signers(unit.session, today))
-        if name:
-            signers = (SignerRow(name=name, title=quality),)
+        signers = (certifier,) if certifier else select_signers(load_signers(unit.session, today))
         # A copy is certified by hand.
         signatories = tuple(replace(row, image=None) for row in build_paper_signatories(signers))
 
@@ -98,6 +100,7 @@ class MinutesExtractActions(MeetingsServiceBase):
             minutes,
             votes,
             decisions=quoted_decisions,
+            paragraphs=paragraphs,
             source_note=_format_source_note(find_current_version(unit.session, meeting)),
             signing_line=format_signing_line(city, today),
             signatories=signatories,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import textwrap
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
@@ -33,7 +34,12 @@ from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.minutes.book_rows import FilingPack, OfficerRecord, PostMeetingTasks
 from secretariat.features.meetings.minutes.corrections import has_changed_records
-from secretariat.features.meetings.minutes.documents.certified_extract import WHOLE_TEXT_NOTICE, needs_whole_text
+from secretariat.features.meetings.minutes.documents.certified_extract import (
+    WHOLE_TEXT_NOTICE,
+    format_plain_text,
+    list_preamble,
+    needs_whole_text,
+)
 from secretariat.features.meetings.minutes.documents.filing_guide import build_filing_guide
 from secretariat.features.meetings.minutes.queries.former_names import (
     load_association_of_the_day,
@@ -191,13 +197,16 @@ class FilingPackActions(MinutesPrintingActions, MinutesExtractActions):
         notices = []
         if needs_whole_text(quoted.select_votes(numbers, with_elections=True)):
             notices.append(_(WHOLE_TEXT_NOTICE))
+        elif extract is not None and (preamble := list_preamble(quoted)):
+            text = textwrap.shorten(format_plain_text("\n\n".join(preamble)), width=300, placeholder="…")
+            notices.append(_("The extract includes your text before the first title: “{text}”", text=text))
         return _PackPart(files=files, notices=notices)
 
     def _build_declared_extract(self, unit: ReadUnit, meeting: Meeting) -> MinutesContent | None:
         numbers = _load_numbers_to_declare(unit.session, meeting)
         decisions = load_records_by(unit.session, MeetingDecision.meeting_id, meeting.id)
         texts = [decision.text for decision in decisions if decision.subject not in (None, AgendaSubject.OTHER)]
-        return self._build_extract(unit, meeting, numbers, with_elections=True, decisions=texts)
+        return self._build_extract(unit, meeting, numbers, texts)
 
     def _build_earlier_part(self, unit: ReadUnit, declaration: _Declaration) -> _PackPart:
         """Gather an extract of each earlier meeting, else its whole minutes, or a notice if they are not finished."""

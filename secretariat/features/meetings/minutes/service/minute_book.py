@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date
+from datetime import date, time
 from zoneinfo import ZoneInfo
 
 from sqlalchemy.orm import Session
@@ -83,11 +83,18 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
             return load_approval_row(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
 
     def finish(
-        self, meeting_id: int, on: date | None = None, *, place: str = "", removes_empty_headings: bool = False
+        self,
+        meeting_id: int,
+        on: date | None = None,
+        *,
+        place: str = "",
+        closes: time | None = None,
+        removes_empty_headings: bool = False,
     ) -> SignedDocumentRow:
         """Lock the minutes and add them to the minute book, as a new version if they were corrected.
 
-        They are dated ``on`` (default today) at ``place``, and the meeting is recorded as held.
+        They are dated ``on`` (default today) at ``place``, and the meeting is recorded as held, until ``closes``
+        if that is given.
 
         Raises ``MinutesIncompleteError`` if mandatory information is missing. Raises ``MinutesStateError`` if the
         minutes are already finished, if their date is too early, or if the meeting is cancelled.
@@ -99,8 +106,9 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
             if meeting.minutes_state is MinutesState.SEALED:
                 raise MinutesStateError(N_("The minutes of “{title}” are already finished."), title=meeting.title)
 
+            minutes = get_or_create_minutes(unit, meeting)
+            minutes.closes = closes or minutes.closes
             if removes_empty_headings:
-                minutes = get_or_create_minutes(unit, meeting)
                 store_text(unit, meeting, minutes, remove_empty_headings(load_text(unit.session, meeting)))
             _finish_draft(unit, meeting, on or today, collapse_spaces(place), today)
             version = find_current_version(unit.session, meeting)

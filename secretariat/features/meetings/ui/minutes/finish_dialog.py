@@ -9,15 +9,16 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.minutes.book_rows import SignedDocumentRow
-from secretariat.features.meetings.minutes.rows import MinutesIssue
+from secretariat.features.meetings.minutes.rows import MinutesPage
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import MinutesKind
 from secretariat.features.meetings.ui.icon_row import build_icon_row
 from secretariat.features.meetings.ui.minutes.step_dialog import STEP_DIALOG_SIZE, MinutesStepDialog
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _MAX_VISIBLE_ISSUES = 5
@@ -39,14 +40,14 @@ class FinishDialog(MinutesStepDialog):
         context: UiContext,
         parent: QWidget,
         detail: MeetingDetail,
-        issues: Sequence[MinutesIssue],
+        page: MinutesPage,
         on_done: Callable[[SignedDocumentRow], object],
         place: str,
         empty_headings: Sequence[str],
     ) -> None:
-        required = [issue for issue in issues if issue.is_blocking]
+        required = [issue for issue in page.issues if issue.is_blocking]
         self._is_blocked = bool(required)
-        self._issues = required or issues
+        self._issues = required or page.issues
 
         height = STEP_DIALOG_SIZE.height() + _ISSUE_HEIGHT * min(len(self._issues), _MAX_VISIBLE_ISSUES)
         if empty_headings and not required:
@@ -61,6 +62,7 @@ class FinishDialog(MinutesStepDialog):
                 detail.id,
                 values["on"],
                 place=values["place"],
+                closes=values.get("closes"),
                 removes_empty_headings=values.get("removes_headings", False),
             ),
             on_done,
@@ -68,9 +70,11 @@ class FinishDialog(MinutesStepDialog):
         )
 
         self.place = QLineEdit(place)
-        self.form.add("place", _("Written in"), self.place, 6)
+        self.form.add("place", _("Written in"), self.place, 4)
         self.on = DateEdit(DateTense.PAST, context.today(), today=context.today)
-        self.form.add("on", _("On"), self.on, 6, required=True)
+        self.form.add("on", _("On"), self.on, 4, required=True)
+        if page.header.closes is None and detail.kind in ASSEMBLIES and not page.versions:
+            self.form.add("closes", _("End time"), TimeEdit(), 4, help=_("Optional"))
         if empty_headings:
             text = ngettext(
                 "Remove the heading that has no text",

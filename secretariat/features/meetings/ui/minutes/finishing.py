@@ -140,7 +140,7 @@ class MinutesWorkflow(QObject):
                 )
                 return
 
-            dialog = FinishDialog(self._context, self._view, detail, page.issues, on_finished, place, empty_headings)
+            dialog = FinishDialog(self._context, self._view, detail, page, on_finished, place, empty_headings)
             dialog.issue_chosen.connect(self.issue_chosen)
             dialog.open()
 

@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
 
-from secretariat.core.date_arithmetic import add_months
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
@@ -147,8 +146,7 @@ class FinishedMinutesPanel(Panel):
         if follow_up.deadline is None and not follow_up.mandate_count and meeting.kind not in ASSEMBLIES:
             return
 
-        is_recent = meeting.today < add_months(meeting.held_on, 12)  # older meetings are no longer flagged
-        is_due = follow_up.deadline is not None and follow_up.declared_on is None and is_recent
+        is_due = follow_up.deadline is not None and follow_up.declared_on is None
         kind: ButtonKind = "primary" if is_due else "secondary"
         ask = partial(open_prefecture_pack_dialog, self._context, self, meeting)
         buttons = [self._create_button("pack", _("Prepare the folder"), ask, "folder", kind)]
@@ -177,7 +175,7 @@ class FinishedMinutesPanel(Panel):
                         day=format_date(min(follow_up.earlier_change_days)),
                         date=when,
                     )
-                tone = "bad" if is_due else "neutral"
+                tone = "bad"
             else:
                 detail = _("to the prefecture, by {date}", date=when)
                 tone = "warn"

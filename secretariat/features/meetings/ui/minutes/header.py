@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
@@ -20,6 +20,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import column, label, make_placeholder_edit, row, with_accessible_name
 from secretariat.ui.widgets.combo_field import ComboField
+from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.name_picker import NamePicker, build_text_picker
 from secretariat.ui.widgets.result_strip import ResultStrip
@@ -37,7 +38,7 @@ def _complete_name(picker: NamePicker[str], likely: Collection[str]) -> str:
 
 
 class MinutesHeaderFields(QWidget):
-    """Edit the title, date, hour, place, chair and minute-taker. Each field is saved when it is left."""
+    """Edit the title, date, hours, place and officers of the meeting. Each field is saved when it is left."""
 
     saved = Signal()
 
@@ -55,9 +56,13 @@ class MinutesHeaderFields(QWidget):
         self.day = with_accessible_name(DateEdit(DateTense.MEETING, today=context.today), _("Date"), width=150)
         self.hour = with_accessible_name(TimeEdit(), _("Time"), width=84)
         self.hour.setPlaceholderText(_("Time"))
+        self.closes = with_accessible_name(TimeEdit(), _("End time"), width=112)
+        self.closes.setPlaceholderText(_("End time"))
         self.place = make_placeholder_edit(_("Place"))
         self.chair = with_accessible_name(build_text_picker(()), _("Chair of the meeting"))
         self.secretary = with_accessible_name(build_text_picker(()), _("Secretary of the meeting"))
+        self.scrutineers = make_placeholder_edit(_("Scrutineers"))
+        self.lists_agenda = QCheckBox(_("List the agenda"))
         self.warning = ResultStrip("warn")
 
         names = row()
@@ -66,10 +71,13 @@ class MinutesHeaderFields(QWidget):
             picker.value_changed.connect(self._on_name_chosen)
             names.addWidget(label(picker.accessibleName(), "small"))
             names.addWidget(picker, 1)
-        self.setLayout(column(row(self.kind, self.day, self.hour, (self.place, 1)), names, self.warning, spacing=6))
+        names.addWidget(self.scrutineers, 1)
+        when_and_where = row(self.kind, self.day, self.hour, (self.place, 1), self.closes, self.lists_agenda)
+        self.setLayout(column(when_and_where, names, self.warning, spacing=6))
 
         self.kind.activated.connect(self.save)
-        for field in (self.day, self.hour, self.place, self.chair, self.secretary):
+        self.lists_agenda.clicked.connect(self.save)
+        for field in (self.day, self.hour, self.closes, self.place, self.chair, self.secretary, self.scrutineers):
             field.editingFinished.connect(self.save)
 
     def show_page(self, page: MinutesPage) -> None:
@@ -87,19 +95,24 @@ class MinutesHeaderFields(QWidget):
             committees = self._app.committees
             act(self._context, lambda _p: committees.person_choices(), on_done=self._on_members_loaded, owner=self)
             self.warning.set_result("warn", "")
-        if before is None or before.kind != header.kind:
-            self.kind.set_value(header.kind)
-        if before is None or before.held_on != header.held_on:
-            self.day.set_value(header.held_on)
-        if before is None or before.starts != header.starts:
-            self.hour.set_value(header.starts)
-        if before is None or before.place != header.place:
-            self.place.setText(header.place)
+
+        controls = {
+            "kind": self.kind,
+            "held_on": self.day,
+            "starts": self.hour,
+            "closes": self.closes,
+            "place": self.place,
+            "chair": self.chair,
+            "secretary": self.secretary,
+            "scrutineers": self.scrutineers,
+            "lists_agenda": self.lists_agenda,
+        }
+        for name, control in controls.items():
+            if before is None or getattr(before, name) != getattr(header, name):
+                set_control_value(control, getattr(header, name))
+        if not self.place.hasFocus():
             self.place.setCursorPosition(0)
-        if before is None or before.chair != header.chair:
-            self.chair.set_value(header.chair)
-        if before is None or before.secretary != header.secretary:
-            self.secretary.set_value(header.secretary)
+        self.scrutineers.setVisible(not page.is_brief)
 
     def _on_members_loaded(self, members: Iterable[CommitteePersonChoice]) -> None:
         self._members = tuple(member.name for member in members)
@@ -123,6 +136,7 @@ class MinutesHeaderFields(QWidget):
         try:
             day = self.day.checked_value()
             hour = self.hour.checked_value()
+            closes = self.closes.checked_value()
         except UserError as error:
             self._show_error(error)
             return False
@@ -135,6 +149,9 @@ class MinutesHeaderFields(QWidget):
             kind=MinutesKind(self.kind.value()),
             held_on=day,
             starts=hour,
+            closes=closes,
+            scrutineers=collapse_spaces(self.scrutineers.text()),
+            lists_agenda=self.lists_agenda.isChecked(),
             place=collapse_spaces(self.place.text()),
             chair=_complete_name(self.chair, self._people),
             secretary=_complete_name(self.secretary, self._people),

@@ -38,7 +38,7 @@ def build_passages(page: MinutesPage) -> Passages:
         **{key: join_opening(sentences) for key, sentences in group_sentences(page.opening).items()},
     }
     signatures = (f"**{row.role}**  {escape_markdown_inline(row.name)}" for row in page.signatories)
-    closing = "\n\n".join(filter(None, (page.signing_line, *signatures)))
+    closing = "\n\n".join(filter(None, (page.closing, page.signing_line, *signatures)))
     return Passages(
         opening=tuple(Passage(key, text) for key, text in paragraphs.items() if text),
         blocks=tuple(Passage(key, block.text, block.is_missing) for key, block in page.blocks.items()),

@@ -31,7 +31,7 @@ from secretariat.features.meetings.models.voting import Candidate, CandidateVote
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
 from secretariat.features.meetings.queries.online_voters import load_online_boxes
 from secretariat.features.meetings.queries.vote_order import get_vote_key
-from secretariat.features.meetings.rules.agenda_titles import is_office_election_title
+from secretariat.features.meetings.rules.agenda_titles import find_election_item
 from secretariat.features.meetings.rules.committee_names import format_elected_to
 from secretariat.features.meetings.rules.states import Ballot, MeetingState, MinutesState
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
@@ -247,13 +247,14 @@ def _check_same_ballot(unit: WriteUnit, election: Election, command: RecordElect
 def _build_election(unit: WriteUnit, meeting: Meeting, committee: Committee, command: RecordElection) -> Election:
     statutes = load_meeting_statutes(unit.session, meeting)
     item_id = command.agenda_item_id
-    title = committee.name
-    if committee.kind is CommitteeKind.BUREAU:
-        title = _("Election of officers")
-        if item_id is None and not command.is_off_agenda:
-            item_id = _find_waiting_item(unit, meeting)
+    title = _("Election of officers") if committee.kind is CommitteeKind.BUREAU else committee.name
+    elections = load_records_by(unit.session, Election.meeting_id, meeting.id)
+    taken_ids = {election.agenda_item_id for election in elections if not election.is_blank}
+    if item_id is None and not command.is_off_agenda and committee.kind in GOVERNING_KINDS:
+        titles = {item.id: item.title for item in load_agenda_records(unit.session, meeting.id)}
+        item_id = find_election_item(titles, taken_ids, elects_bureau=committee.kind is CommitteeKind.BUREAU)
 
-    if item_id is not None:
+    if item_id is not None and (item_id not in taken_ids or command.agenda_item_id):
         title = unit.get(MeetingAgendaItem, item_id).title
 
     return Election(
@@ -271,14 +272,6 @@ def _is_planned_secret(unit: WriteUnit, meeting: Meeting, item_id: int | None, c
         return False  # Afterwards, only the user knows how they voted.
     is_item_secret = item_id is not None and unit.get(MeetingAgendaItem, item_id).ballot is Ballot.SECRET
     return is_item_secret or load_meeting_statutes(unit.session, meeting).elections_are_secret
-
-
-def _find_waiting_item(unit: WriteUnit, meeting: Meeting) -> int | None:
-    """Return the id of the first agenda item that announces an election of officers and has none yet, or None."""
-    elections = load_records_by(unit.session, Election.meeting_id, meeting.id)
-    done = {election.agenda_item_id for election in elections if not election.is_blank}
-    items = load_agenda_records(unit.session, meeting.id)
-    return next((item.id for item in items if item.id not in done and is_office_election_title(item.title)), None)
 
 
 def _save_candidates(unit: WriteUnit, election: Election, command: RecordElection) -> list[Candidate]:
