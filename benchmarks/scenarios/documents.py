@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import json
-import re
 from contextlib import closing
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
 from secretariat.bootstrap import open_association
+from secretariat.core.rich_text import MarkdownLine, MarkdownRun
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder
 from secretariat.features.meetings.documents.convocation_values import ConvocationOptions
@@ -41,9 +41,11 @@ def _write_json(target: str, shared: Any, documents: list[dict[str, Any]]) -> No
 
 
 def _split_bold(value: Any) -> Any:
-    """Replace each text that has ``<b>`` tags by a list in which every second item is bold."""
+    """Replace each formatted text by a list in which every second item is bold."""
     if isinstance(value, dict):
         return {key: _split_bold(item) for key, item in value.items()}
-    if isinstance(value, (list, tuple)):
-        return [_split_bold(item) for item in value]
-    return re.split("</?b>", value) if isinstance(value, str) and "<b>" in value else value
+    if isinstance(value, MarkdownLine):
+        return _split_bold(value.runs)
+    if isinstance(value, tuple) and value and isinstance(value[0], MarkdownRun):
+        return [text for run in value for text in (("", run.text) if run.is_bold else (run.text, ""))]
+    return [_split_bold(item) for item in value] if isinstance(value, (list, tuple)) else value

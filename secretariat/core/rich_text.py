@@ -289,6 +289,22 @@ def _choose_marker(number: int, depth: int, previous_markers: Sequence[str]) -> 
     return f"{number}. "
 
 
+def flatten_parts(parts: Iterable[MarkdownPart]) -> Runs:
+    """Return lines and tables as one paragraph, with a line for each of them and for each row."""
+    runs: list[MarkdownRun] = []
+    for part in parts:
+        if isinstance(part, MarkdownTable):
+            for row in part.rows:
+                for rank, cell in enumerate(row):
+                    runs += [MarkdownRun("\t" if rank else LINE_BREAK), *cell]
+        else:
+            runs.append(MarkdownRun(LINE_BREAK))
+            if part.number is not None:
+                runs.append(MarkdownRun("• " if part.number == BULLET else f"{part.number}. "))
+            runs += part.runs
+    return tuple(runs[1:])
+
+
 def compute_column_weights(rows: Sequence[Sequence[Runs]]) -> list[float]:
     """Return relative column widths from each column's longest text, damped so that none is too narrow."""
     longest = [max(len(join_run_texts(row[rank])) for row in rows) for rank in range(len(rows[0]))]

@@ -6,12 +6,13 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from secretariat.core.rich_text import Runs
 from secretariat.core.structs import Struct
 from secretariat.pdf.accessibility_tags import PARAGRAPH, StructureMark
 from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.styles import BODY_PITCH, BODY_SIZE, MARGIN, TEXT_WIDTH
-from secretariat.pdf.text_wrapping import TextLine, break_lines, break_markup
+from secretariat.pdf.text_wrapping import TextLine, break_lines, break_runs
 
 
 class PlacedText(NamedTuple):
@@ -108,23 +109,21 @@ def gap(height: float, *, keeps_with_next: bool = False) -> Strip:
 
 
 def paragraph(
-    text: str,
+    text: str | Runs,
     *,
     x: float = MARGIN,
     wide: float = TEXT_WIDTH,
     size: float = BODY_SIZE,
     pitch: float = BODY_PITCH,
     face: Face = Face.REGULAR,
-    is_markup: bool = False,
     keeps_with_next: bool = False,
     mark: StructureMark = PARAGRAPH,
 ) -> list[Strip]:
     """Wrap text into one strip per line, keeping the first two and the last two lines together.
 
-    With ``is_markup``, ``<b>…</b>`` is bold. ``size`` is in points; ``x``, ``wide`` and ``pitch`` (line height) are in
-    mm.
+    ``face`` is that of a plain text. ``size`` is in points; ``x``, ``wide`` and ``pitch`` (line height) are in mm.
     """
-    lines = break_markup(text, size, wide) if is_markup else break_lines(text, size, wide, face)
+    lines = break_lines(text, size, wide, face) if isinstance(text, str) else break_runs(text, size, wide)
     # The baseline leaves equal space above capitals and below descenders.
     baseline = pitch / 2 + size * 0.12
 

@@ -183,7 +183,9 @@ class LetterPageWriter:
         for rank, part in enumerate(body):
             is_first = rank == 0
             is_last = rank == len(body) - 1
-            blocks.append(self._get_cached_block(build_part_block, part, accent, is_first, is_last))
+            blocks.append(
+                self._get_cached_block(build_part_block, part, accent, is_first, is_last, self._pdf, letter.pictures)
+            )
         blocks.append(self._get_cached_block(build_signature_block, letter.signatories, self._pdf))
         blocks.extend(
             self._get_cached_block(build_coupon_block, part) for part in letter.parts if isinstance(part, ReplyCoupon)

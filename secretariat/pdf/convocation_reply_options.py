@@ -6,6 +6,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from secretariat.core.i18n import _
+from secretariat.core.rich_text import Runs
 from secretariat.core.structs import Struct
 from secretariat.pdf.accessibility_tags import CHAPTER, PARAGRAPH, PART
 from secretariat.pdf.block_layout import Block, Strip, gap, paginate, paragraph, sum_strip_heights
@@ -115,8 +116,8 @@ class ReplyPageContent(Struct, frozen=True, kw_only=True):
     advance_text: tuple[str, ...] = ()
     allows_proxies: bool = True
     asks_organisation: bool = True
-    scope: str = ""
-    return_text: str = ""
+    scope: Runs = ()
+    return_text: Runs = ()
 
 
 class _CardLine(NamedTuple):

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
+from itertools import dropwhile, groupby
 
 from secretariat.core.i18n import _
+from secretariat.core.rich_text import MarkdownLine, MarkdownPart, format_markdown
 from secretariat.pdf.accessibility_tags import (
     CHAPTER,
     FIRST_ITEM,
@@ -51,6 +53,7 @@ _PANEL_WIDTH = 160.0
 _CODE_SIDE = 24.0
 _CODE_X = RIGHT - 4.0 - _CODE_SIDE
 _CODE_COLUMN_WIDTH = _CODE_SIDE + 8.0
+_RichLayout = Callable[[str, float], list[Strip]]  # lays out Markdown from a left edge
 
 
 def build_title_block(title: str, subtitle: str) -> Block:
@@ -65,18 +68,26 @@ def build_title_block(title: str, subtitle: str) -> Block:
     return Block(tuple(strips))
 
 
-def build_part_block(part: LetterPart, accent: str, is_first: bool, is_last: bool) -> Block:
+def build_part_block(
+    part: LetterPart,
+    accent: str,
+    is_first: bool,
+    is_last: bool,
+    pdf: PdfWriter,
+    pictures: tuple[tuple[str, bytes], ...],
+) -> Block:
     """Lay out one part of a letter's body.
 
     The first part starts with the salutation; the end of the last stays on the page of the signatures.
     """
+    lay_out_rich = partial(_lay_out_rich_text, pdf, dict(pictures))
     if isinstance(part, LetterParagraphs) and part.is_boxed:
-        return Block(tuple(_lay_out_boxed_paragraphs(part)), accent=accent)
+        return Block(tuple(_lay_out_boxed_paragraphs(part, lay_out_rich)), accent=accent)
     if isinstance(part, PaymentInstructions):
         return Block(tuple(_lay_out_payment_details(part)), accent=accent)
 
     if isinstance(part, LetterParagraphs):
-        strips = _lay_out_paragraphs(part, is_first=is_first)
+        strips = _lay_out_paragraphs(part, lay_out_rich, is_first=is_first)
     elif isinstance(part, LetterList):
         strips = _lay_out_numbered_list(part)
     elif isinstance(part, LetterTable):
@@ -112,28 +123,56 @@ def build_coupon_block(part: ReplyCoupon) -> Block:
     return Block(tuple(strip._replace(keeps_with_next=True) for strip in strips))
 
 
-def _lay_out_paragraphs(part: LetterParagraphs, *, is_first: bool) -> list[Strip]:
-    strips: list[Strip] = []
-    for rank, text in enumerate(part.paragraphs):
+def _lay_out_paragraphs(part: LetterParagraphs, lay_out_rich: _RichLayout, *, is_first: bool) -> list[Strip]:
+    strips = [gap(3.8 if is_first else 3.6)]
+    for rank, text in enumerate(_group_rich_parts(part)):
+        if isinstance(text, str):
+            rich_strips = lay_out_rich(text, MARGIN)
+            strips += rich_strips if rank else dropwhile(lambda strip: strip.is_gap, rich_strips)
+            continue
         if rank:
-            space_above = 1.8
-        elif is_first:
-            space_above = 3.8
-        else:
-            space_above = 3.6
-        strips.append(gap(space_above))
-        strips += paragraph(text, is_markup=True, keeps_with_next=is_first and not rank)
+            strips.append(gap(1.8))
+        strips += paragraph(text.runs, keeps_with_next=is_first and not rank)
     return strips
 
 
-def _lay_out_boxed_paragraphs(part: LetterParagraphs) -> list[Strip]:
+def _lay_out_boxed_paragraphs(part: LetterParagraphs, lay_out_rich: _RichLayout) -> list[Strip]:
     strips = [gap(4.6), Strip(2.4, keeps_with_next=True)]
-    for rank, text in enumerate(part.paragraphs):
+    for rank, text in enumerate(_group_rich_parts(part)):
+        if isinstance(text, str):
+            strips += lay_out_rich(text, _PANEL_X)
+            continue
         if rank:
             strips.append(Strip(1.4))
-        strips += paragraph(text, x=_PANEL_X, wide=_PANEL_WIDTH, size=9.7, pitch=4.9, is_markup=True)
+        strips += paragraph(text.runs, x=_PANEL_X, wide=_PANEL_WIDTH, size=9.7, pitch=4.9)
     strips[-1] = strips[-1]._replace(keeps_with_next=True)
     return [*strips, Strip(2.6)]
+
+
+def _group_rich_parts(part: LetterParagraphs) -> Iterator[MarkdownLine | str]:
+    """Yield each ordinary paragraph, and the Markdown of the headings, lists, tables, links and pictures between."""
+    for is_ordinary, parts in groupby(part.parts, key=_is_ordinary):
+        if is_ordinary:
+            yield from (line for line in parts if isinstance(line, MarkdownLine))
+        else:
+            yield format_markdown(parts)
+
+
+def _is_ordinary(part: MarkdownPart) -> bool:
+    if not isinstance(part, MarkdownLine) or part.heading or part.number is not None:
+        return False
+    return not any(run.link or run.image for run in part.runs)
+
+
+def _lay_out_rich_text(pdf: PdfWriter, pictures: Mapping[str, bytes], markdown: str, left: float) -> list[Strip]:
+    from secretariat.pdf.markdown_layout import lay_out_markdown
+
+    strips = []
+    for block in lay_out_markdown(markdown, pdf, pictures, left=left):
+        if block.header:
+            strips.append(block.header._replace(keeps_with_next=True))
+        strips += block.strips
+    return strips
 
 
 def _lay_out_numbered_list(part: LetterList) -> list[Strip]:

@@ -2,17 +2,51 @@
 
 from __future__ import annotations
 
+from secretariat.core.rich_text import (
+    LINE_BREAK,
+    MarkdownLine,
+    MarkdownPart,
+    MarkdownRun,
+    flatten_parts,
+    join_run_texts,
+)
 from secretariat.core.structs import Struct
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.qr import SepaTransfer
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
+LetterText = str | MarkdownPart
+"""A paragraph of a letter: plain text, in which nothing is markup, or a formatted line or table."""
+
+
+def to_markdown_part(text: LetterText) -> MarkdownPart:
+    return MarkdownLine((MarkdownRun(text.replace("\n", LINE_BREAK)),)) if isinstance(text, str) else text
+
+
+def to_plain_text(text: LetterText) -> str:
+    return text if isinstance(text, str) else join_run_texts(flatten_parts((text,))).replace(LINE_BREAK, "\n")
+
+
+def build_bold_line(bold_text: str, plain_text: str = "") -> MarkdownLine:
+    """Return a paragraph that starts in bold."""
+    runs = MarkdownRun(bold_text, is_bold=True), MarkdownRun(plain_text.replace("\n", LINE_BREAK))
+    return MarkdownLine(runs if plain_text else runs[:1])
+
 
 class LetterParagraphs(Struct, frozen=True, kw_only=True):
-    """Hold paragraphs in which ``<b>…</b>`` is bold. Boxed ones appear in a panel with a bar on the left."""
+    """Hold paragraphs, headings, items, tables and pictures. Boxed ones appear in a panel with a bar on the left."""
 
-    paragraphs: tuple[str, ...]
+    paragraphs: tuple[LetterText, ...]
     is_boxed: bool = False
+
+    @property
+    def parts(self) -> tuple[MarkdownPart, ...]:
+        return tuple(map(to_markdown_part, self.paragraphs))
+
+    @property
+    def texts(self) -> tuple[str, ...]:
+        """Return the words of each paragraph, without their styles."""
+        return tuple(map(to_plain_text, self.paragraphs))
 
 
 class LetterListItem(Struct, frozen=True, kw_only=True):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
@@ -83,7 +82,7 @@ def render_letter_text(letter: Letter) -> str:
 
 def _iter_text_blocks(part: LetterPart) -> Iterator[str]:
     if isinstance(part, LetterParagraphs):
-        yield from (wrap_flowed(_strip_bold(text)) for text in part.paragraphs)
+        yield render_parts_text(part.parts)
     elif isinstance(part, LetterList):
         yield "\n".join([part.title, *_iter_text_points(part)])
     elif isinstance(part, LetterTable):
@@ -119,10 +118,6 @@ def _to_markdown_table(part: LetterTable) -> MarkdownTable:
     if part.total:
         rows.append(tuple((MarkdownRun(cell, is_bold=True),) for cell in part.total))
     return MarkdownTable(tuple(rows), tuple(rank in part.figures for rank in range(len(part.titles))))
-
-
-def _strip_bold(text: str) -> str:
-    return text.replace("<b>", "").replace("</b>", "")
 
 
 @document_language()
@@ -187,7 +182,7 @@ def _render_head(head: Letterhead, accent: str) -> str:
 
 def _render_html_part(part: LetterPart, pictures: Mapping[str, bytes], accent: str) -> str:
     if isinstance(part, LetterParagraphs):
-        lines = "\n".join(_render_paragraph(_render_html_text(text)) for text in part.paragraphs)
+        lines = render_parts_html(part.parts, pictures, accent)
         return _render_panel(lines, accent) if part.is_boxed else lines
     if isinstance(part, LetterList):
         return _render_html_points(part)
@@ -229,9 +224,8 @@ def _render_html_points(part: LetterList) -> str:
 
 
 def _render_html_text(text: str) -> str:
-    """Escape text except its bold tags, and turn web and e-mail addresses into links."""
-    pieces = re.split("</?b>", text)
-    return render_runs_html(tuple(MarkdownRun(piece, is_bold=rank % 2 == 1) for rank, piece in enumerate(pieces)))
+    """Escape text, and turn web and e-mail addresses into links."""
+    return render_runs_html((MarkdownRun(text),))
 
 
 def _render_paragraph(content: str) -> str:

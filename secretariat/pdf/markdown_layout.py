@@ -11,13 +11,10 @@ from markdown_it.tree import SyntaxTreeNode
 
 from secretariat.core.i18n import _
 from secretariat.core.rich_text import (
-    LINE_BREAK,
     MarkdownRun,
     Runs,
     compute_column_weights,
-    format_printed_address,
     get_markdown_parser,
-    get_shown_text,
     iter_inline_runs,
     join_run_texts,
 )
@@ -27,7 +24,7 @@ from secretariat.pdf.block_layout import Block, PlacedBox, PlacedPicture, Placed
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.styles import BODY_PITCH, BODY_SIZE, HAIRLINE, MARGIN, MM, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, add_background
-from secretariat.pdf.text_wrapping import TextLine, break_lines, break_spans
+from secretariat.pdf.text_wrapping import TextLine, break_lines, break_spans, to_spans
 from secretariat.pdf.writer import EmbeddedImage, PdfWriter
 
 _HEADINGS = {"h1": (13.0, 6.4), "h2": (11.5, 5.8), "h3": (10.5, 5.4)}  # size in points, line height in mm
@@ -40,22 +37,16 @@ _HOUR_GAP = 2.5
 MARGIN_TIME_PATTERN = re.compile(r"\[(?P<time>\d{1,2}(?::\d\d|\sh(?:\s\d\d)?))\]")
 """Matches a paragraph like « [19 h 12] », printed in the next line's margin. Typed brackets are escaped."""
 
-# By (is bold, is italic).
-_FACES = {
-    (False, False): Face.REGULAR,
-    (True, False): Face.SEMIBOLD,
-    (False, True): Face.ITALIC,
-    (True, True): Face.SEMIBOLD_ITALIC,
-}
 
-
-def lay_out_markdown(text: str, pdf: PdfWriter | None = None, images: Mapping[str, bytes] | None = None) -> list[Block]:
+def lay_out_markdown(
+    text: str, pdf: PdfWriter | None = None, images: Mapping[str, bytes] | None = None, *, left: float = MARGIN
+) -> list[Block]:
     """Convert Markdown to layout blocks. Raw HTML is printed literally, and a link is followed by its address.
 
     A paragraph ``![caption](name)`` shows ``images[name]``, a PNG or JPEG that is added to ``pdf``.
     """
     writer = _MarkdownLayout(pdf, images or {})
-    writer.add_children(SyntaxTreeNode(get_markdown_parser().parse(text)), MARGIN)
+    writer.add_children(SyntaxTreeNode(get_markdown_parser().parse(text)), left)
     writer.close_block()
     return writer.blocks
 
@@ -210,7 +201,7 @@ class _MarkdownLayout:
         head = rows[0]
         texts = [[_read_runs(cell) for cell in row] for row in rows]
         columns = [
-            PdfColumn(title=_join_text(_to_spans(cell)), width=share, align=_get_alignment(node_cell))
+            PdfColumn(title=_join_text(to_spans(cell)), width=share, align=_get_alignment(node_cell))
             for cell, share, node_cell in zip(texts[0], compute_column_weights(texts), head, strict=True)
         ]
         wide = MARGIN + TEXT_WIDTH - left
@@ -220,7 +211,7 @@ class _MarkdownLayout:
         strips: list[Strip] = []
         for row in texts[1:]:
             cells = [
-                break_spans(_to_spans(cell), 9.0, wide * column.width / total_width - 2.4)
+                break_spans(to_spans(cell), 9.0, wide * column.width / total_width - 2.4)
                 for cell, column in zip(row, columns, strict=True)
             ]
             strips += _mark_links(shape.build_row(cells), row)
@@ -250,7 +241,7 @@ class _MarkdownLayout:
         mark: StructureMark | None = None,
     ) -> None:
         mark = mark or self._start_element(P)
-        lines = break_spans(_to_spans(runs), size, MARGIN + TEXT_WIDTH - left)
+        lines = break_spans(to_spans(runs), size, MARGIN + TEXT_WIDTH - left)
 
         strips = []
         last = len(lines) - 1
@@ -273,17 +264,6 @@ def _read_runs(node: SyntaxTreeNode) -> Runs:
     return tuple(run for child in node.children if child.token for run in iter_inline_runs(child.token))
 
 
-def _to_spans(runs: Runs) -> TextLine:
-    """Return runs as (face, text) spans, with the address after each link."""
-    spans: list[tuple[Face, str]] = []
-    for link, group in groupby(runs, key=lambda run: run.link):
-        linked = tuple(group)
-        spans += [(_FACES[run.is_bold, run.is_italic], get_shown_text(run).replace(LINE_BREAK, "\n")) for run in linked]
-        if link:
-            spans.append((Face.REGULAR, format_printed_address(join_run_texts(linked), link)))
-    return tuple(spans)
-
-
 def _mark_links(strips: list[Strip], paragraphs: Sequence[Runs]) -> list[Strip]:
     """Make the links of wrapped paragraphs clickable.
 
@@ -299,7 +279,7 @@ def _mark_links(strips: list[Strip], paragraphs: Sequence[Runs]) -> list[Strip]:
     for runs in paragraphs:
         for link, group in groupby(runs, key=lambda run: run.link):
             linked = tuple(group)
-            start = printed.find("".join(_join_text(_to_spans(linked)).split()), position)
+            start = printed.find("".join(_join_text(to_spans(linked)).split()), position)
             if start >= 0:
                 length = len("".join(join_run_texts(linked).split()))
                 links[start : start + length] = [link] * length

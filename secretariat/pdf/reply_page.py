@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from secretariat.core.i18n import _
+from secretariat.core.rich_text import Runs
 from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_CHOICE, NEXT_CHOICE, PARAGRAPH, picture_mark
 from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
 from secretariat.pdf.convocation_reply_options import CARD_GAP, ParticipationPages, ReplyChoice, ReplyPageContent
@@ -22,7 +23,7 @@ from secretariat.pdf.styles import (
     RIGHT,
     TEXT_WIDTH,
 )
-from secretariat.pdf.text_wrapping import TextLine, break_markup, fit_line
+from secretariat.pdf.text_wrapping import TextLine, break_runs, fit_line
 from secretariat.pdf.writer import PdfWriter
 
 CUT_Y = 94.0
@@ -34,7 +35,7 @@ _SIGNATURE_BOTTOM = 250.0
 _MAX_ANSWERS = 3
 
 
-class _FittedMarkup(NamedTuple):
+class _FittedRuns(NamedTuple):
     """Hold wrapped lines, with their size in points and their height in mm."""
 
     lines: tuple[TextLine, ...]
@@ -42,16 +43,16 @@ class _FittedMarkup(NamedTuple):
     pitch: float
 
 
-def _fit_proxy_text(markup: str, max_height: float) -> _FittedMarkup:
+def _fit_proxy_text(runs: Runs, max_height: float) -> _FittedRuns:
     """Wrap a text of the proxy form, shrinking it down to 6 pt until it fits ``max_height`` mm."""
     size = 10.0
     pitch = _GIVER_PITCH
-    lines = break_markup(markup, size, TEXT_WIDTH)
+    lines = break_runs(runs, size, TEXT_WIDTH)
     while len(lines) * pitch > max_height and size > 6:
         size -= 0.5
         pitch -= 0.27
-        lines = break_markup(markup, size, TEXT_WIDTH)
-    return _FittedMarkup(lines, size, pitch)
+        lines = break_runs(runs, size, TEXT_WIDTH)
+    return _FittedRuns(lines, size, pitch)
 
 
 class ProxyPages:
@@ -78,7 +79,7 @@ class ProxyPages:
 
     def write(
         self,
-        giver: str,
+        giver: Runs,
         *,
         number_text: str,
         votes_text: str,
@@ -106,7 +107,7 @@ class ProxyPages:
         canvas.draw_shared(footers[-1])
         self._pdf.add_page(canvas)
 
-    def _draw_coupon(self, canvas: PdfCanvas, giver: str, number_text: str, votes_text: str, token: str) -> None:
+    def _draw_coupon(self, canvas: PdfCanvas, giver: Runs, number_text: str, votes_text: str, token: str) -> None:
         canvas.draw_shared(self._proxy_header)
         if not self._content.allows_proxies:
             self._draw_number_box(canvas, number_text, votes_text, top=128.0)
@@ -187,11 +188,11 @@ class ProxyPages:
     def _draw_return_text(self, canvas: PdfCanvas, *, left: float) -> None:
         size = 8.2
         pitch = 4.4
-        lines = break_markup(self._content.return_text, size, RIGHT - left)
+        lines = break_runs(self._content.return_text, size, RIGHT - left)
         while len(lines) * pitch > 20 and size > 5:
             size -= 0.4
             pitch -= 0.25
-            lines = break_markup(self._content.return_text, size, RIGHT - left)
+            lines = break_runs(self._content.return_text, size, RIGHT - left)
 
         first_baseline = 264.0 - (len(lines) - 1) * pitch / 2 + 1.0
         canvas.tag(PARAGRAPH)

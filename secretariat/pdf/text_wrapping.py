@@ -4,12 +4,20 @@ from __future__ import annotations
 
 import re
 from functools import lru_cache, partial
+from itertools import groupby
 from typing import NamedTuple
 
+from secretariat.core.rich_text import LINE_BREAK, Runs, format_printed_address, get_shown_text, join_run_texts
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.styles import MM
 
-_MARKUP = re.compile(r"(</?b>)")
+# By (is bold, is italic).
+_FACES = {
+    (False, False): Face.REGULAR,
+    (True, False): Face.SEMIBOLD,
+    (False, True): Face.ITALIC,
+    (True, True): Face.SEMIBOLD_ITALIC,
+}
 
 TextSpan = tuple[Face, str]
 TextLine = tuple[TextSpan, ...]
@@ -29,16 +37,20 @@ def break_lines(text: str, size: float, width_mm: float, face: Face = Face.REGUL
 
 
 @lru_cache(maxsize=512)
-def break_markup(markup: str, size: float, width_mm: float) -> tuple[TextLine, ...]:
-    """Wrap a rendered template into lines, with ``<b>…</b>`` in bold. Use ``break_lines`` for other text."""
-    pieces: list[TextSpan] = []
-    is_bold = False
-    for part in _MARKUP.split(markup):
-        if part in ("<b>", "</b>"):
-            is_bold = part == "<b>"
-        elif part:
-            pieces.append((Face.SEMIBOLD if is_bold else Face.REGULAR, part))
-    return break_spans(tuple(pieces), size, width_mm)
+def break_runs(runs: Runs, size: float, width_mm: float) -> tuple[TextLine, ...]:
+    """Wrap formatted text into lines. Use ``break_lines`` for plain text."""
+    return break_spans(to_spans(runs), size, width_mm)
+
+
+def to_spans(runs: Runs) -> TextLine:
+    """Return runs as (face, text) spans, with the address after each link."""
+    spans: list[TextSpan] = []
+    for link, group in groupby(runs, key=lambda run: run.link):
+        linked = tuple(group)
+        spans += [(_FACES[run.is_bold, run.is_italic], get_shown_text(run).replace(LINE_BREAK, "\n")) for run in linked]
+        if link:
+            spans.append((Face.REGULAR, format_printed_address(join_run_texts(linked), link)))
+    return tuple(spans)
 
 
 def break_spans(pieces: TextLine, size: float, width_mm: float, face: Face = Face.REGULAR) -> tuple[TextLine, ...]:

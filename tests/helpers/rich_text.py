@@ -17,6 +17,7 @@ from secretariat.core.rich_text import (
     Runs,
     join_run_texts,
     normalize_runs,
+    parse_markdown,
 )
 
 _PIECES = [*"ab é1.-*_`~#|[]<>&{}\\!()+=:«’€😀\u00a0", LINE_BREAK, "&amp;", "1. ", "- ", "--", "<b>", "~~~"]
@@ -29,6 +30,8 @@ _RUNS = st.lists(
         tone=st.just(""),
         image=st.just(""),
         width=st.none(),
+        field=st.just(""),
+        passage=st.just(""),
         link=st.sampled_from(["", "", "https://a.example/?b=*c*&copy;_%28", "mailto:a@b.example"]),
     ),
     max_size=4,
@@ -65,6 +68,13 @@ DOCUMENTS = st.lists(
     ),
     max_size=3,
 ).map(lambda groups: [part for group in groups for part in group])
+
+
+def parse_line(markdown: str) -> MarkdownLine:
+    """Return the one paragraph of a Markdown text."""
+    (line,) = parse_markdown(markdown)
+    assert isinstance(line, MarkdownLine)
+    return line
 
 
 def describe_parts(parts: Iterable[MarkdownPart]) -> list[object]:

@@ -28,6 +28,7 @@ from secretariat.pdf.qr import SepaTransfer
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from tests.helpers.pdf.pdf_samples import HEAD, find_printed_bounds, flat, render_grey_page, texts
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
+from tests.helpers.rich_text import parse_line
 
 pytestmark = pytest.mark.quick
 
@@ -47,7 +48,9 @@ def build_letter(name: str = "Horizon & Fils", amount: str = "300,00\u00a0€") 
         signatories=(DocumentSignatory(role="La trésorière", name="Odile Roy"),),
         sender_lines=("Arvenne Numérique", "bonjour@arvenne.example"),
         parts=(
-            LetterParagraphs(paragraphs=("Monsieur, cher adhérent,", f"Il reste <b>{amount}</b> à {name}. {LONG}")),
+            LetterParagraphs(
+                paragraphs=("Monsieur, cher adhérent,", parse_line(f"Il reste **{amount}** à {name}. {LONG}"))
+            ),
             LetterList(
                 title="Ordre du jour", points=(LetterListItem(title="Rapport"), LetterListItem(title="Comptes"))
             ),
@@ -57,7 +60,7 @@ def build_letter(name: str = "Horizon & Fils", amount: str = "300,00\u00a0€") 
                 total=("Total", amount),
                 figures=frozenset({1}),
             ),
-            LetterParagraphs(paragraphs=("<b>Votent</b> ceux qui sont à jour.",), is_boxed=True),
+            LetterParagraphs(paragraphs=(parse_line("**Votent** ceux qui sont à jour."),), is_boxed=True),
             PaymentInstructions(
                 title="Pour régler", lines=(("IBAN", "FR76 9999"), ("Montant", amount)), transfer=TRANSFER
             ),

@@ -133,6 +133,7 @@ FROZEN = {
     "0111_stopped_classes.py": "353e5606053fb4a0",
     "0112_meeting_papers.py": "53bd2acd64834106",
     "0113_mailing_sources.py": "0d515a29794c8f46",
+    "0114_attending_persons.py": "bffd557b02520c37",
 }
 
 

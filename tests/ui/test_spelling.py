@@ -10,7 +10,6 @@ from PySide6.QtWidgets import QApplication, QMenu
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings, load_settings
 from secretariat.features.mail.routes import WriteToMembersRoute
-from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
 from secretariat.features.mail.ui.composer.popups import ConditionalCasesPopup
 from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
@@ -118,9 +117,9 @@ def test_a_correction_keeps_merge_fields_and_a_conditional_ending(
     composer: ComposerTextEditor, user: SimulatedUser
 ) -> None:
     composer.body_editor.set_merge_values({"name": "Zorglub", "many": True})
-    composer.body_editor.set_template("😀 {{ name }}, chers adhérant{% if many %}s{% endif %} du club")
+    composer.body_editor.set_markdown("😀 {{ name }}, chers adhérant{% if many %}s{% endif %} du club")
     user.wait(100)
-    (paragraph,) = [editor for editor in composer.body_editor.findChildren(ParagraphEditor) if editor.isVisible()]
+    paragraph = composer.body_editor
     assert list_underlined(paragraph) == ["adhérants"]
 
     choose_for_first_word(paragraph, user, "adhérents")
@@ -132,13 +131,13 @@ def test_a_word_is_corrected_in_the_cases_of_a_conditional_passage(
     window: MainWindow, composer: ComposerTextEditor, user: SimulatedUser
 ) -> None:
     composer.body_editor.set_merge_values({"many": True})
-    composer.body_editor.set_template("{% if many %}Venez tous{% else %}Venez demin matin{% endif %}")
+    composer.body_editor.set_markdown("{% if many %}Venez tous{% else %}Venez demin matin{% endif %}")
     user.wait(100)
-    (paragraph,) = [editor for editor in composer.body_editor.findChildren(ParagraphEditor) if editor.isVisible()]
-    user.click(paragraph.viewport(), QPoint(10, 8))
-    _shown_case, other_case = window.findChild(ConditionalCasesPopup).fields
+    paragraph = composer.body_editor
+    user.click(paragraph.viewport(), paragraph.cursorRect().center() + QPoint(10, 0))
+    _shown_case, other_case = window.findChild(ConditionalCasesPopup).editors
 
-    choose_for_first_word(other_case.editor, user, "demain")
+    choose_for_first_word(other_case, user, "demain")
     user.press("Return")
 
     assert "{% else %}Venez demain matin" in composer.texts()[1]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
@@ -149,6 +150,7 @@ class Stationery(Struct, frozen=True, kw_only=True):
     signers: tuple[SignerRow, ...]  # everybody who may sign on that date
     on: date
     actor: str
+    pictures: Mapping[str, bytes]  # those of the templates, by name
 
 
 class StatuteRow(Struct, frozen=True, kw_only=True):

@@ -8,7 +8,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.text_pictures import PICTURE_PREFIX
 from secretariat.db.change_journal import journal_change, journal_entry
+from secretariat.db.pictures import load_pictures
 from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
 from secretariat.features.association.models import (
     Association,
@@ -21,6 +23,12 @@ def load_template_body(session: Session, name: str) -> str:
     customised = select(CustomisedTemplate.body).where(CustomisedTemplate.name == name).scalar_subquery()
     body, member_kind = session.execute(select(customised, select(Association.member_kind).scalar_subquery())).one()
     return body or load_default_template(name, has_organisations=member_kind is not MemberKind.PERSONS)
+
+
+def load_template_pictures(session: Session) -> dict[str, bytes]:
+    """Load the pictures of all the templates, by name."""
+    bodies = session.scalars(select(CustomisedTemplate.body).where(CustomisedTemplate.body.contains(PICTURE_PREFIX)))
+    return load_pictures(session, " ".join(bodies))
 
 
 def load_template_last_change(session: Session, name: str) -> tuple[str, datetime] | None:

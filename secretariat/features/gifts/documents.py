@@ -18,7 +18,7 @@ from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.merge_fields import format_place_and_date
-from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, PaymentInstructions
+from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, PaymentInstructions, build_bold_line
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
@@ -62,7 +62,7 @@ class TaxReceiptLetters(LetterCorrespondence):
         parts = letter.parts
         if receipt.cancelled_on is not None:
             notice = _("Cancelled on {date}. This receipt gives no right to a tax reduction.")
-            text = f"<b>{notice.format(date=format_date(receipt.cancelled_on))}</b>"
+            text = build_bold_line(notice.format(date=format_date(receipt.cancelled_on)))
             parts = (LetterParagraphs(paragraphs=(text,), is_boxed=True),)
 
         return replace(

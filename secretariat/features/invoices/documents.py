@@ -20,7 +20,14 @@ from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.template_types import Placeholder
 from secretariat.formats.facturx_xml_writer import FacturXInvoice, FacturXParty, build_facturx_xml
-from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, LetterTable, PaymentInstructions
+from secretariat.pdf.letter_content import (
+    Letter,
+    LetterParagraphs,
+    LetterPart,
+    LetterTable,
+    PaymentInstructions,
+    build_bold_line,
+)
 from secretariat.pdf.letterhead import Letterhead
 
 CREDIT_NOTES_KEY = "credit_notes"
@@ -85,7 +92,7 @@ class InvoiceLetters(LetterCorrespondence):
         parts = letter.parts
         if invoice.cancelled_by:  # a cancelled invoice must not ask for payment
             notice = _("Cancelled by the credit note {number}", number=invoice.cancelled_by)
-            parts = (LetterParagraphs(paragraphs=(f"<b>{notice}</b>",), is_boxed=True),)
+            parts = (LetterParagraphs(paragraphs=(build_bold_line(notice),), is_boxed=True),)
         return replace(
             letter,
             parts=(*parts, *(part for part in required_parts if part not in parts)),

@@ -4,10 +4,20 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
+from itertools import groupby, islice
 
 from secretariat.core.i18n import _
+from secretariat.core.rich_text import (
+    MarkdownRun,
+    Runs,
+    flatten_parts,
+    format_printed_address,
+    join_run_texts,
+    normalize_runs,
+)
+from secretariat.core.template_markdown import map_runs
 from secretariat.core.text_normalization import normalize
-from secretariat.pdf.letter_content import Letter, LetterList, LetterListItem, LetterParagraphs, LetterPart
+from secretariat.pdf.letter_content import Letter, LetterList, LetterListItem, LetterParagraphs, LetterPart, LetterTable
 
 _WEB_ADDRESS = re.compile(r"(?i:https?://|\bwww\.)[^\s<]*[^\s<.,)]|\b(?:[\w-]+\.)+[a-z]{2,}/[^\s<]*[^\s<.,)]")
 
@@ -42,24 +52,53 @@ def replace_links(text: str, replacement: str) -> str:
     return _WEB_ADDRESS.sub(replacement, text)
 
 
+def list_text_links(letter: Letter) -> list[str]:
+    """List the addresses behind the words of a letter's paragraphs."""
+    paragraphs = (part for part in letter.parts if isinstance(part, LetterParagraphs))
+    return [run.link for part in paragraphs for run in flatten_parts(part.parts) if run.link]
+
+
 def hide_typed_links(letter: Letter) -> Letter:
-    """Take the web addresses out of a letter's subject, paragraphs and agenda, for a second parent.
+    """Take the web addresses out of a letter's subject, text, tables and agenda, for a second parent.
 
     A ballot may be on any site, so its link cannot be told from the others.
     """
 
-    def hide(text: str) -> str:
-        return replace_links(text, _("[link sent to the legal guardian]"))
-
     def hide_in_item(item: LetterListItem) -> LetterListItem:
-        details = tuple(map(hide, item.details))
-        return LetterListItem(title=hide(item.title), details=details, heading=hide(item.heading))
+        details = tuple(map(_hide_in_text, item.details))
+        return LetterListItem(title=_hide_in_text(item.title), details=details, heading=_hide_in_text(item.heading))
 
     def hide_in_part(part: LetterPart) -> LetterPart:
         if isinstance(part, LetterParagraphs):
-            return replace(part, paragraphs=tuple(map(hide, part.paragraphs)))
+            return replace(part, paragraphs=tuple(map_runs(text, _hide_in_runs) for text in part.parts))
         if isinstance(part, LetterList):
             return replace(part, points=tuple(map(hide_in_item, part.points)))
+        if isinstance(part, LetterTable):
+            return replace(part, rows=tuple(tuple(map(_hide_in_text, row)) for row in part.rows))
         return part
 
-    return replace(letter, subject=hide(letter.subject), parts=tuple(map(hide_in_part, letter.parts)))
+    return replace(letter, subject=_hide_in_text(letter.subject), parts=tuple(map(hide_in_part, letter.parts)))
+
+
+def _hide_in_text(text: str) -> str:
+    return replace_links(text, _("[link sent to the legal guardian]"))
+
+
+def _hide_in_runs(runs: Runs) -> Runs:
+    """Hide the links of a paragraph or a cell, and its addresses even if their style changes halfway."""
+    unlinked: list[MarkdownRun] = []
+    for link, group in groupby(runs, key=lambda run: run.link):
+        words = tuple(group)
+        if not _WEB_ADDRESS.match(link):
+            unlinked += words
+        elif format_printed_address(join_run_texts(words), link):
+            unlinked += [*(run._replace(link="") for run in words), MarkdownRun(f" {link}")]
+        else:
+            unlinked.append(MarkdownRun(link))
+
+    text = join_run_texts(tuple(unlinked))
+    characters = list(text)
+    for address in _WEB_ADDRESS.finditer(text):
+        characters[address.start() : address.end()] = [_hide_in_text(address[0]), *[""] * (len(address[0]) - 1)]
+    remaining = iter(characters)
+    return normalize_runs(run._replace(text="".join(islice(remaining, len(run.text)))) for run in unlinked)

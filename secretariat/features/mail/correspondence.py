@@ -183,6 +183,10 @@ class Correspondence(ABC):
         """Return a copy signed by those whom a choice names. The base class is never signed and returns self."""
         return self
 
+    def with_pictures(self, pictures: Mapping[str, bytes]) -> Self:
+        """Return a copy that shows these pictures, by name, in place of those of the stored templates."""
+        return self
+
     def with_enclosures(self, keys: Collection[str]) -> Self:
         """Return the letters whose text suits the selected enclosures. Most texts mention none, and return self."""
         return self

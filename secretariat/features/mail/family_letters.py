@@ -8,10 +8,11 @@ from dataclasses import replace
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
+from secretariat.core.rich_text import MarkdownLine, MarkdownRun
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.members.rules.family_mail import FamilyMail, format_joint_names, join_family_mail
 from secretariat.features.members.rules.members import Channel
-from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart
+from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, build_bold_line
 
 
 def group_addressees(addressees: Iterable[Addressee]) -> list[list[Addressee]]:
@@ -95,7 +96,7 @@ def add_children_note(letter: Letter, family: FamilyMail | None) -> Letter:
 
     parts = _split_paragraphs(letter.parts)
     first = parts[0] if parts else None
-    has_greeting = isinstance(first, LetterParagraphs) and first.paragraphs[0].endswith(",")
+    has_greeting = isinstance(first, LetterParagraphs) and first.texts[0].endswith(",")
     parts.insert(1 if has_greeting else 0, LetterParagraphs(paragraphs=(note,)))
     return replace(letter, parts=_join_paragraphs(parts))
 
@@ -135,16 +136,17 @@ def _add_names_heading(passage: Sequence[LetterPart], names: Sequence[str]) -> l
     A single paragraph that already names the first of them needs no heading.
     """
     title = _("For {names}:", names=format_list(names))
-    heading = f"<b>{title}</b>"
+    heading = build_bold_line(title)
     start, *rest = passage
-    if rest or not isinstance(start, LetterParagraphs):
+    line = start.parts[0] if isinstance(start, LetterParagraphs) and not rest else None
+    if not isinstance(line, MarkdownLine) or line != MarkdownLine(line.runs):
         return [LetterParagraphs(paragraphs=(heading,)), *passage]
 
-    (text,) = start.paragraphs
-    if names[0] in text:
+    assert isinstance(start, LetterParagraphs)
+    if names[0] in start.texts[0]:
         return [start]
     # In one paragraph, so that the common text below does not seem to concern these members alone.
-    return [replace(start, paragraphs=(f"{heading} {text}",))]
+    return [replace(start, paragraphs=(MarkdownLine((*heading.runs, MarkdownRun(" "), *line.runs)),))]
 
 
 def _find_common_start(texts: Sequence[Sequence[LetterPart]]) -> list[LetterPart]:

@@ -90,6 +90,9 @@ class LetterCorrespondence(Correspondence):
     def with_signer(self, choice: str) -> Self:
         return replace(self, signer_choice=choice)
 
+    def with_pictures(self, pictures: Mapping[str, bytes]) -> Self:
+        return replace(self, stationery=replace(self.stationery, pictures=pictures))
+
     @property
     def has_member_details(self) -> bool:
         """Return whether the text uses a field of one member's record, which a joint letter could not fill."""
@@ -170,6 +173,7 @@ class LetterCorrespondence(Correspondence):
             reference_lines=self._build_reference_lines(addressee, number),
             sender_lines=(stationery.association.name, *self.head.address_lines),
             letterhead=self.head,
+            pictures=self._pictures,
         )
 
     def _build_reference_lines(self, addressee: Addressee, member_number: str) -> tuple[str, ...]:
@@ -285,6 +289,10 @@ class LetterCorrespondence(Correspondence):
     def _prerendered(self) -> dict[int, bytes]:
         """Return the cache of PDFs rendered in advance and not yet used, by party id."""
         return {}
+
+    @cached_property
+    def _pictures(self) -> tuple[tuple[str, bytes], ...]:
+        return tuple((name, content) for name, content in self.stationery.pictures.items() if name in self.body)
 
     @cached_property
     def head(self) -> Letterhead:

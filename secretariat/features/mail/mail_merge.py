@@ -21,7 +21,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.structs import Struct
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
 from secretariat.features.mail.account_verification import send_test
-from secretariat.features.mail.ballot_links import hide_typed_links, may_hold_ballot_link
+from secretariat.features.mail.ballot_links import hide_typed_links, list_text_links, may_hold_ballot_link
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.common_message import can_use_bcc, find_bcc_addressee, number_batches
 from secretariat.features.mail.correspondence import Correspondence
@@ -91,7 +91,7 @@ class MailMerge(Struct, frozen=True, kw_only=True):
                 continue
 
             letter = self.text.build_email_letter([addressee])
-            if addressee.is_second_parent and self._may_hold_vote(letter, is_for_one_address=False):
+            if addressee.is_second_parent and self._may_send_vote(letter, addressee):
                 copy = self._build_parent_copy([addressee], is_for_one_address=False)
                 emails.append(_assign_to_second_parent(copy, group))
                 continue
@@ -194,11 +194,19 @@ class MailMerge(Struct, frozen=True, kw_only=True):
         )
         return self._assign_to(email, member)
 
+    def _may_send_vote(self, letter: Letter, addressee: Addressee) -> bool:
+        """Return whether a common e-mail may let its reader vote, or else its PDF, whose text can differ."""
+        letters = [letter]
+        if self.text.letter_key in self.enclosures:
+            letters.append(self.text.build_letter(addressee, by_email=False))
+        return any(self._may_hold_vote(version, is_for_one_address=False) for version in letters)
+
     def _may_hold_vote(self, letter: Letter, *, is_for_one_address: bool) -> bool:
         """Return whether an e-mail may let its reader vote, which a second parent must not."""
         if self.text.about_table == "meeting":
             return True
-        return may_hold_ballot_link(letter.subject, render_letter_text(letter), is_for_one_address=is_for_one_address)
+        text = " ".join((render_letter_text(letter), *list_text_links(letter)))
+        return may_hold_ballot_link(letter.subject, text, is_for_one_address=is_for_one_address)
 
     def _build_parent_copy(self, children: Sequence[Addressee], *, is_for_one_address: bool) -> OutgoingMessage:
         """Build a second parent's e-mail, without personal documents such as the proxy form and its code."""

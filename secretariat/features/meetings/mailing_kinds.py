@@ -89,6 +89,7 @@ def _build_fictional_convocation(app: Application, template: TemplateType) -> Co
         association=stationery.association,
         logo=stationery.logo,
         signers=stationery.signers,
+        pictures=stationery.pictures,
         templates={
             name: app.association.template(name) for name in (CONVOCATION.name, SHORT_CONVOCATION.name, PROXY.name)
         },

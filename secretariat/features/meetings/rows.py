@@ -6,6 +6,8 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime, time
 from typing import Any
 
+from msgspec import field
+
 from secretariat.core.i18n import N_, Reason
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.postal_addresses import PostalAddress
@@ -386,6 +388,7 @@ class ConvocationDraft(Struct, frozen=True, kw_only=True):
     extraordinary: Statutes | None = None
     failed_on: date | None = None  # for a second meeting, the date of the first
     departing: tuple[Addressee, ...] = ()
+    pictures: Mapping[str, bytes] = field(default_factory=dict)  # those of the templates, by name
     elections: tuple[AnnouncedElection, ...] = ()
 
 

@@ -348,6 +348,11 @@ def get_field_source(character_format: QTextFormat) -> str:
     return character_format.stringProperty(FIELD_PROPERTY) if character_format.objectType() == FIELD_OBJECT else ""
 
 
+def read_runs(block: QTextBlock) -> Runs:
+    """Return the runs of a paragraph, with the spaces at its edges."""
+    return tuple(_iter_runs(block))
+
+
 def _to_markdown_table(table: QTextTable) -> MarkdownTable:
     def read_cell(row: int, column: int) -> Runs:
         cell = table.cellAt(row, column)

@@ -8,7 +8,6 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.resources import resource_path
 from secretariat.features.association.commands import SetStatute, UpdateAssociation
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import CancelPayment, SetDueFollowUp
@@ -17,14 +16,10 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentRevers
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules.message_states import MessageState
-from secretariat.features.mail.text.template_conditions import describe_condition
-from secretariat.features.mail.text.template_parser import parse_paragraphs
-from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.backdating import on_day
 from tests.helpers.dues_status import reason_text
 from tests.helpers.pdf.pdf_samples import flat
-from tests.helpers.rules.template_passages import unparse_paragraph
 from tests.helpers.services.dues_letters_sample import (
     addressee,
     create_debtors,
@@ -32,7 +27,6 @@ from tests.helpers.services.dues_letters_sample import (
     read_letter_texts,
     record_sent_letter,
 )
-from tests.helpers.services.invoices import BILLING_TEMPLATES
 
 
 @pytest.fixture
@@ -375,19 +369,3 @@ def test_a_reminder_in_francs_has_no_payment_code_to_scan(app: Application) -> N
         assert "Il reste 600 FCFP à payer depuis" in text
     parts = letters.build_letter(addressee(letters, members["Écume"]), by_email=False).parts
     assert [part.transfer for part in parts if hasattr(part, "transfer")] == [None]
-
-
-def read_template(kind: TemplateType) -> str:
-    return resource_path("templates", f"{kind.name}.txt").read_text(encoding="utf-8")
-
-
-@pytest.mark.parametrize("kind", BILLING_TEMPLATES, ids=lambda kind: kind.name)
-def test_a_template_survives_parsing_unchanged(kind: TemplateType) -> None:
-    text = read_template(kind)
-    assert "".join(unparse_paragraph(paragraph) for paragraph in parse_paragraphs(text)) == text
-
-
-@pytest.mark.parametrize("kind", BILLING_TEMPLATES, ids=lambda kind: kind.name)
-def test_each_condition_of_a_template_has_a_description(kind: TemplateType) -> None:
-    paragraphs = parse_paragraphs(read_template(kind))
-    assert all(describe_condition(paragraph.condition) for paragraph in paragraphs if paragraph.condition)

@@ -65,7 +65,7 @@ def test_a_leavers_surname_is_not_taken_for_a_threat(app: Application) -> None:
     joint = replace(addressee(letters, lou), joint_ids=(lou, mia))
     parts = letters.build_letter(joint, by_email=True).parts
 
-    assert any("Radier" in text for part in parts if isinstance(part, LetterParagraphs) for text in part.paragraphs)
+    assert any("Radier" in text for part in parts if isinstance(part, LetterParagraphs) for text in part.texts)
 
 
 @pytest.mark.parametrize(("name", "state"), [("Awa", State.DECEASED), ("Nuage", State.DISSOLVED)])

@@ -247,6 +247,17 @@ def test_a_second_parent_is_in_the_same_message(app: Application, tmp_path: Path
     assert list_bcc(message) == sorted([*ADDRESSES, "mere@example.org", "pere@example.org"])
 
 
+def test_a_second_parent_gets_no_pdf_whose_text_alone_has_a_voting_link(app: Application, tmp_path: Path) -> None:
+    child = add_person(app, "Maël Roux", born_on=date(2020, 1, 1), extra={"second_email": "pere@example.org"})
+    app.members.set_guardian(child, NewGuardian(first_name="Isabelle", last_name="Roux", email="mere@example.org"))
+    body = "Votez {% if by_email %}avec la lettre jointe{% else %}[ici](https://vote.example/jeton){% endif %}."
+
+    messages = read_drafts(app, prepare(app, write_letter(app, body), ["letter"]), tmp_path)
+
+    has_link = {"pere@example.org" in str(message): "jeton" in read_all_but_bcc(message) for message in messages}
+    assert has_link == {True: False, False: True}
+
+
 def test_participants_get_one_reminder_of_their_event(app: Application, tmp_path: Path) -> None:
     event_id = app.events.create_event(draft("Sortie", date(2027, 6, 20)))
     for name, address in zip(("Anne Royer", "Luc Barbier", "Sophie Martin"), ADDRESSES, strict=True):

@@ -66,6 +66,14 @@ def test_couple_gets_one_email_that_counts_for_both(app: Application, families: 
     assert [row.state for row in app.outbox.party_messages(families.monique)] == [MessageState.ACCEPTED]
 
 
+def test_a_childs_name_is_printed_as_it_was_typed(app: Application, families: Families) -> None:
+    edit(app, families.hugo, first_name="Tom & <b>Jo")
+    (email,) = send(app, [families.hugo])
+    assert "Tom & <b>Jo" in email.text
+    assert "Tom &amp; &lt;b&gt;Jo" in email.page
+    assert "concerne Tom & <b>Jo" in read_pages(email.files[0].content)[0]
+
+
 def test_spouse_written_to_alone_is_greeted_alone(app: Application, families: Families) -> None:
     (email,) = send(app, [families.monique])
     assert (email.address, email.text.partition("\n")[0]) == ("barbier@example.org", "Bonjour Monique,")

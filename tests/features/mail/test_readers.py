@@ -82,6 +82,25 @@ def test_second_parent_gets_no_link_from_a_message_about_a_vote(app: Application
     assert "lundi" in copy.text
 
 
+@pytest.mark.parametrize(
+    "link",
+    [
+        "[ici](https://vote.example/jeton)",
+        "[jeton.example](https://jeton.example)",
+        "https://vote.example/**jeton**",
+        "\n\n| Qui | Où |\n|---|---|\n| Maël | [ici](https://vote.example/jeton) |",
+    ],
+)
+def test_second_parent_gets_no_formatted_voting_link(app: Application, child: int, link: str) -> None:
+    text = app.member_letters.build_letters([child]).with_body(f"Votez avant lundi {link}")
+    queue_mailing(app, text, {child: (Channel.EMAIL,)}, enclosures=("letter",), sender=SENDER, held_s=0)
+    original, copy = send_emails(app)
+    assert "jeton" in original.page
+    assert "jeton" not in copy.text + copy.page
+    assert "lundi" in copy.text
+    assert copy.files == ()
+
+
 def test_second_parent_gets_no_copy_of_a_reminder(app: Application, child: int) -> None:
     reminders = app.dues_letters.prepare_reminders()
     queue_mailing(app, reminders, {child: (Channel.EMAIL,)}, enclosures=(), sender=SENDER, held_s=0)

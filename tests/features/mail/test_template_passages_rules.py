@@ -2,28 +2,34 @@
 
 from __future__ import annotations
 
+from random import Random
+
 import pytest
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as some
 
+from secretariat.core.rich_text import format_markdown
+from secretariat.core.template_markdown import convert_legacy_body
 from secretariat.features.association.default_letter_texts import (
     load_default_subject,
     load_default_template,
     load_stock_paragraphs,
 )
 from secretariat.features.mail.templates import build_example_fields
+from secretariat.features.mail.text.member_templates import LETTER
 from secretariat.features.mail.text.template_conditions import describe_condition, describe_condition_results
+from secretariat.features.mail.text.template_document import read_template, write_template
 from secretariat.features.mail.text.template_engine import CompiledTemplate, check_template
 from secretariat.features.mail.text.template_parser import (
     TemplateConditionalNode,
     TemplateNode,
     TemplateRawNode,
-    parse_paragraphs,
     parse_template,
+    split_paragraphs,
     unparse_template,
 )
 from secretariat.features.mail.text.template_types import TemplateType, find_merge_field, parse_placeholder
-from tests.helpers.rules.template_passages import TEMPLATES, TEXTS, unparse_paragraph
+from tests.helpers.rules.template_passages import TEMPLATES, TEXTS
 
 pytestmark = pytest.mark.quick
 
@@ -49,7 +55,7 @@ _PIECES = [
 @given(some.lists(some.sampled_from(_PIECES), max_size=14).map("".join))
 def test_parsing_then_unparsing_returns_any_text_unchanged(text: str) -> None:
     assert unparse_template(parse_template(text)) == text
-    assert "".join(unparse_paragraph(paragraph) for paragraph in parse_paragraphs(text)) == text
+    assert "".join("".join(split_paragraphs(text)).split()) == "".join(text.split())
 
 
 def _assert_all_nodes_labelled(kind: TemplateType, nodes: tuple[TemplateNode, ...]) -> None:
@@ -66,8 +72,7 @@ def _assert_all_nodes_labelled(kind: TemplateType, nodes: tuple[TemplateNode, ..
 @for_each_template
 def test_every_condition_and_field_of_the_default_templates_has_a_label(kind: TemplateType) -> None:
     _assert_all_nodes_labelled(kind, parse_template(load_default_subject(kind.name)))
-    for paragraph in parse_paragraphs(TEXTS[kind.name]):
-        _assert_all_nodes_labelled(kind, paragraph.nodes)
+    _assert_all_nodes_labelled(kind, parse_template(TEXTS[kind.name]))
 
 
 def test_a_field_means_the_same_in_every_template() -> None:
@@ -88,32 +93,58 @@ def test_every_default_template_passes_the_template_check(kind: TemplateType) ->
 
 
 @for_each_template
-def test_a_paragraph_switched_off_is_not_printed_and_comes_back_identical(kind: TemplateType) -> None:
-    text = TEXTS[kind.name]
+def test_a_paragraph_switched_off_is_not_printed(kind: TemplateType) -> None:
     values = build_example_fields(kind)
 
-    def render(template_text: str) -> list[str]:
-        return [
-            piece
-            for _placeholder, below in CompiledTemplate(kind, template_text).render_sections(values)
-            for piece in below
-        ]
+    def render(paragraphs: list[str]) -> object:
+        return CompiledTemplate(kind, "\n\n".join(paragraphs)).render_sections(values)
 
-    whole = render(text)
-    paragraphs = parse_paragraphs(text)
+    paragraphs = split_paragraphs(TEXTS[kind.name])
     for rank, paragraph in enumerate(paragraphs):
-        if paragraph.placeholder:
-            continue
-        assert paragraph.may_be_off
+        if not parse_placeholder(paragraph):
+            before = paragraphs[:rank]
+            after = paragraphs[rank + 1 :]
+            assert render([*before, f"{{#éteint {paragraph}#}}", *after]) == render(before + after)
 
-        before = "".join(unparse_paragraph(passage) for passage in paragraphs[:rank])
-        after = "".join(unparse_paragraph(passage) for passage in paragraphs[rank + 1 :])
-        switched_off = f"{before}{{#éteint {unparse_template(paragraph.nodes)}#}}{paragraph.gap}{after}"
-        assert len(whole) - len(render(switched_off)) in (0, 1)  # 0 if a condition already hides the paragraph
 
-        reparsed = parse_paragraphs(switched_off)
-        assert [passage.is_off for passage in reparsed] == [index == rank for index in range(len(paragraphs))]
-        assert "".join(unparse_template(passage.nodes) + passage.gap for passage in reparsed) == text
+@for_each_template
+@given(truths=some.randoms(use_true_random=False))
+@settings(max_examples=10)
+def test_a_template_written_back_by_the_editor_prints_the_same_whichever_cases_were_shown(
+    kind: TemplateType, truths: Random
+) -> None:
+    def draw_values() -> dict[str, object]:
+        return {name: truths.choice(("", name)) for name in kind.fields}
+
+    text = TEXTS[kind.name]
+    written = write_template(read_template(text, draw_values(), kind.placeholders))
+    values = draw_values()
+    expected = CompiledTemplate(kind, text).render_sections(values)
+    assert CompiledTemplate(kind, written).render_sections(values) == expected
+    assert CompiledTemplate(kind, convert_legacy_body(text)).render_sections(values) == expected
+
+
+def render_body(text: str, **values: object) -> str:
+    ((_placeholder, parts),) = CompiledTemplate(LETTER, text).render_sections(values)
+    return format_markdown(parts)
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("{{ member }}", r"1\. \*\*Alizé\*\* \<b\> \| x"),
+        ("| a | b |\n|---|---|\n| {{ number|lower }} | |", "| a | b |\n|---|---|\n| a7 |  |"),
+        ("**{% if no %}Oui{% endif %} et non** !", "**et non**\u00a0!"),
+        ("{% if no %}Oui{% endif %}- 5", r"\- 5"),
+        ("## {% if no %}Titre{% endif %}\n\nSuite", "Suite"),
+        ("- la part de *{{ first_name }}*", "- la part *d’Anne*"),
+        ("le **{{ first_name }}**", "le **Anne**"),
+        ("**{{ giver }}**", "**Un deux**\n\n**Trois**"),
+    ],
+)
+def test_neither_a_value_nor_a_condition_changes_the_styles(text: str, expected: str) -> None:
+    values = {"member": "1. **Alizé** <b> | x", "number": "A7", "first_name": "Anne", "giver": "Un\ndeux\n\nTrois"}
+    assert render_body(text, no=False, **values) == expected
 
 
 def test_a_known_condition_is_described_in_french() -> None:
@@ -131,7 +162,7 @@ def test_an_unknown_or_malformed_condition_has_no_description() -> None:
 @for_each_template
 def test_every_stock_paragraph_can_be_added_to_its_template(kind: TemplateType) -> None:
     for title, text in load_stock_paragraphs(kind.name).items():
-        assert len(parse_paragraphs(text)) == 1, title
+        assert len(split_paragraphs(text)) == 1, title
         check_template(
             kind, f"{TEXTS[kind.name]}\n\n{text}\n", build_example_fields(kind), load_default_subject(kind.name)
         )

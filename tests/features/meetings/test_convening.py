@@ -13,6 +13,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.i18n import set_language
+from secretariat.core.rich_text import format_markdown
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
@@ -219,9 +220,9 @@ def test_a_mixed_assembly_announces_its_two_parts_and_both_majorities(app: Appli
 def test_convocation_has_notices_on_quorum_majority_voting_rights_and_proxies(app: Application) -> None:
     draft = app.meetings.convocation_draft(prepare(app).meeting_id)
     notices = ConvocationBuilder(draft, ConvocationOptions()).shared_content.notices
-    assert [notice.split(".")[0] for notice in notices] == [
-        "<b>Quorum",
-        "<b>Majorité",
-        "<b>Droit de vote",
-        "<b>Pouvoir",
+    assert [format_markdown([notice]).split(".")[0] for notice in notices] == [
+        "**Quorum",
+        "**Majorité",
+        "**Droit de vote",
+        "**Pouvoir",
     ]

@@ -20,6 +20,7 @@ from secretariat.features.meetings.documents.convocation_values import Convocati
 from secretariat.features.meetings.pdf.convocation import write_convocations
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules.members import PartyKind
+from secretariat.pdf.letter_content import to_plain_text
 from secretariat.pdf.letter_to_email import render_letter_text
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
@@ -116,7 +117,7 @@ def test_female_member_is_greeted_in_the_feminine(app: Application) -> None:
 
     draft = app.meetings.convocation_draft(meeting)
     letters = ConvocationBuilder(draft, ConvocationOptions())
-    salutations = {row.name: flat(letters.build_letter(row).salutation) for row in draft.recipients}
+    salutations = {row.name: flat(to_plain_text(letters.build_letter(row).salutation)) for row in draft.recipients}
     assert salutations["Abeille Data"] == "Madame, chère adhérente,"
     assert next(text for name, text in salutations.items() if "Cœur" in name) == "Madame, chère adhérente,"
 

@@ -11,6 +11,7 @@ from icalendar import Calendar
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.rich_text import format_markdown
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_engine import InvalidTemplateError
@@ -44,7 +45,7 @@ def letter_text(letter: Letter) -> str:
     fragments = [letter.subject]
     for part in letter.parts:
         if isinstance(part, LetterParagraphs):
-            fragments += part.paragraphs
+            fragments.append(format_markdown(part.parts))
         elif isinstance(part, LetterList):
             fragments += [point.title for point in part.points]
         elif isinstance(part, LetterLink):
@@ -97,9 +98,9 @@ def test_email_has_the_content_of_the_letter_without_references_to_pages(app: Ap
         "jeudi 17 juin 2027 à 18 h 30",
         "Amphi Cassin",
         "Rapport moral",
-        "<b>Quorum.</b>",
-        "<b>Majorité.</b>",
-        "<b>Pouvoir.</b>",
+        "**Quorum.**",
+        "**Majorité.**",
+        "**Pouvoir.**",
         "chère adhérente",
     ):
         assert phrase in mail

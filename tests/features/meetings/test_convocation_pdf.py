@@ -32,6 +32,7 @@ from tests.helpers.pdf.pdf_samples import (
     texts,
 )
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
+from tests.helpers.rich_text import parse_line
 
 # The area searched for ink around the envelope's window: left, top, right and bottom, in millimetres.
 AROUND_WINDOW = (90, 35, 205, 95)
@@ -243,7 +244,9 @@ def test_long_candidacy_text_moves_the_reply_form_to_its_own_page() -> None:
 
 
 def test_long_giver_description_leaves_the_barcode_readable() -> None:
-    person = recipient(giver="Je soussignée <b>Claire AUBERT</b>, " + "représentant une organisation, " * 14)
+    person = recipient(
+        giver=parse_line("Je soussignée **Claire AUBERT**, " + "représentant une organisation, " * 14).runs
+    )
     data = _build_pdf([person])
     assert flat(texts(data)[1]).count("représentant une organisation") == 14
     assert [code.text for code in zxingcpp.read_barcodes(render_grey_page(data, 1))] == [person.proxy_token]

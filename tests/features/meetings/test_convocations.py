@@ -13,6 +13,7 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
+from secretariat.core.rich_text import MarkdownLine, MarkdownRun, format_markdown, join_run_texts
 from secretariat.core.signed_qr_codes import has_valid_signature
 from secretariat.features.association.commands import SetStatute, SetTemplate
 from secretariat.features.association.rules import MeetingKind
@@ -37,6 +38,8 @@ from secretariat.features.members.commands import AddMember, ChangeState, NewAdd
 from secretariat.features.members.models import Membership
 from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.pdf.atomic_file_output import PdfWriteError
+from secretariat.pdf.letter_content import to_plain_text
+from tests.helpers.rich_text import parse_line
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import (
     COMPANIES,
@@ -172,7 +175,7 @@ def test_a_natural_person_receives_the_letter_by_name(app: Application) -> None:
     row = next(row for row in draft.recipients if row.id == party)
     assert row.address_lines[0] == "Madame Inès CARLIER"
     letter = ConvocationBuilder(draft, ConvocationOptions()).build_letter(row)
-    assert "représentant" not in letter.giver
+    assert "représentant" not in join_run_texts(letter.giver)
 
 
 def test_letter_contains_all_mandatory_information(app: Application, tmp_path: Path) -> None:
@@ -377,8 +380,8 @@ def test_a_changed_template_is_printed(app: Application) -> None:
     app.association.set_template(SetTemplate(name="convocation", body=body))
     draft = app.meetings.convocation_draft(sample.meeting_id)
     letter = ConvocationBuilder(draft, ConvocationOptions()).build_letter(draft.recipients[0])
-    assert letter.opening[0].startswith("Chère structure")
-    assert "<b>jeudi 17 juin 2027" in letter.opening[0]
+    assert to_plain_text(letter.opening[0]).startswith("Chère structure")
+    assert "**jeudi 17 juin 2027" in format_markdown(letter.opening[:1])
 
 
 def test_template_can_use_a_member_field(app: Application) -> None:
@@ -389,7 +392,9 @@ def test_template_can_use_a_member_field(app: Application) -> None:
     draft = app.meetings.convocation_draft(sample.meeting_id)
     row = next(row for row in draft.recipients if row.address.city)
     city = app.members.member(row.id).city
-    assert f"Ville\u00a0: {city}." in ConvocationBuilder(draft, ConvocationOptions()).build_letter(row).opening
+    assert f"Ville\u00a0: {city}." in map(
+        to_plain_text, ConvocationBuilder(draft, ConvocationOptions()).build_letter(row).opening
+    )
 
 
 def test_a_template_elides_before_a_name(app: Application) -> None:
@@ -398,7 +403,7 @@ def test_a_template_elides_before_a_name(app: Application) -> None:
     app.association.set_template(SetTemplate(name="convocation", body=body))
     draft = app.meetings.convocation_draft(sample.meeting_id)
     opening = {
-        row.name: ConvocationBuilder(draft, ConvocationOptions()).build_letter(row).opening[0]
+        row.name: to_plain_text(ConvocationBuilder(draft, ConvocationOptions()).build_letter(row).opening[0])
         for row in draft.recipients
     }
     assert opening["Abeille Data"].startswith("À l’attention d’Abeille Data")
@@ -433,7 +438,7 @@ def test_video_only_meeting_needs_its_link_in_the_convocation(app: Application) 
     meeting = app.meetings.save_meeting(build_assembly(room="", street="", postcode="", city=""))
     draft = app.meetings.convocation_draft(meeting)
     assert draft.meeting.place == ""
-    assert "visioconférence" in " ".join(
+    assert "visioconférence" in format_markdown(
         ConvocationBuilder(draft, ConvocationOptions()).build_letter(draft.recipients[0]).opening
     )
 
@@ -443,19 +448,18 @@ def test_video_only_meeting_needs_its_link_in_the_convocation(app: Application) 
 
 
 @pytest.mark.parametrize(
-    ("text", "line", "word"),
+    ("text", "word"),
     [
-        ("{{ salutation }}\n{{ prenom }}\n[ordre du jour]\n[encadré]\n[fin de l’encadré]", 2, "prenom"),
-        ("{{ salutation }}\n[ordre du jour]\n[encadré]\n{% if has_quorum %}\n[fin de l’encadré]", 4, "condition"),
-        ("[ordre du jour]\n[encadré]\n[fin de l’encadré]\nA\n{{ ''.__class__.x }}", 5, "accolade"),
-        ("[ordre du jour]\nperdu\n[encadré]\n[fin de l’encadré]", 2, "imprimé"),
-        ("[ordre du jour]\n[encadré]", 2, "fin de l’encadré"),
+        ("{{ salutation }}\n{{ prenom }}\n[ordre du jour]\n[encadré]\n[fin de l’encadré]", "prenom"),
+        ("{{ salutation }}\n[ordre du jour]\n[encadré]\n{% if has_quorum %}\n[fin de l’encadré]", "condition"),
+        ("[ordre du jour]\n[encadré]\n[fin de l’encadré]\nA\n{{ ''.__class__.x }}", "accolade"),
+        ("[ordre du jour]\nperdu\n[encadré]\n[fin de l’encadré]", "imprimé"),
+        ("[ordre du jour]\n[encadré]", "fin de l’encadré"),
     ],
 )
-def test_invalid_template_is_refused_with_its_line_number(text: str, line: int, word: str) -> None:
+def test_invalid_template_is_refused_with_its_reason(text: str, word: str) -> None:
     with pytest.raises(InvalidTemplateError) as refused:
         check_template(CONVOCATION, text, {"salutation": "Madame,", "has_quorum": True})
-    assert refused.value.values["line"] == line
     assert word in str(refused.value)
 
 
@@ -464,12 +468,13 @@ LOOSELY_TYPED_TEMPLATE = "{{ member }}\n[ORDRE DU JOUR]\n[encadre]\n[fin de l'en
 
 def test_section_markers_ignore_accents_and_case() -> None:
     check_template(CONVOCATION, LOOSELY_TYPED_TEMPLATE, {"member": "x"})
-    assert CompiledTemplate(CONVOCATION, LOOSELY_TYPED_TEMPLATE).render_part("closing", {}) == ("<b>Fin.</b>",)
+    assert CompiledTemplate(CONVOCATION, LOOSELY_TYPED_TEMPLATE).render_part("closing", {}) == (parse_line("**Fin.**"),)
 
 
 def test_a_name_cannot_inject_markup_into_a_template() -> None:
     template = CompiledTemplate(CONVOCATION, LOOSELY_TYPED_TEMPLATE)
-    assert template.render_part("opening", {"member": "<b>Ruse** {{ x }}"}) == ("Ruse {{ x }}",)
+    name = "<b>Ruse** {{ x }} [a](https://b.example)"
+    assert template.render_part("opening", {"member": name}) == (MarkdownLine((MarkdownRun(name),)),)
 
 
 def test_convocation_separates_available_documents_from_those_to_come(app: Application, tmp_path: Path) -> None:
@@ -484,6 +489,6 @@ def test_convocation_separates_available_documents_from_those_to_come(app: Appli
     row = next(row for row in draft.recipients if row.id == sample.members["Abeille"])
     for joins_files, expected in ((True, "Documents joints ou consultables"), (False, "Documents consultables")):
         letter = ConvocationBuilder(draft, ConvocationOptions(joins_files=joins_files)).build_letter(row)
-        closing = letter.closing[0].replace("\u00a0", " ")
+        closing = to_plain_text(letter.closing[0]).replace("\u00a0", " ")
         assert closing == f"{expected} sur demande : Comptes. Documents à venir : Rapport moral."
     assert draft.meeting.attached_titles == ("Comptes",)

@@ -231,7 +231,7 @@ def test_a_letter_prints_custom_fields_and_refuses_a_member_who_lacks_one(
     text = text.with_body(body)
 
     without, filled = text.addressees
-    assert text.build_letter(filled, by_email=True).parts[0].paragraphs == ("09/03/2026 Non",)
+    assert text.build_letter(filled, by_email=True).parts[0].texts == ("09/03/2026 Non",)
     with pytest.raises(EmptyFieldError, match="visite le"):
         text.build_letter(without, by_email=True)
 

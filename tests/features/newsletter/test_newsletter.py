@@ -12,12 +12,12 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.template_markdown import OFF_END, OFF_START
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_engine import EmptyFieldError
-from secretariat.features.mail.text.template_parser import switch_off
 from secretariat.features.members.commands import AddConsent, ChangeState, EditMember
 from secretariat.features.members.rules.members import Purpose, State
 from secretariat.features.newsletter.commands import SaveTender
@@ -151,7 +151,7 @@ def test_without_its_paragraph_of_events_the_usual_text_goes_to_the_readers_of_a
     letters = app.service(NewsletterService).build_letters()
     (events,) = (paragraph for paragraph in letters.body.split("\n\n") if "coming_events" in paragraph)
 
-    letters = letters.with_body(letters.body.replace(events, switch_off(events)))
+    letters = letters.with_body(letters.body.replace(events, OFF_START + events + OFF_END))
     assert AUDIT in read_letter(letters, WOMAN)
     with pytest.raises(UserError, match="à annoncer"):
         read_letter(letters, MAN)

@@ -15,6 +15,7 @@ from secretariat.features.members.card_content import MembershipCard
 from secretariat.pdf.convocation_reply_options import ParticipationOption, ReplyChoice, ReplyPageContent
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
+from tests.helpers.rich_text import parse_line
 
 DOTS_PER_MM = 8.0
 HEAD = Letterhead(
@@ -36,8 +37,8 @@ PARTICIPATION = ReplyPageContent(
     return_before="le 15 juin 2027",
     candidacy_title="Candidatures",
     candidacy_text=("Quatre sièges sont à pourvoir.",),
-    scope="pour me représenter à cette assemblée.",
-    return_text="Retour par courrier au siège.",
+    scope=parse_line("pour me représenter à cette assemblée.").runs,
+    return_text=parse_line("Retour par courrier au siège.").runs,
 )
 
 
@@ -48,7 +49,7 @@ def convocation(**changes: Any) -> Convocation:
         "subtitle": "Sur première convocation",
         "place_and_date": "Clairvent, le 1er juin 2027",
         "agenda": tuple(LetterListItem(title=f"Point numéro {n}") for n in range(1, 8)),
-        "notices": ("<b>Quorum.</b> Un quart des membres.", "<b>Pouvoir.</b> Formulaire page 2."),
+        "notices": (parse_line("**Quorum.** Un quart des membres."), parse_line("**Pouvoir.** Formulaire page 2.")),
         "signatories": (DocumentSignatory(role="La présidente", name="Hélène Fournier"),),
         "participation": PARTICIPATION,
     }
@@ -60,9 +61,11 @@ def recipient(number: int = 3, **changes: Any) -> ConvocationRecipient:
         "address_lines": ("ABEILLE DATA", "Madame Claire AUBERT", "5 RUE DES TISSERANDS", "63170 CLAIRVENT CEDEX"),
         "reference_lines": (f"N° d’adhérent {number:04d}",),
         "salutation": "Madame, cher adhérent,",
-        "opening": ("Vous êtes convoquée le <b>jeudi 17 juin 2027 à 18\u00a0h\u00a030</b>.",),
+        "opening": (parse_line("Vous êtes convoquée le **jeudi 17 juin 2027 à 18\u00a0h\u00a030**."),),
         "closing": ("Nous vous prions d’agréer nos salutations distinguées.",),
-        "giver": f"Je soussignée <b>Claire AUBERT</b>, représentant <b>ABEILLE DATA {number}</b>, donne pouvoir à :",
+        "giver": parse_line(
+            f"Je soussignée **Claire AUBERT**, représentant **ABEILLE DATA {number}**, donne pouvoir à :"
+        ).runs,
         "number_text": f"N° {number:04d}",
         "votes_text": "1 voix",
         "proxy_token": f"POUV1|AGO-2027-01|{number:04d}|P2WYDJD6GVKD62CH",

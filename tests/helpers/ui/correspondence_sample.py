@@ -21,6 +21,7 @@ from secretariat.features.mail.text.template_types import TemplateType
 from secretariat.features.members.rules.members import Channel
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.letter_content import Letter, LetterList, LetterListItem, LetterParagraphs
+from tests.helpers.rich_text import parse_line
 
 _AGENDA = ("Rapport moral", "Rapport d’activité 2026", "Comptes 2026", "Quitus aux administrateurs", "Budget 2027")
 LETTER = TemplateType(name="some text", label="Convocation", fields=add_common_fields({}))
@@ -53,14 +54,16 @@ class SampleCorrespondence(Correspondence):
                 LetterParagraphs(
                     paragraphs=(
                         "Monsieur, cher adhérent,",
-                        "Vous êtes convoqué à l’assemblée générale ordinaire de "
-                        "l’association Arvenne Numérique, qui se tiendra le <b>jeudi 7 janvier 2027 à 18 h 30</b>, "
-                        "Amphi Cassin, 2, allée des Tilleuls, Niort.",
+                        parse_line(
+                            "Vous êtes convoqué à l’assemblée générale ordinaire de "
+                            "l’association Arvenne Numérique, qui se tiendra le **jeudi 7 janvier 2027 à 18 h 30**, "
+                            "Amphi Cassin, 2, allée des Tilleuls, Niort."
+                        ),
                         *self.body.split("\n\n"),
                     )
                 ),
                 LetterList(title="Ordre du jour", points=tuple(LetterListItem(title=title) for title in _AGENDA)),
-                LetterParagraphs(paragraphs=("<b>Majorité.</b> Plus de la moitié des suffrages exprimés.",)),
+                LetterParagraphs(paragraphs=(parse_line("**Majorité.** Plus de la moitié des suffrages exprimés."),)),
             ),
         )
 

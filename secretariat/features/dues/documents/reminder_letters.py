@@ -63,9 +63,7 @@ class ReminderLetters(DebtLetters):
         """Render an addressee's letter. Raises ``StrikingOffError`` if it would threaten a former member with that."""
         letter = super().build_letter(addressee, by_email=by_email)
         if self._get_debtor(addressee).left_on is not None:
-            paragraphs = [
-                text for part in letter.parts if isinstance(part, LetterParagraphs) for text in part.paragraphs
-            ]
+            paragraphs = [text for part in letter.parts if isinstance(part, LetterParagraphs) for text in part.texts]
             wording = " ".join((letter.subject, *paragraphs)).replace(addressee.name, "")
             # Only the words of the text count: « Radier » is also a surname.
             if _find_striking_words(wording) & _find_striking_words(self.full_text):

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from html import escape
 from typing import Any, ClassVar
 
 from secretariat.core.i18n import _
@@ -18,7 +17,7 @@ from secretariat.features.dues.text.price_list_phrases import (
 )
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_types import Placeholder
-from secretariat.pdf.letter_content import LetterParagraphs, LetterPart
+from secretariat.pdf.letter_content import LetterParagraphs, LetterPart, build_bold_line
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -56,6 +55,6 @@ def _build_price_list(offer: SheetOffer, *, is_organisation: bool) -> LetterPara
         for line in prices:
             name = f"{line.label} ({line.detail})" if line.detail else line.label
             text = _("{name}: {value}", name=name, value=line.price) if line.price else name
-            lines.append(escape(text, quote=False))
-        paragraphs.append("\n".join((f"<b>{title}</b>", *lines)))
+            lines.append(text)
+        paragraphs.append(build_bold_line(title, "\n".join(("", *lines))))
     return LetterParagraphs(paragraphs=tuple(paragraphs))

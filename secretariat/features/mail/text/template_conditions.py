@@ -22,7 +22,7 @@ def find_personal_conditions(text: str) -> tuple[str, ...]:
 
 def _iter_conditions(parts: Sequence[TemplateNode]) -> Iterator[str]:
     for node in parts:
-        if isinstance(node, TemplateConditionalNode):
+        if isinstance(node, TemplateConditionalNode) and not node.is_off:
             for case in node.cases:
                 yield case.condition
                 yield from _iter_conditions(case.body)

@@ -1,10 +1,12 @@
-"""Check letter templates and render them to paragraphs, in a Jinja sandbox."""
+"""Check letter templates and render them to lines and tables, in a Jinja sandbox."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from functools import lru_cache, partial
+from itertools import groupby
 from typing import Any, NamedTuple
 
 from jinja2 import StrictUndefined, Template, TemplateError, TemplateSyntaxError, UndefinedError
@@ -15,12 +17,30 @@ from secretariat.core.errors import UserError
 from secretariat.core.french_wording import add_non_breaking_spaces, drop_repeated_association, prefix_with_elision
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
+from secretariat.core.rich_text import (
+    LINE_BREAK,
+    MarkdownLine,
+    MarkdownPart,
+    MarkdownRun,
+    MarkdownTable,
+    Runs,
+    join_run_texts,
+    normalize_runs,
+    parse_markdown,
+)
+from secretariat.core.template_markdown import hide_tags, split_at_tags
 from secretariat.core.text_normalization import normalize
 from secretariat.features.mail.text.template_types import Placeholder, TemplateType, find_custom_merge_fields
 
-# A private-use character stands for a line break while rendering, since a template's own lines are joined.
-_LINE_BREAK = "\ue001"
-_LINE_BREAKS = re.compile(f"[ {_LINE_BREAK}]*{_LINE_BREAK}[ {_LINE_BREAK}]*")
+# Jinja never sees a template's text. It prints the number of a slot, then the value of the slot's field if it has one.
+_SLOT_MARK = "\ufde2"
+# The lines of a list are kept, whereas those of any other value are joined.
+_LIST_BREAK = "\ufde3"
+_LIST_BREAKS = re.compile(f"[ {_LIST_BREAK}]*{_LIST_BREAK}[ {_LIST_BREAK}]*")
+_EMPTY_LINES = re.compile(r"\s*\n\s*\n\s*")
+_NEWLINE = re.compile(r"\s*\n\s*")
+_ELIDED_WORD = re.compile(r"\b(de|le|que) $")
+_BARE_FIELD = re.compile(r"{{ (\w+) }}")
 
 
 class MergeLines(str):
@@ -30,7 +50,7 @@ class MergeLines(str):
 
 
 class InvalidTemplateError(UserError):
-    """Raised when a template cannot be used; ``values["line"]`` is the faulty line, counted from 1."""
+    """Raised when a template cannot be used."""
 
 
 class CompiledTemplate:
@@ -42,15 +62,14 @@ class CompiledTemplate:
             (placeholder, _compile_passage(section)) for placeholder, section in _split_at_placeholders(kind, text)
         ]
 
-    def render_part(self, part: str, values: Mapping[str, Any]) -> tuple[str, ...]:
-        """Render the paragraphs of a named part, turning ``**…**`` into bold tags.
-
-        Raises ``InvalidTemplateError``.
-        """
+    def render_part(self, part: str, values: Mapping[str, Any]) -> tuple[MarkdownPart, ...]:
+        """Render the lines and tables of a named part. Raises ``InvalidTemplateError``."""
         _placeholder, passage = self._sections[self._kind.parts.index(part)]
         return _render(passage, values)
 
-    def render_sections(self, values: Mapping[str, Any]) -> tuple[tuple[Placeholder | None, tuple[str, ...]], ...]:
+    def render_sections(
+        self, values: Mapping[str, Any]
+    ) -> tuple[tuple[Placeholder | None, tuple[MarkdownPart, ...]], ...]:
         """Render the template as (placeholder, paragraphs below it) pairs.
 
         The placeholder of the first pair is None. Raises ``InvalidTemplateError``.
@@ -68,7 +87,6 @@ class CompiledTemplate:
         if missing_labels:
             raise InvalidTemplateError(
                 N_("The text must contain these fields: {fields}. Insert them again."),
-                line=1,
                 fields=format_list([label[:1].lower() + label[1:] for label in missing_labels]),
             )
 
@@ -82,7 +100,7 @@ class CompiledTemplate:
 
 @lru_cache(maxsize=32)
 def compile_template(kind: TemplateType, text: str) -> CompiledTemplate:
-    """Compile and cache a template. Raises ``InvalidTemplateError`` with the faulty line."""
+    """Compile and cache a template. Raises ``InvalidTemplateError``."""
     return CompiledTemplate(kind, text)
 
 
@@ -120,7 +138,9 @@ def render_subject(text: str, values: Mapping[str, Any]) -> str:
 
     Raises ``InvalidTemplateError`` or ``EmptyFieldError``.
     """
-    return " ".join(_render(_compile_passage(text), values)).replace("<b>", "").replace("</b>", "")
+    lines = _render(_compile_passage(text, is_markdown=False), values)
+    texts = [join_run_texts(line.runs) for line in lines if isinstance(line, MarkdownLine)]
+    return " ".join(texts).replace(LINE_BREAK, " ")
 
 
 def check_template(kind: TemplateType, text: str, values: Mapping[str, Any], subject: str = "") -> None:
@@ -131,47 +151,76 @@ def check_template(kind: TemplateType, text: str, values: Mapping[str, Any], sub
     compiled.check_required_fields(values)
 
 
-def _render(passage: _Passage, values: Mapping[str, Any]) -> tuple[str, ...]:
+def _render(passage: _Passage, values: Mapping[str, Any]) -> tuple[MarkdownPart, ...]:
     return _render_cached(passage, tuple([(name, values[name]) for name in passage.names if name in values]))
 
 
 @lru_cache(maxsize=64)
-def _render_cached(passage: _Passage, values: tuple[tuple[str, Any], ...]) -> tuple[str, ...]:
-    """Render the paragraphs of a passage, once for all recipients with the same values."""
+def _render_cached(passage: _Passage, values: tuple[tuple[str, Any], ...]) -> tuple[MarkdownPart, ...]:
+    """Render the lines and tables of a passage, once for all recipients with the same values."""
     try:
-        text = passage.template.render(values)
+        output = passage.template.render(values).split(_SLOT_MARK)
     except UndefinedError as error:
         raise InvalidTemplateError(
             N_("The field “{field}” does not exist. Remove it, or restore the original text."),
-            line=_find_error_line(error),
             field=_extract_quoted_name(str(error)),
         ) from error
     except (SecurityError, TemplateError, TypeError, ValueError, ArithmeticError) as error:
-        raise _build_syntax_error(_find_error_line(error)) from error
+        raise _build_syntax_error() from error
 
-    return tuple(
-        _convert_bold_markup(drop_repeated_association(add_non_breaking_spaces(paragraph)))
-        for paragraph in _split_paragraphs(text)
-    )
+    paragraphs: list[list[tuple[_Slot, str]]] = [[]]
+    for number, value in zip(output[1::2], output[2::2], strict=False):
+        if not number:
+            paragraphs.append([])
+        else:
+            slot = passage.slots[int(number)]
+            paragraphs[-1].append((slot, slot.text + value))
+    return tuple(part for pieces in paragraphs for part in _build_parts(pieces))
+
+
+def _build_parts(pieces: Sequence[tuple[_Slot, str]]) -> Iterator[MarkdownPart]:
+    """Yield the table or the line of these (slot, text) pairs. Empty lines in a value start further lines."""
+    part = next((slot.part for slot, text in pieces if text.strip() or slot.style.image), None)
+    if isinstance(part, MarkdownTable):
+        cells = {cell: _join_pieces(group) for cell, group in groupby(pieces, key=lambda piece: piece[0].cell)}
+        columns = range(len(part.right))
+        rows = (tuple(cells.get((row, column), ()) for column in columns) for row in range(len(part.rows)))
+        yield part._replace(rows=tuple(rows))
+    elif part is not None:
+        lines: list[list[tuple[_Slot, str]]] = [[]]
+        for slot, text in pieces:
+            first, *others = _EMPTY_LINES.split(text) if "\n" in text and part.number is None else (text,)
+            lines[-1].append((slot, first))
+            lines += ([(slot, other)] for other in others)
+        yield from (part._replace(runs=runs) for runs in map(_join_pieces, lines) if runs)
+
+
+def _join_pieces(pieces: Iterable[tuple[_Slot, str]]) -> Runs:
+    """Return the runs of a line or a cell, with French typography."""
+    runs = []
+    for style, group in groupby(pieces, key=lambda piece: piece[0].style):
+        text = "".join([text for _slot, text in group])
+        if "\n" in text:
+            text = _NEWLINE.sub(" ", text)
+        if _LIST_BREAK in text:
+            text = _LIST_BREAKS.sub(LINE_BREAK, text)
+        runs.append(style._replace(text=drop_repeated_association(add_non_breaking_spaces(text))))
+    return normalize_runs(runs)
 
 
 def _split_at_placeholders(kind: TemplateType, text: str) -> list[tuple[Placeholder | None, str]]:
-    """Split a template into (placeholder, text below it) pairs; the first placeholder is None.
-
-    Each text is prefixed with empty lines so that errors report the original line numbers.
-    """
+    """Split a template into (placeholder, text below it) pairs; the first placeholder is None."""
     lines = text.splitlines()
     starts = _find_placeholder_lines(kind, lines)
     ends = [start - 1 for _placeholder, start in starts[1:]] + [len(lines)]
 
     sections = []
     for rank, ((placeholder, start), end) in enumerate(zip(starts, ends, strict=True)):
-        section = "\n" * start + "\n".join(lines[start:end])
+        section = "\n".join(lines[start:end])
         is_unprinted = rank < len(kind.parts) and not kind.parts[rank]
         if is_unprinted and section.strip():
             raise InvalidTemplateError(
                 N_("Nothing is printed between “{first}” and “{second}”. Move this text."),
-                line=start + 1,
                 first=kind.placeholders[rank - 1].mark,
                 second=kind.placeholders[rank].mark,
             )
@@ -201,18 +250,16 @@ def _find_placeholder_lines(kind: TemplateType, lines: list[str]) -> list[tuple[
         raise InvalidTemplateError(
             N_("The placeholder “{mark}” is missing from the text. Restore the original text."),
             mark=expected[0].mark,
-            line=len(lines),
         )
     return starts
 
 
 def _prepare_value(value: Any) -> Any:
-    """Remove the bold marks from a merge value, so that only the template decides what is bold. Keep a list's lines."""
     if isinstance(value, MergeLines):
-        value = _LINE_BREAK.join(("", *value.splitlines(), ""))
-    if not isinstance(value, str):
+        value = _LIST_BREAK.join(("", *value.splitlines(), ""))
+    if not isinstance(value, str) or value.isprintable():
         return value
-    return value.replace("<b>", "").replace("</b>", "").replace("**", "")
+    return "\n".join(f"{value}.".splitlines())[:-1].replace(_SLOT_MARK, "")
 
 
 environment = ImmutableSandboxedEnvironment(
@@ -220,60 +267,74 @@ environment = ImmutableSandboxedEnvironment(
 )
 
 environment.filters |= {word: partial(prefix_with_elision, word) for word in ("de", "le", "que")}
-# In « le **{{ day }}** » only the day is bold.
-_BEFORE_FIELD = re.compile(r"\b(?P<word>de|le|que) (?P<bold>(?:(?<!le )\*\*)?){{ (?P<field>\w+) }}")
 
 
-class _Passage(NamedTuple):
-    """Hold a compiled Jinja template and the names of the variables that it uses."""
+class _Slot(NamedTuple):
+    """A piece of a template's text, or the place of a field, with its part and its (row, column) in a table."""
+
+    text: str
+    style: MarkdownRun
+    part: MarkdownPart
+    cell: tuple[int, int]
+
+
+@dataclass(frozen=True, eq=False)
+class _Passage:
+    """A compiled Jinja template, the slots that it prints and the names of the variables that it uses."""
 
     template: Template
+    slots: Sequence[_Slot]
     names: frozenset[str]
 
 
 @lru_cache(maxsize=256)
-def _compile_passage(source: str) -> _Passage:
-    """Compile a passage with French elision, so that « de {{ member }} » gives « d’Alizé Studio »."""
-    text = _BEFORE_FIELD.sub(r"\g<bold>{{ \g<field>|\g<word> }}", source)
+def _compile_passage(source: str, *, is_markdown: bool = True) -> _Passage:
+    """Compile a passage. Its Markdown is read now, so that neither a condition nor a value can alter a style."""
+    text = hide_tags(source)
+    slots: list[_Slot] = []
+    program = []
+    for part in parse_markdown(text) if is_markdown else (MarkdownLine((MarkdownRun(text),)),):
+        program.append(_SLOT_MARK * 2)
+        for cell, runs in _iter_cells(part):
+            for run, tag in _elide(list(split_at_tags(runs))):
+                if not tag or tag.startswith("{{"):
+                    program.append(f"{_SLOT_MARK}{len(slots)}{_SLOT_MARK}")
+                    slots.append(_Slot(run.text, run._replace(text=""), part, cell))
+                program.append(tag)
+
     try:
-        return _Passage(environment.from_string(text), frozenset(find_undeclared_variables(environment.parse(text))))
+        names = find_undeclared_variables(environment.parse(source))
+        return _Passage(environment.from_string("".join(program)), slots, frozenset(names))
     except TemplateSyntaxError as error:
-        raise _build_syntax_error(error.lineno) from error
+        raise _build_syntax_error() from error
 
 
-def _build_syntax_error(line: int) -> InvalidTemplateError:
+def _iter_cells(part: MarkdownPart) -> Iterator[tuple[tuple[int, int], Runs]]:
+    rows = part.rows if isinstance(part, MarkdownTable) else ((part.runs,),)
+    for row, cells in enumerate(rows):
+        for column, runs in enumerate(cells):
+            yield (row, column), runs
+
+
+def _elide(pieces: list[tuple[MarkdownRun, str]]) -> list[tuple[MarkdownRun, str]]:
+    """Move a French word into the field that follows it, so that « de {{ member }} » gives « d’Alizé Studio »."""
+    for rank in range(1, len(pieces)):
+        before, _tag = pieces[rank - 1]
+        style, tag = pieces[rank]
+        word = _ELIDED_WORD.search(before.text)
+        field = _BARE_FIELD.fullmatch(tag)
+        # In « le **{{ day }}** » only the day is bold.
+        if word and field and (word[1] != "le" or before._replace(text="") == style):
+            pieces[rank - 1] = before._replace(text=before.text[: word.start()]), ""
+            pieces[rank] = style, f"{{{{ {field[1]}|{word[1]} }}}}"
+    return pieces
+
+
+def _build_syntax_error() -> InvalidTemplateError:
     return InvalidTemplateError(
-        N_("Part of the text is incomplete: a brace or a condition is missing. Restore the original text."),
-        line=line,
+        N_("Part of the text is incomplete: a brace or a condition is missing. Restore the original text.")
     )
-
-
-def _find_error_line(error: BaseException) -> int:
-    trace = error.__traceback__
-    line = 1
-    while trace is not None:
-        if trace.tb_frame.f_code.co_filename == "<template>":
-            line = trace.tb_lineno
-        trace = trace.tb_next
-    return line
 
 
 def _extract_quoted_name(message: str) -> str:
     return message.split("'")[1] if message.count("'") >= 2 else message
-
-
-def _split_paragraphs(text: str) -> list[str]:
-    blocks: list[list[str]] = [[]]
-    for line in text.splitlines():
-        if line.strip():
-            blocks[-1].append(line.strip())
-        elif blocks[-1]:
-            blocks.append([])
-    return [_LINE_BREAKS.sub("\n", " ".join(block)).strip("\n") for block in blocks if block]
-
-
-def _convert_bold_markup(text: str) -> str:
-    pieces = text.split("**")
-    if len(pieces) % 2 == 0:  # an odd number of marks leaves one unmatched
-        return text.replace("**", "")
-    return "".join(f"<b>{piece}</b>" if rank % 2 and piece else piece for rank, piece in enumerate(pieces))

@@ -7,22 +7,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import TypeAlias
 
 from secretariat.core.structs import Struct
-from secretariat.features.mail.text.template_types import Placeholder, parse_placeholder
+from secretariat.core.template_markdown import OFF_END, OFF_START, TAG
 
-_TAG = re.compile(r"(\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\})", re.S)
 # Empty lines end a paragraph, and a placeholder such as « [ordre du jour] » has its own line.
-_GAP = re.compile(r"(\n[ \t]*\n\s*|\n(?=[ \t]*\[[^\]\n]*\][ \t]*(?:\n|\Z))|(?<=\])[ \t]*\n)")
-# A paragraph that is switched off stays in the text as a comment, which is not printed.
-_OFF = "{#éteint "
-_END = "#}"
+_GAP = re.compile(r"\n[ \t]*\n\s*|\n(?=[ \t]*\[[^\]\n]*\][ \t]*(?:\n|\Z))|(?<=\])(?<!\\\])[ \t]*\n")
 
 
 class TemplateTextNode(Struct, frozen=True):
-    """Hold literal text; ``**`` starts and ends bold."""
+    """Hold Markdown text."""
 
     text: str
 
@@ -52,45 +47,17 @@ class TemplateBranch(Struct, frozen=True):
 
 
 class TemplateConditionalNode(Struct, frozen=True):
-    """Hold an ``if``/``elif``/``else`` passage."""
+    """Hold an ``if``/``elif``/``else`` passage, or a text that is switched off, whose only case is never true."""
 
     cases: tuple[TemplateBranch, ...]
     closing: str
 
+    @property
+    def is_off(self) -> bool:
+        return self.closing == OFF_END
+
 
 TemplateNode: TypeAlias = TemplateTextNode | TemplateFieldNode | TemplateRawNode | TemplateConditionalNode
-
-
-class Paragraph(Struct, frozen=True):
-    """Hold a paragraph and the empty lines after it; if ``is_off``, it is kept but not printed."""
-
-    nodes: tuple[TemplateNode, ...]
-    gap: str = ""
-    is_off: bool = False
-
-    @property
-    def condition(self) -> str:
-        """Return the condition that governs the whole paragraph; empty if there is none."""
-        match self.nodes:
-            case [TemplateConditionalNode(cases=[only_case])]:
-                return only_case.condition
-            case _:
-                return ""
-
-    @property
-    def placeholder(self) -> Placeholder | None:
-        """Return the placeholder, such as the agenda, that this paragraph consists of, or None."""
-        return parse_placeholder(unparse_template(self.nodes))
-
-    @property
-    def may_be_off(self) -> bool:
-        """Return whether the paragraph can be disabled, which requires wrapping it in a comment."""
-        return _END not in unparse_template(self.nodes)
-
-
-def switch_off(source: str) -> str:
-    """Wrap a paragraph's source in the comment that keeps it from being printed."""
-    return f"{_OFF}{source}{_END}"
 
 
 def unparse_template(parts: Sequence[TemplateNode]) -> str:
@@ -108,7 +75,7 @@ def _unparse_node(node: TemplateNode) -> str:
 
 def parse_template(text: str) -> tuple[TemplateNode, ...]:
     """Parse template text into nodes; unbalanced conditions give a single ``TemplateRawNode``."""
-    parsed, rest = _parse_nodes([part for part in _TAG.split(text) if part])
+    parsed, rest = _parse_nodes([part for part in TAG.split(text) if part])
     return (TemplateRawNode(text),) if rest else parsed
 
 
@@ -135,6 +102,9 @@ def _parse_nodes(parts: list[str]) -> tuple[tuple[TemplateNode, ...], list[str]]
             if conditional is None:
                 return tuple(parsed), [part]  # a token that is left over marks the text as unbalanced
             parsed.append(conditional)
+        elif part.startswith(OFF_START) and part.endswith(OFF_END):
+            body = parse_template(part[len(OFF_START) : -len(OFF_END)])
+            parsed.append(TemplateConditionalNode((TemplateBranch(OFF_START, "false", body),), OFF_END))
         elif part.startswith("{{"):
             parsed.append(TemplateFieldNode(part))
         elif part.startswith(("{%", "{#")):
@@ -161,47 +131,23 @@ def _parse_conditional(
             return TemplateConditionalNode(tuple(cases), opening), parts
 
 
-def parse_paragraphs(text: str) -> tuple[Paragraph, ...]:
-    """Split a template at its empty lines; a conditional with its own empty line is a paragraph."""
-    parsed: list[Paragraph] = []
-    open_nodes: list[TemplateNode] = []
-
-    def close(gap: str = "", *, is_off: bool = False) -> None:
-        nonlocal open_nodes
-        if open_nodes or gap:
-            parsed.append(Paragraph(tuple(open_nodes), gap, is_off))
-        open_nodes = []
-
-    def add_text(literal: str) -> None:
-        for rank, piece in enumerate(_GAP.split(literal)):
-            is_gap = rank % 2 == 1
-            if is_gap and parsed and not open_nodes and not parsed[-1].gap:
-                parsed[-1] = replace(parsed[-1], gap=piece)
-            elif is_gap:
-                close(piece)
-            elif piece:
-                open_nodes.append(TemplateTextNode(piece))
-
+def split_paragraphs(text: str) -> list[str]:
+    """Split a template at the empty lines outside its conditions, and after a condition that ends with one."""
+    paragraphs = [""]
     for node in parse_template(text):
         if isinstance(node, TemplateTextNode):
-            add_text(node.text)
-        elif isinstance(node, TemplateRawNode) and node.raw.startswith(_OFF) and node.raw.endswith(_END):
-            close()
-            open_nodes = list(parse_template(node.raw[len(_OFF) : -len(_END)]))
-            close(is_off=True)
-        elif not open_nodes and _ends_with_paragraph_break(node):
-            open_nodes = [node]
-            close()
+            first, *others = _GAP.split(node.text)
+            paragraphs[-1] += first
+            paragraphs += others
         else:
-            open_nodes.append(node)
-
-    close()
-    return tuple(parsed)
+            is_paragraph = not paragraphs[-1] and _ends_with_paragraph_break(node)
+            paragraphs[-1] += _unparse_node(node)
+            if is_paragraph:
+                paragraphs.append("")
+    return [paragraph.strip() for paragraph in paragraphs if paragraph.strip()]
 
 
 def _ends_with_paragraph_break(node: TemplateNode) -> bool:
-    """Return whether a conditional's last text, before ``endif``, contains a paragraph break."""
-    if not isinstance(node, TemplateConditionalNode) or not node.cases[-1].body:
-        return False
-    last = node.cases[-1].body[-1]
-    return isinstance(last, TemplateTextNode) and _GAP.search(last.text) is not None
+    if isinstance(node, TemplateConditionalNode) and node.cases[-1].body:
+        return _ends_with_paragraph_break(node.cases[-1].body[-1])
+    return isinstance(node, TemplateTextNode) and node.text.rstrip(" \t").endswith("\n\n")

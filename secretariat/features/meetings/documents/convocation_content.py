@@ -11,6 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import (
     format_date,
 )
+from secretariat.core.rich_text import LINE_BREAK, MarkdownPart, Runs, flatten_parts
 from secretariat.core.signed_qr_codes import build_proxy_code
 from secretariat.core.text_normalization import capitalise_first, normalize
 from secretariat.features.association.letterhead_data import build_letterhead, build_signatories
@@ -54,6 +55,7 @@ from secretariat.features.meetings.text.meeting_phrases import (
 from secretariat.features.meetings.text.postponement import format_postponement_announcement
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
 from secretariat.pdf.convocation_reply_options import ParticipationOption, ReplyChoice, ReplyPageContent
+from secretariat.pdf.letter_content import LetterText, build_bold_line, to_plain_text
 
 
 def offers_proxy_form(meeting: MeetingDetail) -> bool:
@@ -116,6 +118,7 @@ class ConvocationBuilder:
             notices=() if meeting.is_informal else self._letter.render_part("notices", neutral),
             signatories=build_signatories(select_signers(draft.signers, draft.signer_choice)),
             participation=self._build_participation(neutral),
+            pictures=tuple(draft.pictures.items()),
         )
 
         if meeting.is_informal:
@@ -164,7 +167,7 @@ class ConvocationBuilder:
         """
         values = self.build_values(row)
         opening = self._render_opening(row, values)
-        closing = self._letter.render_part("closing", values)
+        closing: tuple[LetterText, ...] = self._letter.render_part("closing", values)
         if self._is_in_bcc:
             if self.draft.meeting.statutes.requires_up_to_date:  # A personal letter tells a late payer herself.
                 sentence = _(
@@ -214,7 +217,7 @@ class ConvocationBuilder:
             closing=closing,
             has_proxy_form=not is_too_young_to_vote(row.reasons),
             reference_lines=tuple(reference_lines),
-            giver="\n".join(giver),
+            giver=flatten_parts(giver),
             number_text=_("No. {number}", number=row.number) if row.number else "",
             votes_text=votes,
             proxy_token=proxy_token,
@@ -224,29 +227,29 @@ class ConvocationBuilder:
     def _has_guardian_votes(self) -> bool:
         return any(find_guardian_note(row.reasons) for row in self.draft.recipients)
 
-    def _format_blank_giver(self) -> str:
+    def _format_blank_giver(self) -> Runs:
         """Return the opening of a proxy form on which the member writes her own name."""
         if not self._allows_proxies:
-            return ""
+            return ()
         values = {**self._common, **build_member_values(BLANK_RECIPIENT), "member": DOTTED_LINE}
         values["represents"] = self.draft.association.member_kind.has_organisations
         if self._has_guardian_votes:
             values["giver"] = _(
                 "{guardian}, where applicable legal guardian of {child}", guardian=DOTTED_LINE, child=DOTTED_LINE
             )
-        return "\n".join(self._proxy.render_part("giver", values))
+        return flatten_parts(self._proxy.render_part("giver", values))
 
-    def _render_opening(self, row: RecipientRow, values: Mapping[str, Any]) -> tuple[str, ...]:
+    def _render_opening(self, row: RecipientRow, values: Mapping[str, Any]) -> tuple[LetterText, ...]:
         """Render the first paragraphs, with the notes on a family's children and on a postponement."""
-        opening = self._letter.render_part("opening", values)
+        opening: tuple[LetterText, ...] = self._letter.render_part("opening", values)
         if not self._by_email and (children_note := format_children_note(row.family)):
             opening = (*opening[:1], children_note, *opening[1:])
 
         if announcement := format_postponement_announcement(self.draft.meeting):
             replacement = _("This convocation replaces the previous one.")
-            has_greeting = bool(opening) and opening[0].rstrip().endswith(",")
+            has_greeting = bool(opening) and to_plain_text(opening[0]).endswith(",")
             index = 1 if has_greeting else 0
-            opening = (*opening[:index], f"<b>{announcement}</b> {replacement}", *opening[index:])
+            opening = (*opening[:index], build_bold_line(announcement, f" {replacement}"), *opening[index:])
         return opening
 
     def _format_guardian_vote(self, child: str, guardian: object) -> str:
@@ -320,9 +323,13 @@ class ConvocationBuilder:
             advance_text=format_advance_voting_paragraphs(meeting),
             allows_proxies=allows_proxies,
             asks_organisation=self.draft.association.member_kind.has_organisations,
-            scope="\n".join(self._proxy.render_part("scope", values)),
-            return_text=" ".join(self._proxy.render_part("return", values)),
+            scope=flatten_parts(self._proxy.render_part("scope", values)),
+            return_text=_join_on_one_line(self._proxy.render_part("return", values)),
         )
+
+
+def _join_on_one_line(parts: Sequence[MarkdownPart]) -> Runs:
+    return tuple(run._replace(text=run.text.replace(LINE_BREAK, " ")) for run in flatten_parts(parts))
 
 
 def _build_agenda(meeting: MeetingDetail) -> tuple[LetterListItem, ...]:

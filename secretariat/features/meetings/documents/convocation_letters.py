@@ -74,6 +74,9 @@ class ConvocationLetters(Correspondence):
         updated._get_builder(by_email=True)
         return updated
 
+    def with_pictures(self, pictures: Mapping[str, bytes]) -> Self:
+        return replace(self, draft=replace(self.draft, pictures=pictures))
+
     @property
     def signers(self) -> Sequence[SignerRow]:
         return self.draft.signers

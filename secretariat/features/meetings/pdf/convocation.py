@@ -77,6 +77,7 @@ def build_convocation_letter(convocation: Convocation, recipient: ConvocationRec
         place_and_date=convocation.place_and_date,
         address_lines=recipient.address_lines,
         reference_lines=tuple(filter(None, (convocation.case_line, *recipient.reference_lines))),
+        pictures=convocation.pictures,
     )
 
 

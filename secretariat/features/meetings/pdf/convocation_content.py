@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from secretariat.core.rich_text import Runs
 from secretariat.core.structs import Struct
 from secretariat.pdf.convocation_reply_options import ReplyPageContent
-from secretariat.pdf.letter_content import LetterListItem, LetterPart
+from secretariat.pdf.letter_content import LetterListItem, LetterPart, LetterText
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
@@ -13,8 +14,8 @@ class Convocation(Struct, frozen=True, kw_only=True):
     """Hold the content common to all convocations of a meeting.
 
     Examples: ``title`` « Convocation à l’assemblée générale ordinaire », ``subtitle`` « Sur première convocation »,
-    ``case_line`` « Dossier suivi par … ». ``notices`` are the rendered paragraphs of the box on quorum and proxies,
-    where ``<b>…</b>`` is bold. ``without_proxy`` is the version for the recipients who get no proxy form.
+    ``case_line`` « Dossier suivi par … ». ``notices`` are the rendered paragraphs of the box on quorum and proxies.
+    ``without_proxy`` is the version for the recipients who get no proxy form.
     """
 
     letterhead: Letterhead
@@ -25,14 +26,15 @@ class Convocation(Struct, frozen=True, kw_only=True):
     participation: ReplyPageContent
     subtitle: str = ""
     case_line: str = ""
-    notices: tuple[str, ...] = ()
+    notices: tuple[LetterText, ...] = ()
     online_vote: tuple[LetterPart, ...] = ()
     without_proxy: Convocation | None = None
     has_reply_page: bool = True
+    pictures: tuple[tuple[str, bytes], ...] = ()
 
 
 class ConvocationRecipient(Struct, frozen=True, kw_only=True):
-    """Hold one member's part of a convocation. In the rendered texts, ``<b>…</b>`` is bold.
+    """Hold one member's part of a convocation.
 
     Attributes:
         giver: Opening of the proxy form (« Je soussignée … donne pouvoir à : »).
@@ -43,11 +45,11 @@ class ConvocationRecipient(Struct, frozen=True, kw_only=True):
     """
 
     address_lines: tuple[str, ...]
-    salutation: str
-    opening: tuple[str, ...]
-    closing: tuple[str, ...] = ()
+    salutation: LetterText
+    opening: tuple[LetterText, ...]
+    closing: tuple[LetterText, ...] = ()
     reference_lines: tuple[str, ...] = ()
-    giver: str = ""
+    giver: Runs = ()
     number_text: str = ""
     votes_text: str = ""
     proxy_token: str = ""

@@ -13,7 +13,11 @@ from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.signers import load_signers
-from secretariat.features.association.template_queries import load_template_body, load_template_subject
+from secretariat.features.association.template_queries import (
+    load_template_body,
+    load_template_pictures,
+    load_template_subject,
+)
 from secretariat.features.mail.addressees import build_addressee, find_already_sent_reason
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.queries.messages import load_previous_messages
@@ -89,6 +93,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                     template.name: load_template_body(unit.session, template.name)
                     for template in (get_convocation_template(is_informal=detail.is_informal), PROXY)
                 },
+                pictures=load_template_pictures(unit.session),
                 issued_on=detail.today,
                 actor=self._store.person,
                 stamp=compute_convocation_digest(detail),

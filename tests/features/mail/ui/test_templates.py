@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QPushButton, QToolButton
 
 from secretariat.features.association.commands import SetTemplate
 from secretariat.features.mail.routes import TemplatesRoute
@@ -83,7 +83,7 @@ def test_a_template_with_an_unknown_field_or_without_a_required_one_is_not_saved
     demo_window: MainWindow, user: SimulatedUser, name: str, field: str, other: str, expected: str
 ) -> None:
     editor = open_editor(demo_window, user, name)
-    editor.body_editor.replace_template(editor.body_editor.template().replace(field, other))
+    editor.body_editor.replace_markdown(editor.body_editor.markdown().replace(field, other))
     user.click(editor.accept_button)
     assert expected in editor.fault.text.text()
     assert not get_app(demo_window).association.customised_template_names()
@@ -96,7 +96,7 @@ def test_a_template_sent_by_email_shows_its_email_wording_in_the_editor_and_the_
     composer = get_composer(demo_window)
     user.wait(300)
     assert composer.message.mail.isVisible()
-    typed = " ".join(widget.toPlainText() for widget in editor.body_editor.editors())
+    typed = editor.body_editor.toPlainText()
     shown = composer.message.mail.text.toPlainText()
     assert "répond" in typed
     assert "répond" in shown
@@ -209,7 +209,7 @@ def test_typing_in_a_passage_for_one_channel_gives_a_warning_that_opens_the_othe
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     editor = open_editor(demo_window, user, "invitation")
-    text = next(widget for widget in editor.body_editor.editors() if "répondez" in widget.toPlainText())
+    text = editor.body_editor
     text.setFocus()
     user.type("Oh ! ")
     assert not editor.channel_warning.isVisible()
@@ -219,7 +219,7 @@ def test_typing_in_a_passage_for_one_channel_gives_a_warning_that_opens_the_othe
     user.type("vite")
 
     user.click(editor.channel_warning.findChild(QPushButton))
-    cases = [field.toPlainText() for _path, _before, field in demo_window.findChild(ConditionalCasesPopup).fields]
+    cases = [field.toPlainText() for field in demo_window.findChild(ConditionalCasesPopup).editors]
     assert ["vite" in case for case in cases] == [True, False, False, False]
     assert not editor.channel_warning.isVisible()
 
@@ -227,23 +227,24 @@ def test_typing_in_a_passage_for_one_channel_gives_a_warning_that_opens_the_othe
 def test_ctrl_home_and_end_move_through_the_letter_and_ctrl_i_opens_no_import(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    editors = open_editor(demo_window, user, "reminder").body_editor.editors()
+    text = open_editor(demo_window, user, "reminder").body_editor
     user.press("Ctrl+I", "Ctrl+End")  # an import opened by Ctrl+I would take the focus
-    assert editors[-1].hasFocus()
+    assert text.hasFocus()
+    assert text.textCursor().atEnd()
     user.press("Ctrl+Home")
-    assert editors[0].hasFocus()
+    assert text.textCursor().atStart()
 
 
 def test_the_mouse_inserts_a_double_clicked_field_once_then_switches_to_bold(
     demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     editor = open_editor(demo_window, user, "welcome")
-    before = editor.body_editor.template()
+    before = editor.body_editor.markdown()
     fields = editor.fields
     user.double_click(fields.viewport(), fields.visualRect(fields.model().index(1, 0)).center())
-    assert editor.body_editor.template().count("{{") == before.count("{{") + 1
+    assert editor.body_editor.markdown().count("{{") == before.count("{{") + 1
 
     # The button applies to the text typed next.
-    user.click(editor.bold)
+    user.click(next(tool for tool in editor.toolbar.findChildren(QToolButton) if tool.text() == "Gras"))
     user.type("Oh")
-    assert "**Oh**" in editor.body_editor.template()
+    assert "**Oh**" in editor.body_editor.markdown()

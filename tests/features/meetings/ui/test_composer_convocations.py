@@ -247,7 +247,7 @@ def test_text_left_with_escape_is_restored_as_a_draft(
     assert "Chers amis" not in app.association.template("convocation")
 
     open_text(composer, user)
-    assert composer.editing.editor.body_editor.template().startswith("Chers amis")
+    assert composer.editing.editor.body_editor.markdown().startswith("Chers amis")
 
 
 def test_cancelled_edit_leaves_the_text_unchanged_and_no_draft(
@@ -267,7 +267,7 @@ def test_invalid_text_shows_an_error_and_is_not_saved(
 ) -> None:
     before = app.association.template("convocation")
     open_text(composer, user)
-    composer.editing.editor.body_editor.replace_template(
+    composer.editing.editor.body_editor.replace_markdown(
         "{{ inconnu }}\n[ordre du jour]\n[encadré]\n[fin de l’encadré]"
     )
     user.wait(600)

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QCheckBox
 
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui import NewsletterPage
@@ -76,6 +77,19 @@ def test_a_tender_is_typed_and_goes_to_its_domain_only(
     assert "Audit du CHU" in composer.message.mail.text.toPlainText()
 
 
+def test_an_empty_newsletter_does_not_preview_the_previous_message(
+    window: MainWindow, user: SimulatedUser, home: Path
+) -> None:
+    page = open_page(window, user, home, is_club=True)
+    window.go_to(WriteToMembersRoute(tuple(window.context.opened.members.active_ids()), "welcome"))
+    user.wait(400)
+    assert window.current_page().message.mail.isVisible()
+
+    composer = write(window, user, page)
+    assert not composer.message.mail.isVisible()
+    assert not composer.message.pages.isVisible()
+
+
 def test_news_typed_in_the_composer_goes_to_all_and_the_preview_tells_who_gets_the_tender(
     window: MainWindow, user: SimulatedUser, page: NewsletterPage
 ) -> None:
@@ -90,7 +104,7 @@ def test_news_typed_in_the_composer_goes_to_all_and_the_preview_tells_who_gets_t
         "Quand des événements sont prévus",
         "Quand un appel d’offres concerne l’adhérent",
     ]
-    editor.editors()[1].setFocus()
+    user.press("Down")
     user.type("Bonne rentree. ")
     user.press("Ctrl+Return")
     user.wait(400)

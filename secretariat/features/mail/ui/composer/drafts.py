@@ -7,18 +7,21 @@ so that it can be reopened from the Mail tab.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import partial
 from hashlib import sha256
 
 from secretariat.core.draft_storage import Draft
 from secretariat.core.i18n import _
 from secretariat.core.routes import Route
+from secretariat.core.template_markdown import convert_legacy_body, convert_legacy_subject
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
 
+MARKDOWN_KEY = "is_markdown"
+"""The key that marks a draft whose texts are Markdown. In older ones, only ``**`` was a marker."""
 _LETTER_PREFIX = "writing:"
 _SENT_PREFIX = "writing-sent:"
 _MAX_SENT_DRAFTS = 10
@@ -45,6 +48,26 @@ def build_template_draft_key(kind: str, *, is_copy: bool = False) -> str:
 def build_typed_text_key(name: str) -> str:
     """Build the storage key for a draft's text that was typed in the editor but not yet accepted."""
     return f"{name}:typed"
+
+
+def read_draft(drafts: FormDrafts, name: str) -> Draft:
+    """Return a draft or its typed text, converted to Markdown if it was saved before; empty if there is none."""
+    draft = drafts.get(name) or {}
+    if not draft or draft.get(MARKDOWN_KEY):
+        return draft
+
+    def convert(texts: Sequence[str]) -> list[str]:
+        return [convert_legacy_subject(texts[0]), convert_legacy_body(texts[1])] if texts else []
+
+    if "over" in draft:
+        draft["over"] = convert(draft["over"])
+    if isinstance(draft.get("text"), str):
+        subject, draft["text"] = convert((draft.get("subject", ""), draft["text"]))
+        if "subject" in draft:
+            draft["subject"] = subject
+    else:
+        draft["text"] = convert(draft.get("text", ()))
+    return draft | {MARKDOWN_KEY: True}
 
 
 def has_draft_text(drafts: FormDrafts, name: str) -> bool:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from functools import partial
 from textwrap import shorten
@@ -12,20 +11,21 @@ from PySide6.QtWidgets import QPushButton
 from secretariat.core.draft_storage import Draft
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import join_details
+from secretariat.core.rich_text import flatten_parts
 from secretariat.features.association.default_letter_texts import load_default_template
 from secretariat.features.mail.text.member_templates import is_custom_template
+from secretariat.features.mail.text.template_document import read_template
 from secretariat.features.mail.ui.composer.drafts import (
     build_draft_route,
     build_typed_text_key,
     has_draft_text,
     is_letter_to_members,
+    read_draft,
     restore_withdrawn_drafts,
 )
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, set_shown
-
-_TEMPLATE_SYNTAX = re.compile(r"\{[{%#].*?[}%#]\}|\*\*")
 
 _EXCERPT_LENGTH = 48
 
@@ -50,7 +50,7 @@ class LetterDraftsMenu:
         drafts = self._context.drafts
         letters = {}
         for name in drafts.names():
-            draft = drafts.get(name) or {}
+            draft = read_draft(drafts, name)
             if is_letter_to_members(name, draft) and (draft["added"] or has_draft_text(drafts, name)):
                 letters[name] = draft
 
@@ -70,7 +70,7 @@ class LetterDraftsMenu:
         if sum(other["title"] == draft["title"] for other in letters) == 1:
             return str(draft["title"])
 
-        typed = self._context.drafts.get(build_typed_text_key(name)) or {}
+        typed = read_draft(self._context.drafts, build_typed_text_key(name))
         body = typed.get("text") or "".join(draft["text"][1:])  # the subject comes first
         if is_custom_template(draft["kind"]):
             default_body = ""
@@ -79,8 +79,9 @@ class LetterDraftsMenu:
                 draft["kind"], has_organisations=self._context.member_kind.has_organisations
             )
 
-        custom_lines = (line for line in body.splitlines() if line not in default_body)
-        excerpt = shorten(_TEMPLATE_SYNTAX.sub("", " ".join(custom_lines)), _EXCERPT_LENGTH, placeholder="…")
+        custom_lines = (line for line in body.splitlines() if not line or line not in default_body)
+        runs = flatten_parts(read_template("\n".join(custom_lines), {}))
+        excerpt = shorten("".join(run.text for run in runs if not run.field), _EXCERPT_LENGTH, placeholder="…")
         return join_details(draft["title"], excerpt)
 
     def _discard(self, name: str) -> None:

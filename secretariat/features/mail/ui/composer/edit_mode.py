@@ -16,6 +16,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.core.text_pictures import list_picture_names
 from secretariat.features.association.commands import SetTemplate
 from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
 from secretariat.features.association.service import TemplateConflictError
@@ -34,7 +35,9 @@ from secretariat.features.mail.ui.composer.data import (
     find_merge_field_route,
 )
 from secretariat.features.mail.ui.composer.drafts import (
+    MARKDOWN_KEY,
     build_typed_text_key,
+    read_draft,
 )
 from secretariat.features.mail.ui.composer.header import ComposerHeader
 from secretariat.features.mail.ui.composer.options_panel import ComposerOptionsPanel
@@ -94,6 +97,7 @@ class ComposerEditMode(QObject):
         self._changed: tuple[str, datetime] | None = None  # author and time of the last change
         self.is_email_only = False  # the previewed recipient gets no PDF or paper letter
         self._overrides: dict[str, tuple[str, str]] = {}  # (subject, body) accepted for this mailing, by kind
+        self._pictures: Mapping[str, bytes] = {}
 
     @property
     def editor(self) -> ComposerTextEditor:
@@ -164,12 +168,12 @@ class ComposerEditMode(QObject):
             self._base_template = self._latest_template
 
         if text.kind in self._overrides:
-            text = _with_texts(text, *self._overrides[text.kind])
+            text = self._with_texts(text, *self._overrides[text.kind])
         if self._before_edit is None or self._before_edit.kind != text.kind:
             self._before_edit = None
             return text
         self._before_edit = text
-        return _with_texts(text, *self.editor.texts())
+        return self._with_texts(text, *self.editor.texts())
 
     # Editing
 
@@ -202,7 +206,7 @@ class ComposerEditMode(QObject):
             self.open()
             return
 
-        draft = self._context.drafts.get(self._draft_name()) or {}
+        draft = read_draft(self._context.drafts, self._draft_name())
         self._fill_editor(text, people, draft)
         self._before_edit = text
 
@@ -269,14 +273,15 @@ class ComposerEditMode(QObject):
         subject, body = self.editor.texts()
         self._update_default_button()
         self._context.drafts.save(
-            self._draft_name(), {"subject": subject, "text": body, "over": list(self._base_template)}
+            self._draft_name(),
+            {"subject": subject, "text": body, "over": list(self._base_template), MARKDOWN_KEY: True},
         )
         self._composer.header.show_status(_("Draft kept"), "neutral")
 
         try:
             check_template_content(before.template, subject, body)
             self._composer.correspondence = replace(
-                before.with_body(body), subject=subject, attached_files=shown.attached_files
+                self._with_pictures(before, body).with_body(body), subject=subject, attached_files=shown.attached_files
             )
         except UserError as error:
             self.editor.show_error(str(error))
@@ -368,7 +373,7 @@ class ComposerEditMode(QObject):
         self.close()
 
         def resume() -> None:
-            self._context.drafts.save(name, {"subject": subject, "text": body})
+            self._context.drafts.save(name, {"subject": subject, "text": body, MARKDOWN_KEY: True})
             if route is not None:
                 self._context.go_to(route)
                 if not composer.is_template_mode:
@@ -454,10 +459,16 @@ class ComposerEditMode(QObject):
         if text is not None and reader is not None and field is not None:
             self._context.go_to(find_merge_field_route(field, text, reader.id))
 
+    def _with_texts(self, text: Correspondence, subject: str, body: str) -> Correspondence:
+        """Return the correspondence with another subject and body; an invalid body sets its obstacle."""
+        try:
+            return replace(self._with_pictures(text, body).with_body(body), subject=subject)
+        except UserError as error:
+            return replace(text, subject=subject, body=body, obstacle=str(error), remedy=ObstacleSource.TEXT)
 
-def _with_texts(text: Correspondence, subject: str, body: str) -> Correspondence:
-    """Return the correspondence with another subject and body; an invalid body sets its obstacle."""
-    try:
-        return replace(text.with_body(body), subject=subject)
-    except UserError as error:
-        return replace(text, subject=subject, body=body, obstacle=str(error), remedy=ObstacleSource.TEXT)
+    def _with_pictures(self, text: Correspondence, body: str) -> Correspondence:
+        """Give a correspondence the pictures of a body, which are read again only when there is a new one."""
+        names = list_picture_names(body)
+        if not self._pictures.keys() >= set(names):
+            self._pictures = self._context.opened.pictures.load(body)
+        return text.with_pictures({name: self._pictures[name] for name in names if name in self._pictures})

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-import re
+from collections.abc import Sequence
 from math import ceil
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import (
+    QImage,
     QKeyEvent,
     QMouseEvent,
     QResizeEvent,
@@ -21,6 +22,8 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QFrame, QSizePolicy, QTextBrowser
 
 from secretariat.core.i18n import _
+from secretariat.core.rich_text import LINE_BREAK, MarkdownLine, MarkdownPart, MarkdownRun, get_picture, get_shown_text
+from secretariat.core.text_pictures import fit_picture
 from secretariat.pdf.letter_content import (
     Letter,
     LetterLink,
@@ -33,25 +36,13 @@ from secretariat.pdf.letter_content import (
     ReplyLink,
 )
 from secretariat.ui import theme
-
-_LINE_HEIGHT = 130  # per cent
-
-
-_LINE_SEPARATOR = "\u2028"  # Qt would start a new paragraph at a line feed
+from secretariat.ui.widgets.rich_text_blocks import RichTextWriter, get_block_format
 
 _GAP = 10
-
 _INDENT = 28
-
 _LABEL_WIDTH = 144
-
-
-_BOLD = re.compile(r"<b>(.*?)</b>", re.S)
-
 _SCROLL_KEYS = (Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_PageUp, Qt.Key.Key_PageDown)
-
 _NARROW_WIDTH = 420
-
 _MAX_NARROW_COLUMNS = 3
 
 
@@ -72,6 +63,7 @@ class EmailBodyView(QTextBrowser):
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.document().setDocumentMargin(0)
+        self.document().setIndentWidth(theme.current().px(22))
         theme.current().changed.connect(self._render)
 
     def show_letter(self, letter: Letter) -> None:
@@ -93,10 +85,13 @@ class EmailBodyView(QTextBrowser):
             super().keyPressEvent(event)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Fit the height to the text, rendering it again when switching between narrow and wide."""
+        """Fit the height to the text, rendering it again if its tables or pictures depend on the new width."""
         super().resizeEvent(event)
-        if self._is_narrow != (self.width() < _NARROW_WIDTH):
-            self._is_narrow = not self._is_narrow
+        refits_pictures = (
+            bool(self._letter and self._letter.pictures) and event.size().width() != event.oldSize().width()
+        )
+        if refits_pictures or self._is_narrow != (self.width() < _NARROW_WIDTH):
+            self._is_narrow = self.width() < _NARROW_WIDTH
             self._render()
         self._fit_height()
 
@@ -122,8 +117,7 @@ class EmailBodyView(QTextBrowser):
 
     def _insert_part(self, cursor: QTextCursor, part: LetterPart) -> None:
         if isinstance(part, LetterParagraphs):
-            for paragraph in part.paragraphs:
-                self._insert_paragraph(cursor, paragraph)
+            self._insert_rich_text(cursor, part.parts)
         elif isinstance(part, LetterList):
             self._insert_list(cursor, part)
         elif isinstance(part, LetterTable):
@@ -138,7 +132,8 @@ class EmailBodyView(QTextBrowser):
                 self._insert_part(cursor, part.link)
             self._insert_paragraph(cursor, part.title, strong=True, gap=2)
             for name, value in part.lines:
-                self._insert_paragraph(cursor, f"{name}\t<b>{value}</b>", gap=0, indent=_LABEL_WIDTH)
+                self._insert_paragraph(cursor, f"{name}\t", gap=0, indent=_LABEL_WIDTH)
+                cursor.insertText(value, _build_char_format(strong=True))
             self._insert_paragraph(cursor, "", gap=0)
         elif isinstance(part, LetterLink):
             self._insert_paragraph(cursor, part.label, gap=0)
@@ -151,6 +146,33 @@ class EmailBodyView(QTextBrowser):
             for name in part.labels:
                 self._insert_paragraph(cursor, f"{name} …", gap=0)
             self._insert_paragraph(cursor, part.return_text)
+
+    def _insert_rich_text(self, cursor: QTextCursor, parts: Sequence[MarkdownPart]) -> None:
+        assert self._letter is not None
+        pictures = dict(self._letter.pictures)
+        if parts:
+            _start_paragraph(cursor, gap=_GAP)
+        writer = RichTextWriter(cursor)
+        for part in parts:
+            picture = get_picture(part)
+            if picture is None:
+                writer.write(part)
+            else:
+                writer.write(MarkdownLine(()))
+                self._insert_picture(cursor, picture, QImage.fromData(pictures.get(picture.image, b"")))
+
+    def _insert_picture(self, cursor: QTextCursor, picture: MarkdownRun, image: QImage) -> None:
+        if image.isNull() or picture.width is None:
+            cursor.insertText(get_shown_text(picture))
+            return
+        width, _height = fit_picture(picture.width, (image.width(), image.height()), self.width())
+        ratio = self.devicePixelRatioF()
+        scaled = image.scaledToWidth(max(1, int(width * ratio)), Qt.TransformationMode.SmoothTransformation)
+        scaled.setDevicePixelRatio(ratio)
+        centred = QTextBlockFormat()
+        centred.setAlignment(Qt.AlignmentFlag.AlignHCenter)
+        cursor.mergeBlockFormat(centred)
+        cursor.insertImage(scaled, f"{picture.image}/{picture.width}")
 
     def _insert_list(self, cursor: QTextCursor, part: LetterList) -> None:
         self._insert_paragraph(cursor, part.title, strong=True, gap=2)
@@ -165,12 +187,8 @@ class EmailBodyView(QTextBrowser):
     def _insert_paragraph(
         self, cursor: QTextCursor, text: str, *, strong: bool = False, gap: int = _GAP, indent: int = 0
     ) -> None:
-        """Insert a paragraph, with ``<b>…</b>`` in bold."""
         _start_paragraph(cursor, gap=gap, indent=indent)
-        for rank, piece in enumerate(_BOLD.split(text.replace("\n", _LINE_SEPARATOR))):
-            if piece:
-                is_bold = rank % 2 == 1  # the pattern's group gives every second piece
-                cursor.insertText(piece, _build_char_format(strong=strong or is_bold))
+        cursor.insertText(text.replace("\n", LINE_BREAK), _build_char_format(strong=strong))
 
     def _insert_table_as_lines(self, cursor: QTextCursor, part: LetterTable) -> None:
         """Insert each row as a title above one labelled line per cell, where a table would not fit."""
@@ -209,8 +227,7 @@ def _list_body_rows(table: LetterTable) -> list[tuple[str, ...]]:
 
 def _start_paragraph(cursor: QTextCursor, *, gap: int, indent: int = 0) -> None:
     """Start a paragraph; ``indent`` sets a hanging indent and a tab stop, in pixels."""
-    block = QTextBlockFormat()
-    block.setLineHeight(_LINE_HEIGHT, int(QTextBlockFormat.LineHeightTypes.ProportionalHeight.value))
+    block = QTextBlockFormat(get_block_format())
     block.setBottomMargin(gap)
     if indent:
         block.setLeftMargin(indent)

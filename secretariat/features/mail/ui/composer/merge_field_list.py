@@ -7,15 +7,13 @@ from typing import NamedTuple
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter
-from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
+from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem, QTextEdit, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.default_letter_texts import load_stock_paragraphs
 from secretariat.features.mail.text.merge_fields import MEMBER_FACT_FIELDS, ORGANISATION_FIELDS
-from secretariat.features.mail.text.template_parser import TemplateFieldNode
 from secretariat.features.mail.text.template_types import TemplateType, find_custom_merge_fields
-from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
 from secretariat.features.mail.ui.composer.tiles import describe_tile, draw_tile, tile_width
 from secretariat.ui import theme
 from secretariat.ui.icons import icon_pixmap
@@ -139,10 +137,10 @@ class MergeFieldMenu(MergeFieldList):
         self._keys_hint = label(_("Enter to insert · Esc to close"), "small")
         self._keys_hint.setParent(self)
         self.hide()
-        self._editor: ParagraphEditor | None = None
+        self._editor: QTextEdit | None = None
         self._typed = ""
 
-    def open_at(self, text: ParagraphEditor) -> None:
+    def open_at(self, text: QTextEdit) -> None:
         """Show the menu below the cursor of the editor in which « / » was just typed."""
         self._editor = text
         self._typed = ""
@@ -237,7 +235,7 @@ class _FieldListDelegate(QStyledItemDelegate):
             painter.drawText(rect.adjusted(_PADDING, 0, 0, -2), int(Qt.AlignmentFlag.AlignBottom), text)
             return
 
-        _label, tone = describe_tile(TemplateFieldNode("{{ " + name + " }}"), {})
+        _label, tone = describe_tile("{{ " + name + " }}", {})
         width = min(tile_width(text, tone, strong=is_current), rect.width() - 2 * _PADDING)
         tile = QRectF(rect.left() + _PADDING, rect.top() + 3, width, rect.height() - 6)
         draw_tile(painter, tile, text, tone, strong=is_current)

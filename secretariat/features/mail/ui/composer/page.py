@@ -31,11 +31,13 @@ from secretariat.features.mail.ui.composer.data import (
     is_single_recipient_route,
 )
 from secretariat.features.mail.ui.composer.drafts import (
+    MARKDOWN_KEY,
     archive_sent_draft,
     build_draft_key,
     build_typed_text_key,
     has_draft_text,
     notify_draft_saved,
+    read_draft,
     restore_withdrawn_drafts,
     save_letter_draft,
 )
@@ -246,7 +248,7 @@ class MailComposerPage(BaseComposerPage):
         drafts = self.context.drafts
         is_first_load = self.correspondence is None
         restore_withdrawn_drafts(drafts, loaded.withdrawn_ids)
-        draft = drafts.get(build_draft_key(self.route, loaded.text)) or {}
+        draft = read_draft(drafts, build_draft_key(self.route, loaded.text))
 
         # The recipients that a draft added by hand are only known now, and need a second load.
         if is_first_load and draft.get("added") and not self.added:
@@ -342,6 +344,7 @@ class MailComposerPage(BaseComposerPage):
 
         files = [path for name, path in self.files.items() if ticks.get(name)]
         draft = {**self.recipients.to_draft(), "ticks": ticks, "files": files, "text": self.editing.to_draft()}
+        draft[MARKDOWN_KEY] = True
         if self.message_signer:
             draft["signer"] = self.message_signer
         if isinstance(self.route, WriteToMembersRoute):

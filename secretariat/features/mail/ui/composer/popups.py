@@ -3,22 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from PySide6.QtCore import QCoreApplication, QEvent, QObject, QRect, Qt, Signal
 from PySide6.QtGui import QCloseEvent, QKeyEvent
 from PySide6.QtWidgets import QApplication, QFrame, QTextEdit, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.features.mail.text.template_conditions import describe_condition_results, evaluate_condition
-from secretariat.features.mail.text.template_parser import (
-    TemplateBranch,
-    TemplateConditionalNode,
-    TemplateNode,
-)
+from secretariat.features.mail.text.template_conditions import describe_condition_results
+from secretariat.features.mail.text.template_document import find_active_case
+from secretariat.features.mail.text.template_parser import TemplateBranch, TemplateConditionalNode, unparse_template
 from secretariat.features.mail.text.template_types import find_merge_field
-from secretariat.features.mail.ui.composer.char_formats import PassageStep, format_passage_path, parse_passage_path
-from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
+from secretariat.features.mail.ui.composer.template_edit import PhraseEdit
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, icon_button, label, row
 
 _POPUP_WIDTH = 400
@@ -83,51 +79,40 @@ def get_global_cursor_rect(text: QTextEdit) -> QRect:
     return QRect(text.viewport().mapToGlobal(rect.topLeft()), rect.size())
 
 
-class _CaseField(NamedTuple):
-    """Hold the editor of one case, with the case's path and its source before editing."""
-
-    path: str
-    original_source: str
-    editor: ParagraphEditor
-
-
 class ConditionalCasesPopup(EditorPopup):
     """Edit the cases of a conditional passage.
 
-    On closing, ``changed`` is emitted with the path and text of each edited case. Escape discards the edits.
+    On closing, ``changed`` is emitted with the source of the passage if it was edited. Escape discards the edits.
     """
 
-    changed = Signal(str, str)
+    changed = Signal(str)
     focus_released = Signal()  # the editor should take the focus back
 
-    def __init__(self, nodes: Sequence[TemplateNode], path: str, values: Mapping[str, Any], parent: QWidget) -> None:
+    def __init__(self, passage: TemplateConditionalNode, values: Mapping[str, Any], parent: QWidget) -> None:
         super().__init__(_("This passage depends on the case"), parent)
-        steps = parse_passage_path(path)
-        *outer_steps, last_step = steps
-        passage = _find_passage(nodes, steps)
-        active_index = next(
-            (index for index, case in enumerate(passage.cases) if evaluate_condition(case.condition, values)), None
-        )
+        self._passage = passage
+        active_index = find_active_case(passage, values)
 
-        self.fields: list[_CaseField] = []
+        self.editors: list[PhraseEdit] = []
         for index, case in enumerate(passage.cases):
-            editor = self._add_case(_format_case_label(passage.cases, case), is_shown=index == active_index)
-            editor.show_nodes(case.body, values)
-            case_path = format_passage_path([*outer_steps, PassageStep(last_step.node_index, index)])
-            self.fields.append(_CaseField(case_path, editor.source(), editor))
+            caption = _("Left out") if passage.is_off else _format_case_label(passage.cases, case)
+            editor = self._add_case(caption, is_shown=index == active_index)
+            editor.values = values
+            editor.set_markdown(unparse_template(case.body))
+            self.editors.append(editor)
 
         done = button(_("Keep"), "primary", compact=True, on=self.close)
         self.content.addLayout(row(None, done, KeyCap("Return")))
-        self.initial_focus = self.fields[active_index or 0].editor
+        self.initial_focus = self.editors[active_index or 0]
 
-    def _add_case(self, caption: str, *, is_shown: bool) -> ParagraphEditor:
+    def _add_case(self, caption: str, *, is_shown: bool) -> PhraseEdit:
         """Add the heading and the empty editor of a case, and return the editor."""
-        heading: list[QWidget] = [label(caption, "field")]
+        heading = row((label(caption, "field", wrap=True), 1))
         if is_shown:
-            heading.append(Pill(_("Case shown"), "accent", "none", parent=self))
-        self.content.addLayout(row(*heading, None))
+            heading.addWidget(Pill(_("Case shown"), "accent", "none", parent=self))
+        self.content.addLayout(heading)
 
-        editor = ParagraphEditor(is_framed=True)
+        editor = PhraseEdit(is_framed=True)
         editor.setAccessibleName(caption)
         editor.installEventFilter(self)
         self.content.addWidget(editor)
@@ -144,7 +129,7 @@ class ConditionalCasesPopup(EditorPopup):
         if event.key() in _CLOSING_KEYS:
             self.close()
         else:
-            editors = [field.editor for field in self.fields]
+            editors = self.editors
             index = next(index for index, editor in enumerate(editors) if editor is watched)
             editors[(index + _FOCUS_STEPS[Qt.Key(event.key())]) % len(editors)].setFocus()
         return True
@@ -152,17 +137,18 @@ class ConditionalCasesPopup(EditorPopup):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Discard the edits and close on Escape."""
         if event.key() == Qt.Key.Key_Escape:
-            self.fields.clear()
+            self.editors.clear()
         super().keyPressEvent(event)
 
     def closeEvent(self, event: QCloseEvent) -> None:
-        """Emit ``changed`` for each edited branch and give the focus back."""
-        fields = self.fields
-        self.fields = []
+        """Emit ``changed`` if a case was edited, and give the focus back."""
+        cases = zip(self._passage.cases, self.editors, strict=False)
+        source = "".join(case.opening + editor.markdown() for case, editor in cases) + self._passage.closing
         had_focus = self.isAncestorOf(QApplication.focusWidget() or self.window())
-        for field in fields:
-            if field.editor.source() != field.original_source:
-                self.changed.emit(field.path, field.editor.source())
+        is_edited = bool(self.editors) and source != unparse_template((self._passage,))
+        self.editors = []
+        if is_edited:
+            self.changed.emit(source)
         if had_focus:
             self.focus_released.emit()
         super().closeEvent(event)
@@ -173,40 +159,6 @@ def _format_case_label(cases: Sequence[TemplateBranch], case: TemplateBranch) ->
         return describe_condition_results([(case.condition, True)]) or _("In some cases")
     opposite = describe_condition_results([(cases[0].condition, False)]) if len(cases) == 2 else ""
     return opposite or _("Otherwise")
-
-
-def _find_passage(nodes: Sequence[TemplateNode], steps: Sequence[PassageStep]) -> TemplateConditionalNode:
-    """Return the conditional passage that the steps of a path lead to."""
-    step, *inner_steps = steps
-    passage = nodes[step.node_index]
-    assert isinstance(passage, TemplateConditionalNode)
-    if not inner_steps:
-        return passage
-    return _find_passage(passage.cases[step.case_index].body, inner_steps)
-
-
-def find_channel_passage(nodes: Sequence[TemplateNode], path: str) -> str:
-    """Return the path of the enclosing passage that differs by e-mail and on paper, or an empty string."""
-    steps = parse_passage_path(path)
-    for depth in range(1, len(steps) + 1):
-        if "by_email" in _find_passage(nodes, steps[:depth]).cases[0].condition:
-            return format_passage_path(steps[:depth])
-    return ""
-
-
-def replace_case_body(
-    nodes: Sequence[TemplateNode], path: str, body: Sequence[TemplateNode]
-) -> tuple[TemplateNode, ...]:
-    """Return the template nodes with the body of the case at ``path`` replaced."""
-    (rank, index), *inner_steps = parse_passage_path(path)
-    passage = nodes[rank]
-    assert isinstance(passage, TemplateConditionalNode)
-
-    case = passage.cases[index]
-    inner = replace_case_body(case.body, format_passage_path(inner_steps), body) if inner_steps else tuple(body)
-    changed = TemplateBranch(case.opening, case.condition, inner)
-    cases = (*passage.cases[:index], changed, *passage.cases[index + 1 :])
-    return (*nodes[:rank], TemplateConditionalNode(cases, passage.closing), *nodes[rank + 1 :])
 
 
 class FieldOriginPopup(EditorPopup):

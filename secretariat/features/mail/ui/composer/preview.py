@@ -237,6 +237,9 @@ class MailPreviewPane(QFrame):
             is_same_recipient = party_id == self._pdf_party_id
             self._show_pages(preview.pages, self.pages.page if is_same_recipient else preview.request.text.page)
             self._pdf_party_id = party_id
+        else:  # what is still shown is another recipient's message, or another mailing's
+            self.set_empty_state(_("No preview"), "")
+            self._switch_view(_EMPTY)
 
     def _on_attachments_built(self, request: MailPreviewRequest, files: Sequence[AttachmentPreview]) -> None:
         if request is self._request:

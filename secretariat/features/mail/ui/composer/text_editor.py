@@ -13,12 +13,12 @@ from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.association.service import TemplateConflictError
-from secretariat.features.mail.text.template_parser import parse_template
+from secretariat.features.mail.text.template_document import phrase_to_subject, subject_to_phrase
 from secretariat.features.mail.text.template_types import TemplateType
+from secretariat.features.mail.ui.composer.body_edit import LetterBodyEdit
 from secretariat.features.mail.ui.composer.footer import FOOT_HEIGHT
-from secretariat.features.mail.ui.composer.letter_editor import LetterTemplateEditor
 from secretariat.features.mail.ui.composer.merge_field_list import MergeFieldList
-from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor
+from secretariat.features.mail.ui.composer.template_edit import PhraseEdit
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -35,6 +35,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 from secretariat.ui.widgets.result_strip import ResultStrip
+from secretariat.ui.widgets.rich_text_toolbar import RichTextToolbar
 from secretariat.ui.widgets.search_field import SearchField
 
 _DEBOUNCE_MS = 400
@@ -108,8 +109,8 @@ class ComposerTextEditor(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self.fields = MergeFieldList()
-        self.body_editor = LetterTemplateEditor()
-        self.subject = with_accessible_name(ParagraphEditor(), _("Subject"))
+        self.body_editor = LetterBodyEdit()
+        self.subject = with_accessible_name(PhraseEdit(), _("Subject"))
         self._build_fields_panel()
         self._build_warnings()
         self._build_foot()
@@ -118,15 +119,16 @@ class ComposerTextEditor(QFrame):
         panes = row(self.fields_panel, divider_line(vertical=True), (letter, 1), divider_line(vertical=True), spacing=0)
         self.setLayout(column(self.fault, self.conflict_strip, (panes, 1), self.channel_warning, spacing=0))
 
-        self._values: Mapping[str, Any] = {}
+        self._subjects: dict[str, str] = {}  # as they were loaded, by the source in their editor
         self.is_plain_message = False  # it rarely needs merge fields, so they wait behind « Insérer »
         self._debounce = make_debounce_timer(self, _DEBOUNCE_MS, self.typed)
-        self.body_editor.changed.connect(self._debounce.start)
-        self.subject.typed.connect(self._debounce.start)
+        self.body_editor.edited.connect(self._debounce.start)
+        self.subject.edited.connect(self._debounce.start)
         self.subject.installEventFilter(self)
 
         checker = SpellChecker(self, context)
         self.subject.use_spell_checker(checker)
+        self.body_editor.use_spell_checker(checker)
         self.body_editor.editor_added.connect(lambda editor: editor.use_spell_checker(checker))
 
     def _build_fields_panel(self) -> None:
@@ -173,15 +175,14 @@ class ComposerTextEditor(QFrame):
 
     def _build_letter(self) -> QWidget:
         """Build the card with the subject above the body, on its background."""
-        self.bold = button(_("Bold"), "quiet", compact=True, on=self.body_editor.toggle_bold, tip=_("Bold (Ctrl+B)"))
-        self.bold.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # keeps the text selection
+        self.toolbar = RichTextToolbar(self.body_editor)
         title = label(_("Subject"), "small")
         title.setContentsMargins(0, 0, 0, 8)  # aligns with the subject, whose line spacing is below its text
-        head = row(title, (self.subject, 1), self.bold, spacing=12, margins=(44, 10, 16, 8))
+        head = row(title, (self.subject, 1), spacing=12, margins=(20, 10, 16, 4))
         self._head = wrap_layout(column(head, row(divider_line(), margins=(20, 0)), spacing=0))
 
         letter = CardPanel(margins=(1, 1, 1, 0), spacing=0)
-        letter.add(self._head, (self.body_editor, 1))
+        letter.add(self._head, row(self.toolbar, margins=(12, 4, 12, 0)), (self.body_editor, 1))
         background = Panel("window", margins=(24, 16, 24, 0), spacing=0)
         background.add((letter, 1))
         return background
@@ -221,9 +222,10 @@ class ComposerTextEditor(QFrame):
 
         self.body_editor.set_template_type(kind, has_organisations=has_organisations)
         self.body_editor.set_merge_values(values, people)
-        self.body_editor.set_template(body)
-        self._values = values
-        self.subject.show_nodes(parse_template(subject), values)
+        self.body_editor.set_markdown(body)
+        self.subject.values = values
+        self._subjects = {subject_to_phrase(subject): subject}
+        self.subject.set_markdown(subject_to_phrase(subject))
 
     def set_narrow(self, is_narrow: bool) -> None:
         """Switch to the narrow layout, in which the field list and the preview are shown on demand."""
@@ -242,7 +244,8 @@ class ComposerTextEditor(QFrame):
 
     def set_read_only(self, is_read_only: bool) -> None:
         """Disable or enable editing and the buttons that change the text."""
-        for part in (self.body_editor.surface, self.subject, self.fields_panel, self.bold):
+        self.body_editor.setReadOnly(is_read_only)
+        for part in (self.subject, self.fields_panel, self.toolbar, *self.body_editor.switches.boxes):
             part.setEnabled(not is_read_only)
         self.original.setVisible(not is_read_only and not self.is_plain_message)
         self.accept_button.setVisible(not is_read_only)
@@ -255,9 +258,10 @@ class ComposerTextEditor(QFrame):
         self.save_template_box.setText(_("Save as a template") if as_new_template else _("Update the template too"))
 
     def replace_texts(self, subject: str, body: str) -> None:
-        """Replace the subject and body; Ctrl+Z restores the body."""
-        self.subject.show_nodes(parse_template(subject), self._values)
-        self.body_editor.replace_template(body)
+        """Replace the subject and body; Ctrl+Z restores either."""
+        self._subjects[subject_to_phrase(subject)] = subject
+        self.subject.replace_markdown(subject_to_phrase(subject))
+        self.body_editor.replace_markdown(body)
 
     def _insert_first_match(self) -> None:
         """Insert the first field that matches the search at the cursor."""
@@ -268,7 +272,8 @@ class ComposerTextEditor(QFrame):
 
     def texts(self) -> tuple[str, str]:
         """Return the current (subject, body) as template source."""
-        return self.subject.source(), self.body_editor.template()
+        phrase = self.subject.markdown()
+        return self._subjects.get(phrase) or phrase_to_subject(phrase).strip(), self.body_editor.markdown()
 
     @property
     def has_error(self) -> bool:
