@@ -7,6 +7,7 @@ Use a dataclass only for what a struct lacks: ``compare``, ``init``, ``metadata`
 from __future__ import annotations
 
 import dataclasses
+from collections.abc import Callable
 from functools import cache
 from typing import TYPE_CHECKING, Any
 
@@ -35,6 +36,12 @@ else:
         """
 
         __dataclass_fields__ = _FieldDescriptions()
+
+
+def to_json_values(value: msgspec.Struct, encode: Callable[[Any], object] | None = None) -> dict[str, Any]:
+    """Convert a struct to what JSON gives back once stored, with lists for tuples. ``encode`` converts other types."""
+    values: dict[str, Any] = msgspec.json.decode(msgspec.json.encode(value, enc_hook=encode))
+    return values
 
 
 def set_frozen_field(value: object, name: str, content: object) -> None:

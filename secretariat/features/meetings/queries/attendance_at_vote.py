@@ -65,8 +65,6 @@ def _load_vote_statutes(session: Session, meeting: Meeting, vote: Resolution | E
         return statutes
 
     own_rules = load_statutes_for_subject(session, meeting, vote.part, vote.subject)
-    if own_rules == statutes:
-        return statutes
     return replace(statutes, **{name: getattr(own_rules, name) for name in _QUORUM_RULE_NAMES})
 
 

@@ -42,9 +42,7 @@ def _list_votes(session: Session, meeting_id: int) -> list[Resolution | Election
 
 
 def get_vote_key(vote: Resolution | Election) -> str:
-    if isinstance(vote, Election):
-        return build_election_key(vote.id)
-    return build_vote_key(vote.id)
+    return build_election_key(vote.id) if isinstance(vote, Election) else build_vote_key(vote.id)
 
 
 def find_last_decided_vote(session: Session, meeting: Meeting, today: date) -> str | None:

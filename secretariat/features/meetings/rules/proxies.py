@@ -140,38 +140,121 @@ def evaluate_proxies(
     received = sorted(
         (proxy for proxy in proxies if proxy.position <= position), key=lambda proxy: (proxy.received_at, proxy.id)
     )
-    holders = {proxy.id: _find_holder(proxy, context, position) for proxy in received}
+    return _ProxyEvaluation(received, context, position).evaluate()
 
-    statuses = _compute_initial_statuses(received, holders, context, position)
-    _apply_subdelegation(received, holders, statuses, context, position)
-    _apply_limits(received, holders, statuses, context, position)
 
-    overruled_ids = [proxy.id for proxy in received if proxy.is_overruled]
-    waived = _waive_defects(overruled_ids, statuses)
-    _apply_presence(received, holders, statuses, context, position)
-    for proxy_id in set(overruled_ids) - waived.keys():
-        # With no other defect, it was overruled because its holder did not come: nobody waits for her any more.
-        if statuses[proxy_id] is ProxyStatus.EXPECTED and context.stays and holders[proxy_id] not in context.stays:
-            statuses[proxy_id] = ProxyStatus.HOLDER_ABSENT
-    waived = _waive_defects(overruled_ids, statuses) | waived  # an absent holder is known only now
+class _ProxyEvaluation:
+    """The holder and the status of each proxy at one position, by proxy id, which each check amends in turn."""
 
-    return tuple(
-        EvaluatedProxy(
-            proxy_id=proxy.id,
-            giver_id=proxy.giver_id,
-            holder_id=holders[proxy.id],
-            standing=statuses[proxy.id],
-            waived=waived.get(proxy.id),
+    def __init__(self, received: Sequence[ReceivedProxy], context: ProxyContext, position: int) -> None:
+        self._received = received
+        self._context = context
+        self._position = position
+        self._holders = {proxy.id: _find_holder(proxy, context, position) for proxy in received}
+        self._statuses = {proxy.id: _compute_giver_status(proxy, context, position) for proxy in received}
+
+    def evaluate(self) -> tuple[EvaluatedProxy, ...]:
+        statuses = self._statuses
+        statuses.update(_resolve_duplicates(self._list_counting()))
+        self._check_forms()
+        self._apply_subdelegation()
+        self._apply_limit()
+
+        waived = self._waive_defects()
+        self._apply_presence()
+        stays = self._context.stays
+        for proxy in self._received:
+            # With no other defect, it was overruled because its holder did not come: nobody waits for her any more.
+            is_awaited = proxy.is_overruled and proxy.id not in waived and statuses[proxy.id] is ProxyStatus.EXPECTED
+            if is_awaited and stays and self._holders[proxy.id] not in stays:
+                statuses[proxy.id] = ProxyStatus.HOLDER_ABSENT
+        waived = self._waive_defects() | waived  # an absent holder is known only now
+
+        return tuple(
+            EvaluatedProxy(
+                proxy_id=proxy.id,
+                giver_id=proxy.giver_id,
+                holder_id=self._holders[proxy.id],
+                standing=statuses[proxy.id],
+                waived=waived.get(proxy.id),
+            )
+            for proxy in self._received
         )
-        for proxy in received
-    )
 
+    def _list_counting(self) -> list[ReceivedProxy]:
+        return [proxy for proxy in self._received if self._statuses[proxy.id] is ProxyStatus.COUNTS]
 
-def _waive_defects(proxy_ids: Iterable[int], statuses: dict[int, ProxyStatus]) -> dict[int, ProxyStatus]:
-    """Make overruled proxies count, and return their former statuses by id."""
-    waived = {proxy_id: statuses[proxy_id] for proxy_id in proxy_ids if statuses[proxy_id] in WAIVABLE_DEFECTS}
-    statuses.update(dict.fromkeys(waived, ProxyStatus.COUNTS))
-    return waived
+    def _list_held(self) -> list[tuple[ReceivedProxy, int]]:
+        """List the proxies that count so far, each with its holder."""
+        return [(proxy, holder) for proxy in self._list_counting() if (holder := self._holders[proxy.id]) is not None]
+
+    def _waive_defects(self) -> dict[int, ProxyStatus]:
+        """Make overruled proxies count, and return their former statuses by id."""
+        overruled = {proxy.id: self._statuses[proxy.id] for proxy in self._received if proxy.is_overruled}
+        waived = {proxy_id: status for proxy_id, status in overruled.items() if status in WAIVABLE_DEFECTS}
+        self._statuses.update(dict.fromkeys(waived, ProxyStatus.COUNTS))
+        return waived
+
+    def _check_forms(self) -> None:
+        """Check that there is a holder, her right and the deadline."""
+        context = self._context
+        for proxy in self._list_counting():
+            holder = self._holders[proxy.id]
+            if holder is None:
+                # One meant for the president also waits for a holder, as long as no president is known.
+                is_void = context.statutes.blank_proxies is BlankProxyPolicy.VOID
+                self._statuses[proxy.id] = ProxyStatus.BLANK_VOID if is_void else ProxyStatus.IN_POT
+            elif holder == proxy.giver_id or (
+                context.statutes.proxies_members_only and holder not in context.voter_ids
+            ):
+                self._statuses[proxy.id] = ProxyStatus.HOLDER_REFUSED
+            elif context.due_at is not None and proxy.received_at > context.due_at and proxy.position == 0:
+                self._statuses[proxy.id] = ProxyStatus.LATE
+
+    def _apply_subdelegation(self) -> None:
+        """Pass the proxies of a represented holder on to their representative, if allowed (AG-18).
+
+        A proxy moves one step only and never back to its giver.
+        """
+        next_holders: dict[int | None, int] = {proxy.giver_id: holder for proxy, holder in self._list_held()}
+        for proxy in self._received if self._context.statutes.proxies_pass_on else ():
+            next_holder = next_holders.get(self._holders[proxy.id])
+            if next_holder not in (None, proxy.giver_id):
+                self._holders[proxy.id] = next_holder
+
+    def _apply_limit(self) -> None:
+        """Apply the limit per person, across the members that she attends for. She keeps the proxies received first."""
+        context = self._context
+        if context.statutes.max_proxies is None:
+            return
+
+        # A proxy that was unusable at the opening stays so when a place is freed; one handed over later may count.
+        at_opening = evaluate_proxies(self._received, context) if self._position else ()
+        unusable_ids = {proxy.proxy_id for proxy in at_opening if proxy.standing not in _USABLE_STATUSES}
+
+        def rank(proxy: ReceivedProxy, holder: int) -> tuple[bool, int, int, datetime, int]:
+            # The proxies of a member for whom nobody came must not use up the limit of somebody who is there.
+            stay = context.stays.get(holder)
+            handover = proxy.find_handover(self._position)
+            return stay is None, stay.arrives if stay else 0, handover.position, handover.entered_at, proxy.id
+
+        president_id = None if context.statutes.president_is_capped else context.president_id
+        held_counts: Counter[PersonKey] = Counter()
+        for proxy, holder in sorted(self._list_held(), key=lambda held: rank(*held)):
+            person = context.get_person(holder)
+            if president_id and person == context.get_person(president_id):
+                continue
+
+            was_unusable = proxy.id in unusable_ids and proxy.find_handover(self._position).position == 0
+            if was_unusable or held_counts[person] >= context.statutes.max_proxies:
+                self._statuses[proxy.id] = ProxyStatus.UNUSED
+            else:
+                held_counts[person] += 1
+
+    def _apply_presence(self) -> None:
+        """Require the presence of each holder, and apply the statutes' rule for holders who leave."""
+        for proxy, holder in self._list_held():
+            self._statuses[proxy.id] = _compute_holder_status(proxy, holder, self._context, self._position)
 
 
 def _find_holder(proxy: ReceivedProxy, context: ProxyContext, position: int) -> int | None:
@@ -181,27 +264,22 @@ def _find_holder(proxy: ReceivedProxy, context: ProxyContext, position: int) -> 
     return named
 
 
-def _compute_initial_statuses(
-    received: Sequence[ReceivedProxy], holders: Mapping[int, int | None], context: ProxyContext, position: int
-) -> dict[int, ProxyStatus]:
-    """Check the giver, duplicates, the holder's right and the deadline; not the limit or the holder's presence."""
-    statuses = {proxy.id: _compute_giver_status(proxy, context, position) for proxy in received}
-    valid = [proxy for proxy in received if statuses[proxy.id] is ProxyStatus.COUNTS]
-    statuses.update(_resolve_duplicates(valid))
+def _compute_holder_status(proxy: ReceivedProxy, holder: int, context: ProxyContext, position: int) -> ProxyStatus:
+    stay = context.stays.get(holder)
+    # An overruled proxy already counts in the room, and an import must not change the attendance.
+    if stay is None and (proxy.giver_id, holder) in context.cast_online and not proxy.is_overruled:
+        return ProxyStatus.USED_ONLINE
+    if stay is None:
+        return ProxyStatus.HOLDER_ABSENT if context.is_over else ProxyStatus.EXPECTED
 
-    for proxy in valid:
-        if statuses[proxy.id] is not ProxyStatus.COUNTS:
-            continue
-        holder = holders[proxy.id]
-        if holder is None:
-            # One meant for the president also waits for a holder, as long as no president is known.
-            is_void = context.statutes.blank_proxies is BlankProxyPolicy.VOID
-            statuses[proxy.id] = ProxyStatus.BLANK_VOID if is_void else ProxyStatus.IN_POT
-        elif holder == proxy.giver_id or (context.statutes.proxies_members_only and holder not in context.voter_ids):
-            statuses[proxy.id] = ProxyStatus.HOLDER_REFUSED
-        elif context.due_at is not None and proxy.received_at > context.due_at and proxy.position == 0:
-            statuses[proxy.id] = ProxyStatus.LATE
-    return statuses
+    has_left = stay.leaves is not None and proxy.find_handover(position).position < stay.leaves <= position
+    if has_left and context.statutes.holder_leaves is HolderDeparturePolicy.LAPSE:
+        return ProxyStatus.LAPSED
+    if has_left and context.statutes.holder_leaves is HolderDeparturePolicy.PASS_ON:
+        return ProxyStatus.TO_REASSIGN
+    if not stay.covers(position):
+        return ProxyStatus.SUSPENDED if has_left else ProxyStatus.EXPECTED
+    return ProxyStatus.COUNTS
 
 
 def _compute_giver_status(proxy: ReceivedProxy, context: ProxyContext, position: int) -> ProxyStatus:
@@ -245,94 +323,3 @@ def _resolve_duplicates(valid: Sequence[ReceivedProxy]) -> dict[int, ProxyStatus
 
 def _get_date(proxy: ReceivedProxy) -> date:
     return proxy.dated_on or proxy.received_at.date()
-
-
-def _apply_subdelegation(
-    received: Sequence[ReceivedProxy],
-    holders: dict[int, int | None],
-    statuses: Mapping[int, ProxyStatus],
-    context: ProxyContext,
-    position: int,
-) -> None:
-    """Pass the proxies of a represented holder on to their representative, if allowed (AG-18).
-
-    A proxy moves one step only and never back to its giver. Mutates ``holders``.
-    """
-    by_giver = {proxy.giver_id: proxy for proxy in received if statuses[proxy.id] is ProxyStatus.COUNTS}
-    for proxy in received:
-        holder = holders[proxy.id]
-        if holder not in by_giver:
-            continue
-        next_holder = _find_holder(by_giver[holder], context, position)
-        if context.statutes.proxies_pass_on and next_holder not in (None, proxy.giver_id):
-            holders[proxy.id] = next_holder
-
-
-def _apply_limits(
-    received: Sequence[ReceivedProxy],
-    holders: Mapping[int, int | None],
-    statuses: dict[int, ProxyStatus],
-    context: ProxyContext,
-    position: int,
-) -> None:
-    """Apply the limit per person, across the members that she attends for. She keeps the proxies received first."""
-    limit = context.statutes.max_proxies
-    if limit is None:
-        return
-
-    # A proxy that was unusable at the opening stays so when a place is freed; one handed over later may count.
-    usable_ids = {proxy.id for proxy in received}
-    if position > 0:
-        at_opening = evaluate_proxies(received, context)
-        usable_ids -= {proxy.proxy_id for proxy in at_opening if proxy.standing not in _USABLE_STATUSES}
-
-    def rank(proxy: ReceivedProxy) -> tuple[bool, int, int, datetime, int]:
-        # The proxies of a member for whom nobody came must not use up the limit of somebody who is there.
-        stay = context.stays.get(holders[proxy.id] or 0)
-        handover = proxy.find_handover(position)
-        return stay is None, stay.arrives if stay else 0, handover.position, handover.entered_at, proxy.id
-
-    president_id = None if context.statutes.president_is_capped else context.president_id
-    uncapped = context.get_person(president_id) if president_id else None
-    held_counts: Counter[PersonKey] = Counter()
-    for proxy in sorted(received, key=rank):
-        holder = holders[proxy.id]
-        if statuses[proxy.id] is not ProxyStatus.COUNTS or holder is None or context.get_person(holder) == uncapped:
-            continue
-
-        was_unusable = proxy.id not in usable_ids and proxy.find_handover(position).position == 0
-        if was_unusable or held_counts[context.get_person(holder)] >= limit:
-            statuses[proxy.id] = ProxyStatus.UNUSED
-        else:
-            held_counts[context.get_person(holder)] += 1
-
-
-def _apply_presence(
-    received: Sequence[ReceivedProxy],
-    holders: Mapping[int, int | None],
-    statuses: dict[int, ProxyStatus],
-    context: ProxyContext,
-    position: int,
-) -> None:
-    """Require the presence of each holder, and apply the statutes' rule for holders who leave."""
-    for proxy in received:
-        holder = holders[proxy.id]
-        if statuses[proxy.id] is not ProxyStatus.COUNTS or holder is None:
-            continue
-
-        stay = context.stays.get(holder)
-        # An overruled proxy already counts in the room, and an import must not change the attendance.
-        if stay is None and (proxy.giver_id, holder) in context.cast_online and not proxy.is_overruled:
-            statuses[proxy.id] = ProxyStatus.USED_ONLINE
-            continue
-        if stay is None:
-            statuses[proxy.id] = ProxyStatus.HOLDER_ABSENT if context.is_over else ProxyStatus.EXPECTED
-            continue
-
-        has_left = stay.leaves is not None and proxy.find_handover(position).position < stay.leaves <= position
-        if has_left and context.statutes.holder_leaves is HolderDeparturePolicy.LAPSE:
-            statuses[proxy.id] = ProxyStatus.LAPSED
-        elif has_left and context.statutes.holder_leaves is HolderDeparturePolicy.PASS_ON:
-            statuses[proxy.id] = ProxyStatus.TO_REASSIGN
-        elif not stay.covers(position):
-            statuses[proxy.id] = ProxyStatus.SUSPENDED if has_left else ProxyStatus.EXPECTED

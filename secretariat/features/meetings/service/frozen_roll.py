@@ -38,10 +38,9 @@ from secretariat.features.meetings.text.roll_update import build_update_question
 
 def freeze_final_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     """Freeze the roll on which minutes are being finished, unless it is frozen already."""
-    detail = load_roll_detail(unit.session, meeting, load_meeting_statutes(unit.session, meeting), today)
     # Without an attendance list nothing was counted, and a roll would make every member of a committee absent.
-    if detail.frozen_at is None and (meeting.totals or load_attendance_records(unit.session, meeting.id)):
-        save_frozen_roll(unit, meeting, detail)
+    if meeting.totals or load_attendance_records(unit.session, meeting.id):
+        ensure_frozen_roll(unit, meeting, today)
 
 
 def ensure_frozen_roll(unit: WriteUnit, meeting: Meeting, today: date) -> Roll:

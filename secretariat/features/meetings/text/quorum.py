@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_fraction
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import (
@@ -121,18 +121,12 @@ def format_quorum_count(quorum: QuorumCount) -> str:
     if quorum.is_in_doubt:
         return _("The quorum is reached only with the members on video")
     values = {"counted": quorum.counted, "base": quorum.base, "needed": quorum.threshold}
-    if quorum.advance and quorum.postal_count:
-        return _(
-            "The quorum is reached: {counted} of {base} ({needed} required), including {advance} online or by post.",
-            advance=quorum.advance,
-            **values,
-        )
     if quorum.advance:
-        return _(
-            "The quorum is reached: {counted} of {base} ({needed} required), including {advance} online.",
-            advance=quorum.advance,
-            **values,
+        online = N_("The quorum is reached: {counted} of {base} ({needed} required), including {advance} online.")
+        both = N_(
+            "The quorum is reached: {counted} of {base} ({needed} required), including {advance} online or by post."
         )
+        return _(both if quorum.postal_count else online, advance=quorum.advance, **values)
 
     if quorum.is_reached:
         verdict = _("The quorum is reached: {counted} of {base} ({needed} required).", **values)

@@ -147,7 +147,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         ):
             self.chips.add_state(key, text)
 
-        self.model = RowTableModel(build_attendance_columns())
+        self.model = RowTableModel(build_attendance_columns(self._format_name))
         self.table = AttendanceTable(self.model)
         card = wrap_in_card(self.table)
 
@@ -310,6 +310,11 @@ class AttendanceView(MeetingSubview, ScanHandler):
         detail = self._detail
         return (lambda app: app.meetings.reload_ticks(detail)) if detail and is_tick_change(changes) else None
 
+    def _run(self, work: Callable[[int], Any], then: Callable[[Any], object] | None = None) -> None:
+        """Call a function in the background with the id of the meeting that is shown now."""
+        meeting_id = self._meeting_id
+        act(self._context, lambda _progress: work(meeting_id), on_done=then, owner=self)
+
     def offer_totals(self) -> None:
         """Ask for the totals of the signed sheet, unless this meeting is counted by name."""
 
@@ -317,13 +322,11 @@ class AttendanceView(MeetingSubview, ScanHandler):
             if data.is_offered:
                 self._open_totals(data)
 
-        meeting_id = self._meeting_id
-        act(self._context, lambda _p: self._app.meetings.totals_form(meeting_id), on_done=offer, owner=self)
+        self._run(self._app.meetings.totals_form, offer)
 
     @needs(Permission.SECRETARIAT)
     def _edit_totals(self) -> None:
-        meeting_id = self._meeting_id
-        act(self._context, lambda _p: self._app.meetings.totals_form(meeting_id), on_done=self._open_totals, owner=self)
+        self._run(self._app.meetings.totals_form, self._open_totals)
 
     def _open_totals(self, data: TotalsFormData) -> None:
         if data.required.obstacle:
@@ -335,16 +338,13 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
     @needs(Permission.SECRETARIAT)
     def _clear_totals(self) -> None:
-        meeting_id = self._meeting_id
-        act(self._context, lambda _p: self._app.meetings.clear_totals(meeting_id), owner=self)
+        self._run(self._app.meetings.clear_totals)
 
     def _set_names_listed(self, lists_attendees: bool) -> None:
-        meeting_id = self._meeting_id
-        act(self._context, lambda _p: self._app.meetings.set_attendees_listed(meeting_id, lists_attendees), owner=self)
+        self._run(partial(self._app.meetings.set_attendees_listed, lists_attendees=lists_attendees))
 
     def _set_video_counted(self, is_counted: bool) -> None:
-        meeting_id = self._meeting_id
-        act(self._context, lambda _p: self._app.meetings.settle_quorum(meeting_id, counts_video=is_counted), owner=self)
+        self._run(partial(self._app.meetings.settle_quorum, counts_video=is_counted))
 
     def _show_totals(self, detail: MeetingDetail) -> None:
         """Show an assembly's totals, and the choices that remain open until its minutes are finished."""
@@ -374,18 +374,12 @@ class AttendanceView(MeetingSubview, ScanHandler):
     @needs(Permission.SECRETARIAT)
     def _settle_quorum(self) -> None:
         """Ask what the list leaves open, then go to the minutes, or stay to offer the second convocation."""
-        meeting_id = self._meeting_id
 
         def continue_to_minutes(is_adjourned: bool) -> None:
             if not is_adjourned:
                 self.minutes_requested.emit()
 
-        act(
-            self._context,
-            lambda _p: self._app.meetings.settle_quorum(meeting_id),
-            on_done=continue_to_minutes,
-            owner=self,
-        )
+        self._run(self._app.meetings.settle_quorum, continue_to_minutes)
 
     @needs(Permission.SECRETARIAT)
     def _call_second_meeting(self) -> None:
@@ -415,10 +409,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
         if self._detail is None or len(lines) != 1 or lines[0].row.party_id not in self._detail.possible_delegates:
             self._context.notify(_("Select the one member for whom this person came."), kind="refused")
         elif name:
-            is_remote = lines[0].row.presence is AttendanceStatus.REMOTE
-            self._mark(
-                [lines[0].row], AttendanceStatus.REMOTE if is_remote else AttendanceStatus.PRESENT, delegate=name
-            )
+            presence = lines[0].row.presence if came_in_person(lines[0]) else None
+            self._mark([lines[0].row], presence or AttendanceStatus.PRESENT, delegate=name)
             self.delegate.clear()
             self.search.clear()
             self.search.take_focus()
@@ -481,9 +473,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         party_ids = [row.party_id for row in rows if row.party_id is not None]
         guests = [row for row in rows if row.party_id is None]
         checks_roll = not self.roll_strip.is_roll_current
-        build_command = partial(
-            RecordPresence, meeting_id=self._meeting_id, presence=presence, arrived_after=self._get_arrival()
-        )
+        build_command = self._prepare_command(presence)
 
         def work(_progress: object) -> None:
             if party_ids:
@@ -507,6 +497,11 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.delegate.insert(text)
         self._context.notify(_("Choose who came for {name}, then press Enter.", name=attendee.organisation))
 
+    def _format_name(self, line: AttendanceTableRow) -> str:
+        """Name on a line who came or, until it is ticked, the contacts through whom the search finds it."""
+        names = [] if came_in_person(line) else self._list_searched_delegates(line.row)
+        return ", ".join(names) or line.row.name
+
     def _list_searched_delegates(self, attendee: MeetingAttendanceRow) -> list[str]:
         """List the contacts through whom the search finds a line; none if it matches what the line shows."""
         text = self.search.text()
@@ -519,15 +514,15 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _tick(self, lines: Sequence[AttendanceTableRow], is_ticked: bool) -> None:
         """Mark rows as present, or clear their attendance. Rows that are already so keep their mark."""
         rows = [line.row for line in lines if came_in_person(line) != is_ticked]
-        meeting_id = self._meeting_id
         if is_ticked:
             self._mark(rows, AttendanceStatus.PRESENT)
         elif attendance_ids := [attendee.attendance_id for attendee in rows if attendee.attendance_id]:
-            act(self._context, lambda _p: self._app.meetings.clear_presences(meeting_id, attendance_ids), owner=self)
+            self._run(partial(self._app.meetings.clear_presences, attendance_ids=attendance_ids))
 
-    def _get_arrival(self) -> str | None:
-        """Return the vote after which those who are ticked now arrived, if any."""
-        return self._proposed_vote if self.latecomers.isChecked() else None
+    def _prepare_command(self, presence: AttendanceStatus) -> Callable[..., RecordPresence]:
+        """Return the constructor of a command for this meeting, with the vote after which people now arrive."""
+        arrived_after = self._proposed_vote if self.latecomers.isChecked() else None
+        return partial(RecordPresence, meeting_id=self._meeting_id, presence=presence, arrived_after=arrived_after)
 
     def _propose_late_arrivals(self, detail: AttendanceDetail) -> None:
         """On the night, take whoever is ticked after a result for a latecomer, unless the list is only being begun."""
@@ -550,9 +545,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
     @needs(Permission.SECRETARIAT)
     def _admit(self, lines: Iterable[AttendanceTableRow]) -> None:
         """Confirm the right to vote of those among these members who lack it."""
-        meeting_id = self._meeting_id
         party_ids = [line.row.party_id for line in lines if line.row.party_id and line.row.no_vote_reason]
-        act(self._context, lambda _p: self._app.meetings.admit_voters(meeting_id, party_ids), owner=self)
+        self._run(partial(self._app.meetings.admit_voters, party_ids=party_ids))
 
     def _show_voteless(self, lines: Sequence[AttendanceTableRow], meeting: MeetingDetail) -> None:
         """Say how many ticked members had no vote on the day of the meeting according to their records, and why."""
@@ -569,15 +563,12 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _clear_attendance(self) -> None:
         """Remove the selected guest or proxy, or put the selected member back to « Not recorded »."""
         lines = self.table.selected_rows()
-        if len(lines) == 1 and lines[0].row.proxy is not None:
-            proxy_id = lines[0].row.proxy.proxy_id
-            act(self._context, lambda _p: self._app.proxies.remove(proxy_id), owner=self)
-            return
-        attendance_id = lines[0].row.attendance_id if len(lines) == 1 else None
-        if attendance_id is None:
+        if len(lines) == 1 and (proxy := lines[0].row.proxy) is not None:
+            act(self._context, lambda _p: self._app.proxies.remove(proxy.proxy_id), owner=self)
+        elif len(lines) == 1 and (attendance_id := lines[0].row.attendance_id) is not None:
+            self._run(partial(self._app.meetings.clear_presences, attendance_ids=[attendance_id]))
+        else:
             self._context.notify(_("Select one person whose attendance is recorded."), kind="refused")
-            return
-        act(self._context, lambda _progress: self._app.meetings.remove_presence(attendance_id), owner=self)
 
     def _on_letter_typed(self, letter: str, presence: AttendanceStatus | None) -> None:
         """Mark the row for the keys P, D, R, E and A, unless the letter begins a name or a scanned card code."""
@@ -639,12 +630,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _add_guest(self) -> None:
         name = self.guest.text().strip()
         if name:
-            command = RecordPresence(
-                meeting_id=self._meeting_id,
-                presence=AttendanceStatus.PRESENT,
-                name=name,
-                arrived_after=self._get_arrival(),
-            )
+            command = self._prepare_command(AttendanceStatus.PRESENT)(name=name)
             act(self._context, lambda _p: self._app.meetings.record_presence(command), owner=self)
             self.guest.clear()
 
@@ -753,21 +739,14 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
     def handle_scan(self, code: str) -> bool:
         """Tick the holder of a scanned card, or ask who holds a scanned proxy form."""
-        meeting_id = self._meeting_id
-        arrived_after = self._get_arrival()
+        build_command = self._prepare_command(AttendanceStatus.PRESENT)
         ticked_ids = {line.row.party_id for line in self.model.rows if came_in_person(line)}
 
-        def check_in(_progress: object) -> ScannedVoter:
+        def check_in(meeting_id: int) -> ScannedVoter:
             voter = self._app.meetings.read_code(meeting_id, code)
             if not voter.is_proxy_form:
-                command = RecordPresence(
-                    meeting_id=meeting_id,
-                    presence=AttendanceStatus.PRESENT,
-                    party_id=voter.party_id,
-                    organisation="" if voter.party_id in ticked_ids else voter.bearer,
-                    arrived_after=arrived_after,
-                )
-                self._app.meetings.record_presence(command)
+                bearer = "" if voter.party_id in ticked_ids else voter.bearer  # A colleague replaces nobody.
+                self._app.meetings.record_presence(build_command(party_id=voter.party_id, organisation=bearer))
             return voter
 
         def show(voter: ScannedVoter) -> None:
@@ -778,7 +757,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
             elif voter.note:
                 self._context.notify(voter.note, undo=True)
 
-        act(self._context, check_in, on_done=show, owner=self)
+        self._run(check_in, show)
         return True
 
     def _focus_table(self) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -136,7 +136,7 @@ def _format_presence_pill(line: AttendanceTableRow) -> str:
     return _(PRESENCE_LABELS[line.row.presence])
 
 
-def build_attendance_columns() -> tuple[TableColumn, ...]:
+def build_attendance_columns(format_name: Callable[[AttendanceTableRow], str]) -> tuple[TableColumn, ...]:
     return (
         checkbox_column(came_in_person),
         TableColumn(
@@ -149,7 +149,7 @@ def build_attendance_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="name",
             title=lambda: _("Person"),
-            text=lambda line: line.row.name,
+            text=format_name,
             kind="two_lines",
             width=260,
             stretch=2,

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from typing import Any
+
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_long_date, format_time, join_details
@@ -22,7 +25,6 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file
-from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import Pill, button, fill_layout, label, row
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import wrap_in_card
@@ -119,22 +121,16 @@ class ElectoralRollView(MeetingSubview):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context = context
-        self._app = context.opened
         self._detail: MeetingDetail | None = None
-        self._is_narrow = False
 
-        self.freeze_button = button(_("Freeze the roll"), "primary", icon="lock", on=self._freeze)
-        self.newcomers_button = button(
-            _("New members"),
-            icon="plus",
-            on=self._add_newcomers,
-            tip=_("Add the members who joined after the roll was frozen"),
+        service = context.opened.meetings
+        self.freeze_button = self._build_button(_("Freeze the roll"), service.freeze_roll, "primary", icon="lock")
+        newcomers_tip = _("Add the members who joined after the roll was frozen")
+        self.newcomers_button = self._build_button(
+            _("New members"), service.add_newcomers, icon="plus", tip=newcomers_tip
         )
-        self.update_button = button(
-            _("Update the roll"),
-            on=self._update_roll,
-            tip=_("See what has changed in the records, then update the roll"),
-        )
+        update_tip = _("See what has changed in the records, then update the roll")
+        self.update_button = self._build_button(_("Update the roll"), service.update_roll, tip=update_tip)
         super().__init__(
             _("Electoral roll"), self.update_button, self.newcomers_button, self.freeze_button, parent=parent
         )
@@ -160,10 +156,8 @@ class ElectoralRollView(MeetingSubview):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Hide the college column when the view is narrow."""
         super().resizeEvent(event)
-        is_narrow = self.width() < theme.current().px(_NARROW_WIDTH)
-        if is_narrow != self._is_narrow and self._context.member_kind.has_organisations:
-            self._is_narrow = is_narrow
-            self.table.column_layout.set_shown("college", not is_narrow)
+        if self._context.member_kind.has_organisations:
+            self.table.column_layout.set_shown("college", self.width() >= theme.current().px(_NARROW_WIDTH))
 
     def show_roll(self, detail: MeetingDetail, roll: RollDetail) -> None:
         """Show the electoral roll of a meeting."""
@@ -199,23 +193,14 @@ class ElectoralRollView(MeetingSubview):
         """Export the visible rows of the roll to a table file."""
         export_list_to_file(self._context, self, build_exportable_list(self.table))
 
-    @needs(Permission.SECRETARIAT)
-    def _freeze(self) -> None:
-        detail = self._detail
-        if detail is not None:
-            act(self._context, lambda _p: self._app.meetings.freeze_roll(detail.id), owner=self)
+    def _build_button(self, text: str, change: Callable[[int], object], *kinds: Any, **options: Any) -> QPushButton:
+        """Build a button that calls a method of the service with the id of the meeting."""
 
-    @needs(Permission.SECRETARIAT)
-    def _update_roll(self) -> None:
-        detail = self._detail
-        if detail is not None:
-            act(self._context, lambda _p: self._app.meetings.update_roll(detail.id), owner=self)
+        def run() -> None:
+            if (detail := self._detail) is not None:
+                act(self._context, lambda _p: change(detail.id), owner=self)
 
-    @needs(Permission.SECRETARIAT)
-    def _add_newcomers(self) -> None:
-        detail = self._detail
-        if detail is not None:
-            act(self._context, lambda _p: self._app.meetings.add_newcomers(detail.id), owner=self)
+        return button(text, *kinds, on=run, needs=Permission.SECRETARIAT, **options)
 
     def _filter(self, key: str) -> None:
         tests = {

@@ -40,7 +40,7 @@ from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.permissions import needs, restrict
+from secretariat.ui.permissions import needs, restrict, with_permission
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,
@@ -160,11 +160,9 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
         table = wrap_in_card(self.table)
         service = self._app.proxies
-        self.withdraw = button(_("Withdraw"), icon="back", on=lambda: self._change_selected(service.withdraw))
-        self.remove = button(
-            _("Delete (entered by mistake)"), "quiet", icon="trash", on=lambda: self._change_selected(service.remove)
-        )
-        self.overrule = button(_("Count anyway"), on=lambda: self._change_selected(service.overrule))
+        self.withdraw = button(_("Withdraw"), icon="back", on=self._bind(service.withdraw))
+        self.remove = button(_("Delete (entered by mistake)"), "quiet", icon="trash", on=self._bind(service.remove))
+        self.overrule = button(_("Count anyway"), on=self._bind(service.overrule))
         self.overrule.hide()
 
         foot = row(
@@ -196,7 +194,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
         self.chips.chosen.connect(self._filter)
         self.table.current_changed.connect(self._update_actions)
-        self.table.remove_requested.connect(lambda _row: self._change_selected(self._app.proxies.withdraw))
+        self.table.remove_requested.connect(lambda _row: self._bind(self._app.proxies.withdraw)())
         self.table.activated_row.connect(lambda _row: self.target.setFocus())
 
     # Display
@@ -412,12 +410,14 @@ class ProxiesView(MeetingSubview, ScanHandler):
             self.target.clear()
             self._run_action(lambda: self._app.proxies.assign(chosen.id, party_id, chosen.version))
 
-    @needs(Permission.SECRETARIAT)
-    def _change_selected(self, change: Callable[[int, int], None]) -> None:
-        """Call a method of the service with the id and the version of the selected proxy."""
-        chosen = self.table.select_action_row()
-        if chosen is not None:
-            self._run_action(lambda: change(chosen.id, chosen.version))
+    def _bind(self, change: Callable[[int, int], None]) -> Callable[[], None]:
+        """Return an action that calls a method of the service with the id and the version of the selected proxy."""
+
+        def change_selected() -> None:
+            if self._context.check_permission(Permission.SECRETARIAT) and (chosen := self.table.select_action_row()):
+                self._run_action(lambda: change(chosen.id, chosen.version))
+
+        return with_permission(Permission.SECRETARIAT, change_selected)
 
     @needs(Permission.SECRETARIAT)
     def _distribute(self) -> None:

@@ -31,18 +31,8 @@ _STATUS_STYLES: dict[ProxyStatus, tuple[Tone, str]] = {
 _INVALID_STYLE: tuple[Tone, str] = ("bad", "act")  # for every other status
 
 
-def _get_tone(row: ProxyRow) -> Tone:
-    tone, _sign = _STATUS_STYLES.get(row.standing, _INVALID_STYLE)
-    return tone
-
-
-def _get_sign(row: ProxyRow) -> str:
-    _tone, sign = _STATUS_STYLES.get(row.standing, _INVALID_STYLE)
-    return sign
-
-
-def _format_holder(row: ProxyRow) -> str:
-    return row.holder or _("Blank")
+def _get_style(row: ProxyRow) -> tuple[Tone, str]:
+    return _STATUS_STYLES.get(row.standing, _INVALID_STYLE)
 
 
 def _format_status(row: ProxyRow) -> str:
@@ -67,7 +57,7 @@ def build_proxy_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="holder",
             title=lambda: _("Proxy holder"),
-            text=_format_holder,
+            text=lambda row: row.holder or _("Blank"),
             kind="two_lines",
             width=200,
             min_width=160,
@@ -89,7 +79,7 @@ def build_proxy_columns() -> tuple[TableColumn, ...]:
             width=320,
             max_width=320,
             stretch=1,
-            tone=_get_tone,
-            sign=_get_sign,
+            tone=lambda row: _get_style(row)[0],
+            sign=lambda row: _get_style(row)[1],
         ),
     )

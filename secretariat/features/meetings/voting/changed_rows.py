@@ -15,13 +15,11 @@ def find_updated_rows(
 ) -> dict[int, tuple[ColumnValues, ColumnValues]]:
     """Return by id the values before and after, for the rows in which this action updated any of ``columns``."""
     rows = unit.find_changed_rows(model, *columns)
-    return {row_id: (before, after) for row_id, (before, after) in rows.items() if not _is_only_inserted(before)}
+    return {
+        row_id: (before, after) for row_id, (before, after) in rows.items() if before
+    }  # An insert has no former values.
 
 
 def list_inserted_rows(unit: WriteUnit, model: type[Record], *columns: str) -> list[ColumnValues]:
     """Return the values of the rows in which this action wrote any of ``columns`` only by inserting them."""
-    return [after for before, after in unit.find_changed_rows(model, *columns).values() if _is_only_inserted(before)]
-
-
-def _is_only_inserted(before: ColumnValues) -> bool:
-    return not before  # an insert has no former values
+    return [after for before, after in unit.find_changed_rows(model, *columns).values() if not before]

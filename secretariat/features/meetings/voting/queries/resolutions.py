@@ -91,9 +91,6 @@ def find_late_resolution_ids(session: Session, resolutions: Sequence[Resolution]
 
 
 def _build_resolution_row(resolution: Resolution, recused: Iterable[RecusalRow], is_late: bool) -> ResolutionRow:
-    figures = None
-    if resolution.figures:
-        figures = VoteFigures.from_json(resolution.figures)
     return ResolutionRow(
         id=resolution.id,
         version=resolution.version,
@@ -107,7 +104,7 @@ def _build_resolution_row(resolution: Resolution, recused: Iterable[RecusalRow],
         rule=get_resolution_rule(resolution),
         is_late=is_late,
         state=resolution.state,
-        figures=figures,
+        figures=VoteFigures.from_json(resolution.figures) if resolution.figures else None,
         explanation=resolution.explanation,
         recused=tuple(recused),
     )

@@ -35,10 +35,7 @@ def load_vote_voters(session: Session, meeting: Meeting, vote: Resolution | Elec
     attendance = load_attendance_at_vote(session, meeting, key, number=number)
     online = load_online_ballots(session, key, number)
 
-    recused_ids = []
-    if isinstance(vote, Resolution):
-        recused_ids = [row.party_id for row in load_recusal_rows(session, vote.id)]
-
+    recused_ids = [row.party_id for row in load_recusal_rows(session, vote.id)] if isinstance(vote, Resolution) else []
     channels = {party_id: voter.channel for party_id, voter in online.voters.items()}
     prevails = load_meeting_statutes(session, meeting).advance_vote_prevails
     electorate = build_electorate(attendance, recused_ids, channels, prevails)

@@ -8,7 +8,7 @@ from fractions import Fraction
 from typing import Any
 
 from secretariat.core.i18n import N_, Reason, TextChoices
-from secretariat.core.structs import Struct
+from secretariat.core.structs import Struct, to_json_values
 from secretariat.features.association.rules import MajorityBase, compute_quorum_threshold
 from secretariat.features.meetings.rules.vote_enums import BallotChoice
 
@@ -78,13 +78,7 @@ class MajorityRule(Struct, frozen=True, kw_only=True):
     article: str = ""
 
     def to_json(self) -> dict[str, Any]:
-        return {
-            "fraction": serialize_fraction(self.fraction),
-            "base": self.base.value,
-            "is_strict": self.is_strict,
-            "has_casting_vote": self.has_casting_vote,
-            "article": self.article,
-        }
+        return to_json_values(self, serialize_fraction) | {"fraction": serialize_fraction(self.fraction)}
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> MajorityRule:

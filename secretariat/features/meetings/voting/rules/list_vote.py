@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import asdict
 from typing import Any
 
-from secretariat.core.structs import Struct
+import msgspec
+
+from secretariat.core.structs import Struct, to_json_values
 from secretariat.features.meetings.rules.vote_enums import BallotChoice
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 
@@ -17,22 +18,15 @@ class ListVote(Struct, frozen=True, kw_only=True):
     ``rejected_ids`` are the candidates of a list that failed. ``score`` is the weighted share of the votes in favour.
     """
 
-    rejected_ids: tuple[int, ...]
-    by_college: dict[str, VoteTally]
-    score: str
-    casting: BallotChoice | None
+    rejected_ids: tuple[int, ...] = ()
+    by_college: dict[str, VoteTally] = msgspec.field(default_factory=dict)
+    score: str = ""
+    casting: BallotChoice | None = None
 
     def to_json(self) -> dict[str, Any]:
-        casting = self.casting.value if self.casting else None
-        return {"list_vote": asdict(self) | {"rejected_ids": list(self.rejected_ids), "casting": casting}}
+        return {"list_vote": to_json_values(self)}
 
     @classmethod
     def from_json(cls, stated: Mapping[str, Any] | None) -> ListVote:
         """Read the vote of an election; it is empty if no list was counted."""
-        data = (stated or {}).get("list_vote", {})
-        return cls(
-            rejected_ids=tuple(data.get("rejected_ids", ())),
-            by_college={name: VoteTally.from_json(tally) for name, tally in data.get("by_college", {}).items()},
-            score=data.get("score", ""),
-            casting=BallotChoice(data["casting"]) if data.get("casting") else None,
-        )
+        return msgspec.convert((stated or {}).get("list_vote", {}), cls)

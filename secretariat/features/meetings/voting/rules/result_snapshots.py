@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import asdict, fields
 from fractions import Fraction
 from typing import Any
 
-from secretariat.core.structs import Struct
+import msgspec
+
+from secretariat.core.structs import Struct, to_json_values
 from secretariat.features.meetings.rules.presence import QuorumCount
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteChannel
 from secretariat.features.meetings.voting.rules.college_weighting import CollegesOutcome
@@ -107,40 +108,11 @@ class VoteFigures(Struct, frozen=True, kw_only=True):
 
     def to_json(self) -> dict[str, Any]:
         """Serialise the figures, with fractions as text."""
-        data = {field.name: getattr(self, field.name) for field in fields(VoteFigures)}
-        return data | {
-            "ways": {channel.value: asdict(figures) for channel, figures in self.ways.items()},
-            "quorum": asdict(self.quorum),
-            "tally": self.tally.to_json(),
-            "by_way": {channel.value: tally.to_json() for channel, tally in self.by_way.items()},
-            "by_college": [asdict(college) | {"tally": college.tally.to_json()} for college in self.by_college],
-            "rule": self.rule.to_json(),
-            "verdict": self.verdict.value,
-            "casting": self.casting.value if self.casting else None,
-            "recused": [asdict(recusal) for recusal in self.recused],
-        }
+        return to_json_values(self, serialize_fraction) | {"rule": self.rule.to_json()}
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> VoteFigures:
-        return cls(
-            **{
-                **{field.name: data[field.name] for field in fields(cls)},
-                "ways": {VoteChannel(channel): ChannelTurnout(**figures) for channel, figures in data["ways"].items()},
-                "quorum": QuorumSnapshot(**data["quorum"]),
-                "tally": VoteTally.from_json(data["tally"]),
-                "by_way": {
-                    VoteChannel(channel): VoteTally.from_json(tally) for channel, tally in data["by_way"].items()
-                },
-                "by_college": tuple(
-                    CollegeSnapshot(**{**college, "tally": VoteTally.from_json(college["tally"])})
-                    for college in data["by_college"]
-                ),
-                "rule": MajorityRule.from_json(data["rule"]),
-                "verdict": Verdict(data["verdict"]),
-                "casting": BallotChoice(data["casting"]) if data["casting"] else None,
-                "recused": tuple(RecusalSnapshot(**recusal) for recusal in data["recused"]),
-            }
-        )
+        return msgspec.convert({**data, "rule": MajorityRule.from_json(data["rule"])}, cls)
 
 
 class VoteDecision(Struct, frozen=True, kw_only=True):
@@ -226,25 +198,8 @@ class RoundFigures(Struct, frozen=True, kw_only=True):
     needs_next: bool
 
     def to_json(self) -> dict[str, Any]:
-        """Serialise the figures."""
-        data = {field.name: getattr(self, field.name) for field in fields(RoundFigures)}
-        return data | {
-            "ways": {channel.value: asdict(figures) for channel, figures in self.ways.items()},
-            "quorum": asdict(self.quorum),
-            "elected": list(self.elected),
-            "by_tie_break": list(self.by_tie_break),
-            "staying": list(self.staying),
-        }
+        return to_json_values(self)
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> RoundFigures:
-        return cls(
-            **{
-                **{field.name: data[field.name] for field in fields(cls)},
-                "ways": {VoteChannel(channel): ChannelTurnout(**figures) for channel, figures in data["ways"].items()},
-                "quorum": QuorumSnapshot(**data["quorum"]),
-                "elected": tuple(data["elected"]),
-                "by_tie_break": tuple(data["by_tie_break"]),
-                "staying": tuple(data["staying"]),
-            }
-        )
+        return msgspec.convert(data, cls)

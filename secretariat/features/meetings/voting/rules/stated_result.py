@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from secretariat.core.structs import Struct
+import msgspec
+
+from secretariat.core.structs import Struct, to_json_values
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteProcedure
 
 
@@ -30,21 +32,9 @@ class StatedResult(Struct, frozen=True, kw_only=True):
         return self.method is VoteProcedure.SECRET
 
     def to_json(self) -> dict[str, Any]:
-        return {
-            "is_unanimous": self.is_unanimous,
-            "method": self.method.value if self.method else None,
-            "empty_boxes": [choice.value for choice in self.empty_boxes],
-            "exceeds_attendance": self.exceeds_attendance,
-        }
+        return to_json_values(self)
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any] | None) -> StatedResult | None:
         """Rebuild a stored statement; None without a result, or for one that an earlier version counted."""
-        if data is None:
-            return None
-        return cls(
-            is_unanimous=data["is_unanimous"],
-            method=VoteProcedure(data["method"]) if data["method"] else None,
-            empty_boxes=tuple(map(BallotChoice, data["empty_boxes"])),
-            exceeds_attendance=data.get("exceeds_attendance", False),
-        )
+        return None if data is None else msgspec.convert(data, cls)
