@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 from datetime import UTC, date, datetime, time
+from runpy import run_path
 
 import pytest
+from sqlalchemy import text, update
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.db.migrate import get_migrations_folder
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import RecordPresence, RecordStay, SaveMeeting
+from secretariat.features.meetings.models.meetings import RollLine
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.proxies import ProxyStatus
 from secretariat.features.meetings.rules.states import AttendanceStatus
@@ -165,3 +169,23 @@ def test_blank_proxies_are_shared_by_person(app: Application, club: Club) -> Non
     tick(app, club.id, [club.family.hugo, club.family.lea])
 
     assert app.proxies.distribute(club.id) == 2
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("has_begun", "standing"), [(True, COUNTS), (False, UNUSED)])
+def test_the_upgrade_counts_by_person_only_in_meetings_that_have_not_begun(
+    app: Application, club: Club, has_begun: bool, standing: ProxyStatus
+) -> None:
+    family = club.family
+    give_proxies(app, club.id, dict(zip(club.givers, (family.hugo, family.hugo, family.lea), strict=True)))
+    app.meetings.freeze_roll(club.id)
+    if has_begun:
+        tick(app, club.id, [family.jean_pierre])
+
+    (script,) = (get_migrations_folder() / "versions").glob("*_attending_persons.py")
+    with app.store.engine.begin() as connection:
+        connection.execute(update(RollLine).values(person_id=None))
+        connection.execute(text(run_path(str(script))["_NAME_EXPECTED_PERSONS"]))
+
+    tick(app, club.id, [family.hugo, family.lea])
+    assert list_standings(app, club.id) == [COUNTS, COUNTS, standing]

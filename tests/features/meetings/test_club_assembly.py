@@ -3,6 +3,7 @@
 import io
 from collections.abc import Iterator
 from datetime import date, time
+from pathlib import Path
 
 import pytest
 
@@ -17,6 +18,7 @@ from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
+from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.meetings.planning.rules.agenda_years import compute_agenda_years
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.states import AttendanceStatus
@@ -262,3 +264,11 @@ def test_copy_to_the_second_parent_mentions_no_proxy_form(app: Application, fami
     for mention in ("pouvoir joint", "formulaire de pouvoir"):
         assert mention in " ".join(original.text.split())
         assert mention not in " ".join(copy.text.split())
+
+
+@pytest.mark.usefixtures("families")
+def test_printing_convocations_names_a_member_whose_address_has_no_street(app: Application, tmp_path: Path) -> None:
+    add_person(app, "Zoé Village", street="")
+    reference = app.meetings.detail(plan_assembly(app)).reference
+
+    assert "Zoé Village" in print_convocations(app, reference, tmp_path / "convocations.pdf").without_street

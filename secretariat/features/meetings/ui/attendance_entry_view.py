@@ -153,7 +153,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
         self.holder: NamePicker[Any] = NamePicker(hint=_("Name of the holder"))  # a party id, or a guest’s row
         with_accessible_name(self.holder, _("Name of the holder"), width=180)
-        self.delegate = with_accessible_name(PersonNameEdit(_("Name of who came")), _("Name of who came"), width=180)
+        self.delegate = with_accessible_name(PersonNameEdit(_("Name of who came")), _("Name of who came"), width=248)
         self.delegate.lists_on_click = True
         marks = self._build_marks()
 
@@ -239,11 +239,11 @@ class AttendanceView(MeetingSubview, ScanHandler):
                 marks.addWidget(self.holder)
 
         delegate_button = button(_("Somebody else came"), compact=True, on=self._record_delegate)
-        self._delegate_mark = wrap_layout(row(delegate_button, self.delegate, spacing=6))
-        marks.addWidget(self._delegate_mark)
+        self._delegate_mark = wrap_layout(row(self.delegate, delegate_button, spacing=6))
 
         self.clear_button = button(_("Clear the attendance"), "quiet", compact=True, on=self._clear_attendance)
         marks.addWidget(self.clear_button)
+        marks.addWidget(self._delegate_mark)
         return marks
 
     def _build_strips(self) -> None:
@@ -291,6 +291,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         if detail.id != self._meeting_id:
             self.search.clear()
             self.holder.clear()
+            self.delegate.clear()
             self.guest.clear()
             self._proposed_vote = None
         self._meeting_id = detail.id
