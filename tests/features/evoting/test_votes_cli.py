@@ -41,3 +41,15 @@ def test_unknown_answers_must_be_explained(run: Run, votes_command: tuple[object
 def test_a_file_with_imported_votes_passes_its_check(run: Run, votes_command: tuple[object, ...]) -> None:
     assert run(*votes_command, "import", FILES / "limesurvey.csv").code == 0
     assert run(*votes_command[:2], "check").code == 0
+
+
+def test_two_answers_without_times_need_the_line_that_counts(
+    run: Run, votes_command: tuple[object, ...], tmp_path: Path
+) -> None:
+    file = tmp_path / "votes.csv"
+    file.write_text("Nom;Rapport moral\nLucie Vannier;Contre\nLucie Vannier;Pour\n", "utf-8")
+    refused = run(*votes_command, "import", file)
+    assert refused.code == 1
+    assert '--value "1:Lucie Vannier 2 3=…"' in refused.err
+
+    assert run(*votes_command, "import", file, "--value", "1:Lucie Vannier 2 3=2").code == 0

@@ -155,3 +155,17 @@ def test_the_examples_of_a_column_do_not_follow_the_order_of_the_voters(
     texts = [" ".join(label.text().split()) for label in dialog.review.findChildren(QLabel)]
     assert "Contre · Pour" in texts
     dialog.reject()
+
+
+def test_the_line_that_counts_is_chosen_for_a_voter_with_two_answers(
+    demo_window: MainWindow, page: Any, tmp_path: Path
+) -> None:
+    voter, *_others = find_lone_voters(page)
+    dialog = drop_lines(demo_window, page, tmp_path, f"Nom;{TITLE}", f"{voter};Contre", f"{voter};Pour")
+
+    (chooser,) = dialog.questions.choosers.values()
+    chooser.choose("2")
+    settle(demo_window)
+    dialog.import_button.click()
+    settle(demo_window)
+    assert read_imported(page) == (1, 1)

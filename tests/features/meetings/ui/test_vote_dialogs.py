@@ -13,6 +13,7 @@ from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, ElectionKind, ResolutionState
 from secretariat.features.meetings.ui.ballot_dialog import BallotDialog
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
@@ -256,3 +257,13 @@ def test_enter_goes_through_the_figures_of_a_vote_then_saves_it(evening: Evening
 
     (vote,) = evening.app.voting.resolutions(evening.id)
     assert (vote.state, vote.figures.tally.total) == (ResolutionState.ADOPTED, 5)
+
+
+def test_with_totals_the_proxies_of_somebody_who_stands_aside_are_typed(evening: Evening) -> None:
+    evening.app.meetings.record_totals(evening.id, AttendanceTotals(present=3, represented=2))
+    evening.open(open_vote_dialog, item_id=evening.item_id)
+
+    assert "Il en manque 2" in evening.enter(for_0=2, shows_more=True, recused_0="Alice Zola")
+    assert "Il en manque" not in evening.enter(recused_proxy_votes=2)
+    evening.save()
+    assert evening.app.voting.resolutions(evening.id)[0].figures.votes_present == 2
