@@ -155,12 +155,9 @@ class LiveQuery(QObject):
         )
         self._job.ended.connect(on_ended)
 
-    def set_low_priority(self, pause_ms: int = 0) -> None:
-        """Reload after the other views on each change, for secondary data such as a count in a tab.
-
-        With ``pause_ms``, wait until the changes have stopped for that long.
-        """
-        self._defer_timer = make_debounce_timer(self, pause_ms, self.reload_if_stale)
+    def set_low_priority(self) -> None:
+        """Reload after the other views on each change, for secondary data such as a count in a tab."""
+        self._defer_timer = make_debounce_timer(self, 0, self.reload_if_stale)
 
     def _show_result(self, show: Callable[[Any], object] | None, result: Any) -> None:
         """Show a result or a ``UserError``, then handle what was waiting for the query to end."""

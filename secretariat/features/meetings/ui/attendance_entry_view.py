@@ -91,7 +91,6 @@ _EXPECTED_CHIP = "all"
 _ATTENDING_CHIP = "attending"
 _MISSING_CHIP = "missing"
 _MAX_REASONS_SHOWN = 2
-_ALERT_PAUSE_MS = 3_000  # the alerts read every record, so they wait for a pause in the arrivals
 _UNKNOWN_NAME_LENGTH = 3  # letters that match nobody this early are a search, not a slip in the holder’s name
 
 
@@ -202,7 +201,6 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._committee: _Committee | None = None  # None for an assembly, and once the minutes are finished
         self._build_strips()
         self._alerts = MeetingAlertStrip(context, self)  # Below the table, so that it moves no line under the mouse.
-        self._alerts.query.set_low_priority(_ALERT_PAUSE_MS)
 
         # The proxy strip comes and goes while people are ticked: below the list, it moves no row.
         fill_layout(
