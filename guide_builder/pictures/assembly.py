@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from PySide6.QtWidgets import QLineEdit
+
 from guide_builder.scene import Scene, Subject, picture
 from secretariat.core.routes import CommitteesRoute, HomeRoute, StatutesRoute
 from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.committees.ui.shared.board_dialog import BoardForm
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, SendConvocationRoute
 from secretariat.features.meetings.rules.states import MinutesState
@@ -22,14 +25,17 @@ def _find_next_assembly(scene: Scene) -> int:
     return scene.app.meetings.find(scene.app.meetings.next_assembly_reference())
 
 
-@picture("bureau", on="empty")
+@picture("bureau", on="empty", size=(1200, 640))
 def officers(scene: Scene) -> Subject:
-    names = {"president": "Hélène Barreau", "treasurer": "Marc Texier", "secretary": "Camille Morel"}
-    for name in names.values():
+    names = ("Hélène Barreau", "Marc Texier", "Camille Morel", "Paul Roux")
+    for name in names:
         add_person(scene.app, name)
     scene.go_to(CommitteesRoute(asks_officers=True))
-    for label, name in zip(("Prési", "Trésori", "Secrétaire"), names.values(), strict=True):
-        scene.fill(label, name)
+    form = scene.find(BoardForm)
+    for row, name in enumerate(names):
+        form.get_control(f"person_{row}", QLineEdit).setText(name)
+        form.refresh()
+    scene.wait()
     return scene.dialog
 
 

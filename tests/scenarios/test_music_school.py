@@ -17,7 +17,7 @@ from secretariat.core.questions import answering
 from secretariat.db.store import Store
 from secretariat.features.association.rules.enums import MeetingKind
 from secretariat.features.bank.service import BankService
-from secretariat.features.committees.commands import NameOfficers, RecordDeclaration
+from secretariat.features.committees.commands import RecordDeclaration
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import CancelPayment, Cheque, RecordPayment, StartSeason
 from secretariat.features.dues.rules.pricing import LateJoining
@@ -43,6 +43,7 @@ from tests.helpers.mail_server import USER
 from tests.helpers.proofreading import find_missing_facts
 from tests.helpers.services.accounting_sample import add_invoicing_details
 from tests.helpers.services.bank_sample import accept_first_proposals, import_into_account
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.books import YearFigures, read_fec_figures, read_report_figures
 from tests.helpers.services.duplicates_sample import merge
 from tests.helpers.services.holding import list_issues, name_chair
@@ -393,7 +394,7 @@ def record_statutes_and_officers(school: School) -> None:
         (MandateFunction.TREASURER, school.find_member_id("Alice")),
         (MandateFunction.SECRETARY, school.find_member_id("Carla")),
     )
-    school.app.committees.name_officers(NameOfficers(officers=officers))
+    enter_officers(school.app, officers)
 
 
 def convene_first_assembly(school: School) -> int:

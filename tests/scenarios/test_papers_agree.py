@@ -4,6 +4,7 @@ Each seed draws two years. The expected values come from that history, so papers
 """
 
 import re
+from datetime import date, timedelta
 from functools import partial
 from itertools import pairwise
 from pathlib import Path
@@ -13,7 +14,16 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.text.notice_periods import format_notice_warning
-from tests.helpers.assemblies.history import NOTICE_DAYS, TERM, Assembly, Mistake, draw_assemblies
+from tests.helpers.assemblies.history import (
+    FIRST_BOARD,
+    FOUNDED_ON,
+    NOTICE_DAYS,
+    TERM,
+    Assembly,
+    Board,
+    Mistake,
+    draw_assemblies,
+)
 from tests.helpers.assemblies.papers import (
     build_date_pattern,
     print_papers,
@@ -21,6 +31,7 @@ from tests.helpers.assemblies.papers import (
     read_names,
     read_officers,
     read_pdf,
+    read_report_officers,
 )
 from tests.helpers.assemblies.secretary import Club, Secretary, Step
 from tests.helpers.stress_rounds import rounds
@@ -35,6 +46,11 @@ FUNCTION_TITLES = {
     MandateFunction.TREASURER: "Trésorier",
     MandateFunction.SECRETARY: "Secrétaire",
     MandateFunction.MEMBER: "Administrateur",
+}
+OFFICE_WORDS = {
+    MandateFunction.PRESIDENT: "à la présidence",
+    MandateFunction.TREASURER: "à la trésorerie",
+    MandateFunction.SECRETARY: "au secrétariat",
 }
 
 
@@ -57,6 +73,7 @@ def test_papers_give_the_true_dates_counts_and_names(app: Application, tmp_path:
 
     club.play(steps)
 
+    check_history_of_officers(app, assemblies, tmp_path)
     assert app.minute_book.verify() is None
 
 
@@ -70,7 +87,7 @@ def check_papers(app: Application, secretary: Secretary) -> None:
         check_convocation_dates(text, assembly)
     for text in (papers.minutes, papers.word_copy, papers.extract):
         check_proceedings(text, assembly)
-    check_officers(papers.officers, assembly)
+    check_officers(papers.officers, assembly.held_on, assembly.former_board, assembly.board)
 
     notice = assembly.held_on - assembly.convocations[-1].sent_on
     warning = format_notice_warning(app.meetings.detail(secretary.meeting_id))
@@ -79,13 +96,14 @@ def check_papers(app: Application, secretary: Secretary) -> None:
 
 def check_letters(batches: list[str], assembly: Assembly) -> None:
     member_count = len(assembly.members)
-    (president,) = (name for name, function in assembly.former_board.items() if function is MandateFunction.PRESIDENT)
+    presidents = list_holders(assembly.former_board, MandateFunction.PRESIDENT)
 
     for text, convocation in zip(batches, assembly.convocations, strict=True):
         assert re.search(f"Clermont-Ferrand, le {build_date_pattern(convocation.sent_on)}", text)
         assert len(re.findall(rf"se tiendra le \w+ {build_date_pattern(convocation.planned_on)}", text)) == member_count
         assert re.search(rf"soit \d+ sur {member_count}\b", text)
-        assert re.search(rf"distinguées\. \S+ {president}", text)
+        signatures = text.partition("distinguées.")[2].rpartition("Président")[0]
+        assert all(name in signatures[: 40 * len(presidents)] for name in presidents)
 
     assert "reportée" not in batches[0]
     for text, (cancelled, new) in zip(batches[1:], pairwise(assembly.convocations), strict=True):
@@ -118,22 +136,53 @@ def check_proceedings(text: str, assembly: Assembly) -> None:
     assert read_count(text, "contre") == assembly.against_count
     assert read_count(text, "abstention") == assembly.abstention_count
 
-    assert read_names(text, "élit") == assembly.board.keys()
+    assert read_names(text, "élit") == assembly.board.keys() - {assembly.sharing}
+    for office, words in OFFICE_WORDS.items():
+        named = set(re.findall(rf"(\w+ \w+),? {words}", text))
+        assert named == list_holders(assembly.board, office) - {assembly.sharing}
     assert read_names(text, "quitte") == assembly.former_board.keys() - assembly.board.keys()
 
 
-def check_officers(text: str, assembly: Assembly) -> None:
+def check_officers(text: str, day: date, former_board: Board, board: Board) -> None:
     expected = {}
-    for name, function in (assembly.former_board | assembly.board).items():
-        if name not in assembly.board:
+    for name, function in (former_board | board).items():
+        if name not in board:
             section = "leaving"
-        elif name not in assembly.former_board:
+        elif name not in former_board:
             section = "new"
-        elif function is assembly.former_board[name]:
+        elif function is former_board[name]:
             section = "unchanged"
         else:
             section = "changed"
         expected[name] = (section, FUNCTION_TITLES[function])
 
-    assert re.search(build_date_pattern(assembly.held_on), text)
+    assert re.search(build_date_pattern(day), text)
     assert read_officers(text) == expected
+
+
+def list_holders(board: Board, office: MandateFunction) -> set[str]:
+    return {name for name, function in board.items() if function is office}
+
+
+def check_history_of_officers(app: Application, assemblies: list[Assembly], folder: Path) -> None:
+    """Check who signs around each change, the lists of the promotions, and the activity reports."""
+    boards = {FOUNDED_ON: FIRST_BOARD}
+    for assembly in assemblies:
+        boards[assembly.held_on] = assembly.board
+        if assembly.promoted:
+            boards[assembly.promoted_on] = assembly.next_board
+            app.committees.print_officers(folder / "list.pdf", assembly.promoted_on)
+            text = read_pdf((folder / "list.pdf").read_bytes())
+            check_officers(text, assembly.promoted_on, assembly.board, assembly.next_board)
+
+    def get_officers(day: date) -> dict[str, str]:
+        board = boards[max(changed_on for changed_on in boards if changed_on <= day)]
+        return {name: FUNCTION_TITLES[office] for name, office in board.items() if office in OFFICE_WORDS}
+
+    for changed_on in list(boards)[1:]:
+        for day in (changed_on - timedelta(days=1), changed_on):
+            assert {row.name: row.title for row in app.association.signers(day)} == get_officers(day)
+
+    for assembly in assemblies:
+        day, officers = read_report_officers(app, assembly.held_on.year)
+        assert officers == get_officers(day)

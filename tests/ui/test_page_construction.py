@@ -52,6 +52,6 @@ def test_the_editors_beside_mandates_are_built_when_first_opened(demo_window: Ma
     assert isinstance(page, MandatesPage)
     assert page.findChildren(FormPanel) == []
 
-    page.new_mandate()
+    page.table.edit_requested.emit(page.model.shown_rows()[0])
     assert page.findChildren(FormPanel) == [page.mandate_editor]
     assert page.mandate_editor.isVisible()

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from datetime import date
-
-import msgspec
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.structs import Struct
+from secretariat.core.text_normalization import name_key
+from secretariat.features.committees.board_rules import BoardLine
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 
 _MAX_TERM_MONTHS = 240
@@ -92,21 +91,23 @@ class SaveMandate(Struct, frozen=True, kw_only=True):
         check.finish()
 
 
-class NameOfficers(Struct, frozen=True, kw_only=True):
-    """Enter the bureau already in office, as ``(office, person)`` pairs. A person may hold several offices.
+class SaveBoard(Struct, frozen=True, kw_only=True):
+    """The lines that change on a date, in the board and the bureau or else in a commission.
 
-    A person is a party id, or the full name of somebody to add without a membership.
+    Without ``changed_on``, they describe those who were already in office, and nothing is to declare. The holder of an
+    office that a line takes is replaced, unless her own line is given too.
     """
 
-    officers: tuple[tuple[MandateFunction, int | str], ...]
-    organisation_ids: Mapping[int, int | None] = msgspec.field(default_factory=dict)  # whom each person id represents
-    committee_id: int | None = None  # another committee than the bureau
-    kind: CommitteeKind = CommitteeKind.BUREAU  # of the committee to find or create without ``committee_id``
-    starts_on: date | None = None  # of the seats in a commission; by default today
+    lines: tuple[BoardLine, ...]
+    changed_on: date | None = None
+    commission_id: int | None = None
 
     def __post_init__(self) -> None:
-        if not self.officers:
-            raise UserError(N_("Name at least one person."))
+        people = {name_key(line.person) if isinstance(line.person, str) else line.person for line in self.lines}
+        if not people:
+            raise UserError(N_("Nothing has changed. Type a name, or change a line."))
+        if len(people) < len(self.lines):
+            raise UserError(N_("The same person is listed twice. Remove one of the two lines."))
 
 
 class EndMandate(Struct, frozen=True, kw_only=True):

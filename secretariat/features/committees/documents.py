@@ -121,7 +121,7 @@ def build_officers_list(
         facts=tuple(text for text in facts if text),
         columns=(
             PdfColumn(title=_("Family name and first names"), width=2.4),
-            PdfColumn(title=_("Position in the association"), width=1.9),
+            PdfColumn(title=_("Position in the association"), width=2.6),
             PdfColumn(title=_("Profession"), width=1.8),
             PdfColumn(title=_("Nationality"), width=1.3),
             PdfColumn(title=_("Born on"), width=1.3),
@@ -192,6 +192,8 @@ def _build_cells(officer: OfficerRow) -> tuple[str, ...]:
     positions = ", ".join(officer.functions)
     if officer.signature:
         positions += f" ({_format_signing_power(officer)})"
+    if officer.organisation:
+        positions = _("{position}, representing {organisation}", position=positions, organisation=officer.organisation)
 
     return (
         f"{officer.civility} {name}".strip(),

@@ -1,4 +1,4 @@
-"""Declare the hooks by which meetings complete the overview of the committees."""
+"""Declare the hooks by which meetings complete the committees."""
 
 from __future__ import annotations
 
@@ -18,3 +18,6 @@ ASSEMBLY_DATES: Hook[Callable[[Session, date], Iterable[date]]] = Hook()
 
 COMMITTEE_WARNINGS: Hook[Callable[[Session, date], Iterable[tuple[int, CommitteeWarning]]]] = Hook()
 """Load further warnings on a date, each with the id of its committee."""
+
+ELECTED_MANDATES: Hook[Callable[[Session, date], Iterable[int]]] = Hook()
+"""Load the ids of the mandates that the elections of a date started or ended."""

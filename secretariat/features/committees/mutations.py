@@ -2,19 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.queries.mandates import (
     find_committee_by_kind,
     find_committee_by_name,
-    get_office_rank,
 )
-from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person
@@ -62,25 +58,3 @@ def add_person_by_name(unit: WriteUnit, full_name: str) -> Party:
     name = split_full_name(full_name)
     contact = NewContact(civility=name.civility, first_name=name.first_name, last_name=name.last_name)
     return unit.add(build_person(contact))
-
-
-def resolve_officers(
-    unit: WriteUnit, officers: Iterable[tuple[MandateFunction, int | str]]
-) -> dict[int, list[MandateFunction]]:
-    """Return the offices of each person id, both in order of rank. A person given by name is added once."""
-    new_ids: dict[str, int] = {}
-    offices_by_person: dict[int, list[MandateFunction]] = {}
-    for office, person in sorted(officers, key=get_office_rank):
-        if isinstance(person, str):
-            key = name_key(person)
-            if key not in new_ids:
-                new_ids[key] = add_person_by_name(unit, person).id
-            person_id = new_ids[key]
-        else:
-            person_id = person
-
-        offices = offices_by_person.setdefault(person_id, [])
-        is_implied = office is MandateFunction.MEMBER and bool(offices)
-        if office not in offices and not is_implied:
-            offices.append(office)
-    return offices_by_person

@@ -10,6 +10,7 @@ from typing import Any
 
 from secretariat.core.i18n import _
 from secretariat.core.structs import Struct
+from secretariat.features.committees.board_rules import BoardLine
 from secretariat.features.committees.rules import (
     CommitteeKind,
     DeclarationDeadline,
@@ -132,7 +133,19 @@ class CommitteePersonChoice:
     organisation_id: int | None
     organisation: str
     search_key: str = field(compare=False)
+    civility: str = field(default="", compare=False)
     details: str = field(default="", compare=False)  # the search key of the rest of a member's record
+
+
+class BoardChoices(Struct, frozen=True, kw_only=True):
+    """The people who may be added to a board, and those whom the members' records give as its first officers."""
+
+    people: tuple[CommitteePersonChoice, ...]
+    lines: tuple[BoardLine, ...]
+    proposed: tuple[BoardLine, ...]
+    organisations: Mapping[int, str]
+    is_first_entry: bool
+    includes_officers: bool
 
 
 class CommitteeWarningKind(enum.StrEnum):

@@ -16,7 +16,6 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import store_attachment
 from secretariat.db.errors import UndoDependencyError
-from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method, today_query_method
 from secretariat.features.association.rows import SigningOffice
@@ -24,10 +23,12 @@ from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAY
 from secretariat.features.association.service import build_image_attachment
 from secretariat.features.association.signers import USUAL_SIGNERS, load_signers, select_signers
 from secretariat.features.committees import documents
+from secretariat.features.committees.board_changes import move_change, prepare_correction, save_board
+from secretariat.features.committees.board_rules import BoardLine, Seat
 from secretariat.features.committees.commands import (
     EndMandate,
-    NameOfficers,
     RecordDeclaration,
+    SaveBoard,
     SaveCommittee,
     SaveMandate,
 )
@@ -38,37 +39,40 @@ from secretariat.features.committees.models import Committee, Declaration, Manda
 from secretariat.features.committees.mutations import (
     CommitteeNameTakenError,
     add_person_by_name,
-    get_or_create_committee,
-    resolve_officers,
 )
-from secretariat.features.committees.new_mandates import build_mandate
-from secretariat.features.committees.officer_changes import find_successor_start
 from secretariat.features.committees.queries import composition, officers
+from secretariat.features.committees.queries.board import load_board_lines, load_board_mandates
 from secretariat.features.committees.queries.declarations import (
     find_declaration,
     load_change_to_declare,
     load_declarations,
 )
 from secretariat.features.committees.queries.mandates import (
+    find_committee_by_kind,
     find_committee_by_name,
     has_mandates,
     is_mandate_replaced,
     load_committee_mandates,
     load_committee_rows,
     load_mandate_rows,
-    load_overlapping_mandates,
 )
 from secretariat.features.committees.queries.officer_proposals import propose_officers
-from secretariat.features.committees.queries.person_choices import load_person_choices
-from secretariat.features.committees.rows import CommitteeDetail, CommitteeRow, DeclarationRow, MandateRow, OfficerRow
+from secretariat.features.committees.queries.person_choices import load_organisation_names, load_person_choices
+from secretariat.features.committees.rows import (
+    BoardChoices,
+    CommitteeDetail,
+    CommitteeRow,
+    DeclarationRow,
+    MandateRow,
+    OfficerRow,
+)
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
+    CommitteeKind,
     MandateOrigin,
-    compute_planned_end,
-    expand_presidency,
+    list_held_offices,
 )
 from secretariat.features.committees.signer_naming import get_or_add_signature
-from secretariat.features.committees.succession import settle_succession
 from secretariat.features.members.models import Party
 from secretariat.pdf.image_reduction import SIGNATURE_LIMITS
 
@@ -85,28 +89,6 @@ class MandateDateOrderError(UserError):
     """Raised when a mandate would end or be ratified before it starts."""
 
 
-def _add_commission_members(unit: WriteUnit, committee: Committee, command: NameOfficers, starts_on: date) -> None:
-    """Seat people in a commission from a date. A seat that was recorded as starting later is moved back to it."""
-    for person_id, offices in resolve_officers(unit, command.officers).items():
-        end_on = compute_planned_end(starts_on, committee.term_months)
-        overlapping = load_overlapping_mandates(unit.session, committee.id, starts_on, end_on)
-        if seat_ids := [row.id for row in overlapping if row.person_id == person_id]:
-            seat = unit.get(Mandate, seat_ids[0])
-            seat.starts_on = min(seat.starts_on, starts_on)
-            continue
-
-        mandate = build_mandate(
-            committee_id=committee.id,
-            person_id=person_id,
-            organisation_id=command.organisation_ids.get(person_id),
-            starts_on=starts_on,
-            planned_end_on=end_on,
-            offices=offices,
-            civility=unit.get(Party, person_id).civility,
-        )
-        unit.add(mandate)
-
-
 def _find_next_assembly_date(session: Session, today: date) -> date | None:
     days: list[date] = []
     for load_dates in ASSEMBLY_DATES.all():
@@ -118,7 +100,7 @@ class CommitteesService(BaseService):
     """Provide one method per action on committees, mandates and declarations."""
 
     person_choices = today_query_method(load_person_choices)
-    proposed_officers = query_method(propose_officers)
+    board_lines = query_method(load_board_lines)
     next_assembly_date = today_query_method(_find_next_assembly_date)
 
     def committees(self, on: date | None = None) -> tuple[CommitteeRow, ...]:
@@ -177,10 +159,10 @@ class CommitteesService(BaseService):
                 ) from error
 
     def save_mandate(self, command: SaveMandate) -> int:
-        """Add or update a mandate and return its id. Asks whether a new officer replaces those who hold her office.
+        """Add or correct a mandate and return its id. Asks whether a corrected date is that of a whole change.
 
         Raises ``OverlappingMandateError``, ``CoOptionForbiddenError``, ``SeatLimitExceededError``,
-        ``InvalidPredecessorError``, or ``ValidationError`` if a change of officers has no date.
+        ``InvalidPredecessorError``, or ``UserError`` if the correction contradicts an election or another officer.
         """
         assert command.starts_on is not None
         with self._store.write() as unit:
@@ -193,55 +175,50 @@ class CommitteesService(BaseService):
             committee = unit.get(Committee, command.committee_id)
             unit.label(N_("Mandate of {person} ({body}) recorded"), person=person.name, body=committee.name)
             end_on = resolve_planned_end(unit, committee, command, load_predecessor(unit, command))
-            if committee.kind in GOVERNING_KINDS:
-                command = settle_succession(unit, command, person.name)
+            if committee.kind in GOVERNING_KINDS and command.mandate_id is not None:
+                command = prepare_correction(unit, unit.get(Mandate, command.mandate_id), command)
+                end_on = command.planned_end_on
             check_mandate_allowed(unit, committee, command, end_on, person.name)
             return unit.save(
                 Mandate, command.mandate_id, command, planned_end_on=end_on, skipped=("new_person", "mandate_id")
             ).id
 
-    def name_officers(self, command: NameOfficers) -> None:
-        """Record the people already in office in a committee, which is no change to declare to the prefecture.
+    def board_choices(self, on: date, kind: CommitteeKind, commission_id: int | None = None) -> BoardChoices:
+        """Return what the form of the board needs, when it is opened on a date for a kind of committee."""
+        with self._store.read() as unit:
+            mandates = load_board_mandates(unit.session, on, commission_id)
+            is_undated = commission_id is None and all(row.starts_on == SINCE_ALWAYS for row in mandates)
+            # The one name that a first letter asks for is no bureau yet.
+            is_new = is_undated and len(mandates) <= 1
+            lacks_board = kind is CommitteeKind.BOARD and all(row.committee_kind is not kind for row in mandates)
+            board = find_committee_by_kind(unit.session, CommitteeKind.BOARD)
+            return BoardChoices(
+                people=load_person_choices(unit.session, on, [row.person_id for row in mandates]),
+                lines=load_board_lines(unit.session, on, commission_id),
+                proposed=tuple(
+                    BoardLine(person=person_id, seat=Seat.BUREAU, offices=list_held_offices(office, ""))
+                    for office, person_id in (propose_officers(unit.session) if is_new else ())
+                ),
+                organisations=load_organisation_names(unit.session),
+                includes_officers=board is None or board.includes_officers,
+                is_first_entry=is_new or (is_undated and lacks_board),
+            )
 
-        An office that somebody took on a known date is held until then. The seats of a commission start on the
-        command's date instead. A lone officer, such as the one named to sign the letters, is kept unless she or her
-        office is named again.
+    def save_board(self, command: SaveBoard) -> None:
+        """Record who enters, leaves or changes office.
 
-        Raises ``UserError`` if the first members of a board or bureau are already recorded, and
-        ``CommitteeNameTakenError`` if the committee to create has the name of another.
+        Raises ``UserError`` if that contradicts the statutes or an election of the same day.
         """
         with self._store.write(N_("Officers recorded")) as unit:
-            if command.committee_id:
-                committee = unit.get(Committee, command.committee_id)
-            else:
-                committee = get_or_create_committee(unit, command.kind)
-            if committee.kind not in GOVERNING_KINDS:
-                _add_commission_members(unit, committee, command, command.starts_on or self._today(unit))
-                return
+            save_board(unit, command)
 
-            undated = [
-                row for row in load_committee_mandates(unit.session, committee.id) if row.starts_on == SINCE_ALWAYS
-            ]
-            if len(undated) > 1:
-                raise UserError(N_("The officers are already recorded. Use “New mandate” to add a person."))
+    def move_change(self, former_day: date, day: date) -> None:
+        """Correct the date of a change of officers, for its arrivals, its departures and its declaration.
 
-            offices_by_person = resolve_officers(unit, command.officers)
-            for mandate in undated:
-                is_retaken = any(mandate.function in expand_presidency(set(row)) for row in offices_by_person.values())
-                if is_retaken or mandate.person_id in offices_by_person:
-                    unit.delete(mandate)
-
-            for person_id, offices in offices_by_person.items():
-                mandate = build_mandate(
-                    committee_id=committee.id,
-                    person_id=person_id,
-                    organisation_id=command.organisation_ids.get(person_id),
-                    starts_on=SINCE_ALWAYS,
-                    offices=offices,
-                    civility=unit.get(Party, person_id).civility,
-                )
-                mandate.ended_on = find_successor_start(unit, mandate, SINCE_ALWAYS)
-                unit.add(mandate)
+        Raises ``UserError`` for an election, or if a mandate would end before it starts.
+        """
+        with self._store.write(N_("Date of the change of officers corrected")) as unit:
+            move_change(unit, former_day, day)
 
     def set_signature(self, person_id: int, image: bytes | None) -> None:
         """Store a person's signature image, or remove it if ``image`` is None. Raises ``InvalidImageError``."""

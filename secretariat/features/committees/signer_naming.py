@@ -15,10 +15,10 @@ from secretariat.features.association.commands import NameSigner
 from secretariat.features.association.queries import load_association
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.association.signers import list_signer_choices, load_signers, select_signers
+from secretariat.features.committees.board_writer import find_successor_start
 from secretariat.features.committees.models import Signature
 from secretariat.features.committees.mutations import add_person_by_name, get_or_create_committee
 from secretariat.features.committees.new_mandates import build_mandate
-from secretariat.features.committees.officer_changes import find_successor_start
 from secretariat.features.committees.queries.signers import SIGNING_OFFICES, has_been_held
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, find_feminine_title, parse_offices
 from secretariat.features.members.models import Party

@@ -15,7 +15,6 @@ from secretariat.features.committees.rules import (
     MAX_GAP,
     SINGLE_OFFICES,
     CommitteeKind,
-    MandateFunction,
     MandateOrigin,
     MandateTerm,
     count_successive_terms,
@@ -110,7 +109,8 @@ def _iter_successions(mandate: MandateRow, planned_end: date, committee: Iterabl
     for other in committee:
         is_next_mandate = other.person_id == mandate.person_id and other.starts_on > mandate.starts_on
         has_same_office = other.function is mandate.function and mandate.function in SINGLE_OFFICES
-        takes_office = has_same_office and other.starts_on != SINCE_ALWAYS and (other.last_on or date.max) > planned_end
+        is_successor = other.starts_on not in (SINCE_ALWAYS, mandate.starts_on)  # Otherwise they share the office.
+        takes_office = has_same_office and is_successor and (other.last_on or date.max) > planned_end
         if is_next_mandate or takes_office or other.replaces_id == mandate.id:
             yield other.starts_on
 
@@ -127,12 +127,12 @@ def _iter_renewals(mandate: MandateRow, planned_end: date, committee: Sequence[M
     expiring = [row for row in committee if row.planned_end_on and abs(row.planned_end_on - planned_end) <= MAX_GAP]
 
     for day, elected_count in elected_counts.items():
-        holder_ids = {row.person_id for row in expiring if row.starts_on < day <= _get_actual_end(row)}
+        holder_ids = {row.person_id for row in expiring if row.starts_on < day <= get_actual_end(row)}
         if day == planned_end or is_general_renewal(elected_count, len(holder_ids)):
             yield day
 
 
-def _get_actual_end(mandate: MandateRow) -> date:
+def get_actual_end(mandate: MandateRow) -> date:
     """Return the end that was entered or the holder's departure, whichever is first; ``date.max`` if neither."""
     departed_on = mandate.departure.on if mandate.departure else date.max
     return min(mandate.ended_on or date.max, departed_on)
@@ -173,16 +173,6 @@ def _is_change_of_office(previous: MandateRow | None, mandate: MandateRow) -> bo
     if previous is None or previous.planned_end_on is None or previous.function is mandate.function:
         return False
     return previous.planned_end_on - mandate.starts_on > MAX_GAP and previous.ended_on == mandate.starts_on
-
-
-def find_dated_committees(mandates: Iterable[MandateRow]) -> set[int]:
-    """Return the ids of the committees that have a dated mandate. In the others, a new member needs no start date."""
-    return {mandate.committee_id for mandate in mandates if mandate.starts_on != SINCE_ALWAYS or mandate.ended_on}
-
-
-def is_office_recorded(mandates: Iterable[MandateRow]) -> bool:
-    """Return whether the association has had an officer. Any further one is a change, which needs its date."""
-    return any(row.committee_kind in GOVERNING_KINDS and row.function is not MandateFunction.MEMBER for row in mandates)
 
 
 def select_in_office(mandates: Iterable[MandateRow], on: date, *, before_renewal: bool = False) -> list[MandateRow]:

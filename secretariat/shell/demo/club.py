@@ -32,8 +32,9 @@ from secretariat.features.association.rules import MeetingKind, MembershipPeriod
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.classes.commands import SaveSchedule
 from secretariat.features.classes.service import ClassService
-from secretariat.features.committees.commands import NameOfficers
-from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.committees.board_rules import BoardLine, Seat
+from secretariat.features.committees.commands import SaveBoard
+from secretariat.features.committees.rules import MandateFunction, list_held_offices
 from secretariat.features.dues.commands import CallDues, RecordPayment, SaveEnrolment, SaveScale, StartSeason
 from secretariat.features.dues.demo import leave_to_renew
 from secretariat.features.dues.rules.classes import Slot
@@ -371,8 +372,11 @@ class _ClubBuilder:
         self.online_payer_ids = single_ids[31:34]  # without an activity, since their orders have no option
         self.walk_leader_ids = single_ids[6:8]
 
-        offices = tuple((officer.function, party_id) for officer, party_id in zip(_OFFICERS, single_ids, strict=False))
-        self.app.committees.name_officers(NameOfficers(officers=offices))
+        lines = tuple(
+            BoardLine(person=party_id, seat=Seat.BUREAU, offices=list_held_offices(officer.function, ""))
+            for officer, party_id in zip(_OFFICERS, single_ids, strict=False)
+        )
+        self.app.committees.save_board(SaveBoard(lines=lines))
 
     def _add_households(self) -> None:
         """Add the families. Each shares the address of its first adult, who is the guardian of its children."""

@@ -19,7 +19,6 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.annual_report.commands import SaveReportChapter
 from secretariat.features.annual_report.models import ReportChapter
 from secretariat.features.annual_report.mutations import ReportFrozenError
-from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.events.commands.events import BulkEvent, EventFields
 from secretariat.features.events.rules.events import EventKind
@@ -29,6 +28,7 @@ from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
 from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.board_entry import enter_officers
 
 pytestmark = pytest.mark.both_databases
 
@@ -120,7 +120,7 @@ def test_officers_are_named_unless_they_refuse_publication(app: Application) -> 
     president = add_person(app, "Anne Allain")
     treasurer = add_person(app, "Yves Briand")
     offices = ((MandateFunction.PRESIDENT, president), (MandateFunction.TREASURER, treasurer))
-    app.committees.name_officers(NameOfficers(officers=offices))
+    enter_officers(app, offices)
     with app.store.write("Sample") as unit:
         unit.get(Party, president).civility = "Mme"
         unit.add(Consent(party_id=treasurer, purpose=Purpose.PUBLICATION, given_on=app.today, withdrawn_on=app.today))

@@ -12,7 +12,7 @@ from secretariat.core.text_normalization import normalize, sort_name
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveCommittee, SaveMandate
+from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
 from secretariat.features.committees.mandate_checks import OverlappingMandateError
 from secretariat.features.committees.mutations import CommitteeNameTakenError
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
@@ -21,6 +21,7 @@ from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.hookspecs.dashboard import FIRST_STEPS
 from tests.helpers.club import create_club
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.tables import assert_undoable
 
 START = date(2025, 6, 18)
@@ -69,10 +70,10 @@ def test_naming_a_commission_for_an_earlier_meeting_moves_its_seats_back(app: Ap
     app.association.create_association(CreateAssociation(name="Arvenne"))
     officers = ((MandateFunction.MEMBER, add_person(app, "Hélène Fournier")),)
     committee_id = app.committees.save_committee(SaveCommittee(name="Commission IA", kind=CommitteeKind.COMMISSION))
-    app.committees.name_officers(NameOfficers(officers=officers, committee_id=committee_id))
+    enter_officers(app, officers, on=app.today, commission_id=committee_id)
     assert [seat.starts_on for seat in app.committees.mandates(committee_id)] == [app.today]
 
-    app.committees.name_officers(NameOfficers(officers=officers, committee_id=committee_id, starts_on=date(2025, 2, 3)))
+    enter_officers(app, officers, commission_id=committee_id, on=date(2025, 2, 3))
 
     assert [seat.starts_on for seat in app.committees.mandates(committee_id)] == [date(2025, 2, 3)]
 

@@ -9,10 +9,12 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import get_language, set_language
 from secretariat.features.association.signers import select_signers
-from secretariat.features.committees.commands import NameOfficers
+from secretariat.features.committees.commands import SaveBoard
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.services.board_entry import enter_officers
 
 
 @pytest.fixture(autouse=True)
@@ -27,9 +29,8 @@ def test_first_officers_are_in_office_on_any_past_day_without_a_declaration_or_a
     create_club(app)
     francoise = add_person(app, "Françoise Allain", civility="Madame")
     yves = add_person(app, "Yves Briand")
-    command = NameOfficers(officers=((Office.PRESIDENT, francoise), (Office.SECRETARY, yves), (Office.TREASURER, yves)))
 
-    app.committees.name_officers(command)
+    enter_officers(app, ((Office.PRESIDENT, francoise), (Office.SECRETARY, yves), (Office.TREASURER, yves)))
 
     officers = app.committees.officers(date(2020, 1, 1))
     assert [row.functions for row in officers] == [("Présidente",), ("Trésorier et secrétaire",)]
@@ -40,20 +41,9 @@ def test_first_officers_are_in_office_on_any_past_day_without_a_declaration_or_a
     ]
 
 
-def test_first_officers_cannot_be_named_twice(app: Application) -> None:
-    create_club(app)
-    francoise = add_person(app, "Françoise Allain", civility="Madame")
-    yves = add_person(app, "Yves Briand")
-    command = NameOfficers(officers=((Office.PRESIDENT, francoise), (Office.SECRETARY, yves), (Office.TREASURER, yves)))
-    app.committees.name_officers(command)
-
-    with pytest.raises(UserError, match="déjà enregistré"):
-        app.committees.name_officers(command)
-
-
 def test_bureau_without_anybody_is_refused() -> None:
     with pytest.raises(UserError):
-        NameOfficers(officers=())
+        SaveBoard(lines=())
 
 
 def test_officers_are_proposed_only_from_a_custom_field_about_offices(app: Application) -> None:
@@ -61,4 +51,8 @@ def test_officers_are_proposed_only_from_a_custom_field_about_offices(app: Appli
     anne = add_person(app, "Anne Roy", extra={"Bureau": "Vice-présidente"})
     yves = add_person(app, "Yves Briand", extra={"Bureau": "tresorier"})
     add_person(app, "Paul Vidal", extra={"Bureau": "Président d’honneur", "Profession": "Secrétaire"})
-    assert app.committees.proposed_officers() == ((Office.VICE_PRESIDENT, anne), (Office.TREASURER, yves))
+    proposed = app.committees.board_choices(app.today, CommitteeKind.BUREAU).proposed
+    assert [(*line.offices, line.person) for line in proposed] == [
+        (Office.VICE_PRESIDENT, anne),
+        (Office.TREASURER, yves),
+    ]

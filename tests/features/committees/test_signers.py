@@ -14,13 +14,14 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.association.commands import NameSigner
 from secretariat.features.association.signers import load_signers, select_signers
-from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveMandate
+from secretariat.features.committees.commands import EndMandate, SaveMandate
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.office_elections import Club
 from tests.helpers.services.signers import add_signer
 from tests.helpers.version_1_2_0 import unpack_file
@@ -59,7 +60,7 @@ def elect(app: Application, name: str, day: date, planned_end_on: date | None = 
 
 def test_co_presidents_both_sign_until_the_day_of_their_successor(founded: Application) -> None:
     office = MandateFunction.CO_PRESIDENT
-    founded.committees.name_officers(NameOfficers(officers=((office, "Bruno Hamon"), (office, "Yves Roy"))))
+    enter_officers(founded, ((office, "Bruno Hamon"), (office, "Yves Roy")))
     day = founded.today - timedelta(days=270)
     for mandate in founded.committees.mandates():
         founded.committees.end_mandate(EndMandate(mandate_id=mandate.id, ended_on=day))
@@ -83,7 +84,7 @@ def test_the_one_name_asked_has_always_been_in_office_with_nothing_to_declare(fo
 
 def test_entering_the_officers_replaces_the_one_name_asked(founded: Application) -> None:
     founded.association.name_signer(NameSigner(person="Anne Roy", title="Présidente"))
-    founded.committees.name_officers(NameOfficers(officers=((PRESIDENT, "Loic Cordier"),)))
+    enter_officers(founded, ((PRESIDENT, "Loic Cordier"),))
     assert [row.person for row in founded.committees.mandates()] == ["Loic Cordier"]
 
 
@@ -144,7 +145,7 @@ def test_the_president_signs_once_entered_although_the_first_answer_was_a_deputy
 
     anne_id = founded.association.signers()[0].person_id
     officers = ((PRESIDENT, "Loic Cordier"), (MandateFunction.TREASURER, anne_id))
-    founded.committees.name_officers(NameOfficers(officers=officers))
+    enter_officers(founded, officers)
     assert list_signers(founded) == [("Loic Cordier", "Président")]
 
 

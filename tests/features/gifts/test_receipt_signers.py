@@ -12,7 +12,6 @@ from PIL import Image
 from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.association.signers import select_signers
-from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.gifts.commands import IssueTaxReceipt
 from secretariat.features.gifts.declaration_queries import load_entitlement
@@ -20,6 +19,7 @@ from secretariat.features.gifts.rules import TaxReceiptError
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.gifts import ADDRESS, DONOR, confirm_entitlement, give, issue, set_signature_image
 from tests.helpers.services.office_elections import Club
 from tests.helpers.version_1_2_0 import restore_dump, unpack_file
@@ -65,7 +65,7 @@ def test_receipts_can_be_signed_by_another_office_than_the_letters(app, club):
 def test_co_presidents_both_sign_and_the_receipt_stays_on_paper_while_one_has_no_image(app):
     club = Club(app)
     officers = ((Office.CO_PRESIDENT, club.alice), (Office.CO_PRESIDENT, club.bruno))
-    app.committees.name_officers(NameOfficers(officers=officers))
+    enter_officers(app, officers)
     confirm_entitlement(app)
     set_signature_image(app, "Alice Zola", "navy")
 

@@ -13,7 +13,6 @@ from secretariat.core.questions import answering
 from secretariat.features.association.commands import CompleteSender, NameSigner
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.financial_years import FinancialYears
-from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.mail_merge import queue_mailing
@@ -30,6 +29,7 @@ from tests.helpers.families import SENDER, Families, add_families, add_person, s
 from tests.helpers.meetings import read_rendered_minutes
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.real_statutes import record_statutes
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.holding import tick
 from tests.helpers.services.meetings_sample import list_convocations
 
@@ -228,7 +228,7 @@ def test_attendee_list_of_the_minutes_does_not_repeat_the_guardian_note(app: App
 
 
 def test_assembly_has_no_default_convener_when_the_statutes_are_silent(app: Application, families: Families) -> None:
-    app.committees.name_officers(NameOfficers(officers=((MandateFunction.PRESIDENT, families.monique),)))
+    enter_officers(app, ((MandateFunction.PRESIDENT, families.monique),))
     assert app.meetings.detail(plan_assembly(app)).convened_by == ""
 
 

@@ -5,13 +5,13 @@ import io
 import docx
 import pytest
 
-from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.meetings.voting.commands import StatedCandidate
 from tests.helpers.assemblies.papers import read_officers, read_pdf
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.holding import name_chair
 from tests.helpers.services.office_elections import Club, finish_minutes
 
@@ -73,7 +73,7 @@ def test_a_signatory_without_civility_is_named_without_the_office(club):
 
 def test_list_of_officers_repeats_the_outgoing_heading_on_its_second_page(club, tmp_path):
     people = add_people(club, 20)
-    club.app.committees.name_officers(NameOfficers(officers=tuple((Office.MEMBER, person) for person in people)))
+    enter_officers(club.app, tuple((Office.MEMBER, person) for person in people))
     club.elect((Office.PRESIDENT, club.alice), leaving_ids=frozenset(people))
 
     club.app.committees.print_officers(tmp_path / "list.pdf", club.day)
@@ -82,7 +82,7 @@ def test_list_of_officers_repeats_the_outgoing_heading_on_its_second_page(club, 
 
 
 def test_reelected_and_new_board_members_have_the_same_title(club, tmp_path):
-    club.app.committees.name_officers(NameOfficers(officers=((Office.MEMBER, club.bruno),)))
+    enter_officers(club.app, ((Office.MEMBER, club.bruno),))
     candidates = (StatedCandidate(person=club.bruno, is_reelected=True), StatedCandidate(person=club.etienne))
     club.elect(committee_id=CommitteeKind.BOARD, candidates=candidates)
 

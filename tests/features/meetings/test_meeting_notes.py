@@ -12,7 +12,6 @@ from secretariat.application.facade import Application
 from secretariat.core.errors import UserError
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.decisions.models import MeetingDecision
@@ -21,6 +20,7 @@ from secretariat.features.meetings.minutes.rules.marked_lines import TodoLine, r
 from secretariat.features.meetings.rules.states import AttendanceStatus, MinutesKind, MinutesState
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.holding import change_header, read_minutes, tick, write_notes
 from tests.helpers.services.minutes_generation import flat
 
@@ -35,7 +35,7 @@ def people(app: Application) -> list[int]:
     create_club(app)
     offices = (MandateFunction.PRESIDENT, MandateFunction.SECRETARY, MandateFunction.MEMBER)
     ids = [add_person(app, name, civility="M." if "Yves" in name else "Mme") for name in NAMES]
-    app.committees.name_officers(NameOfficers(officers=tuple(zip(offices, ids, strict=True))))
+    enter_officers(app, tuple(zip(offices, ids, strict=True)))
     return ids
 
 

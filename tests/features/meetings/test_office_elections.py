@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 
 from secretariat.core.errors import StaleRecordError, UserError
-from secretariat.core.questions import answering
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveCommittee, SaveMandate
+from secretariat.features.committees.board_rules import Seat
+from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
@@ -20,6 +20,7 @@ from secretariat.features.meetings.voting.commands import StatedCandidate
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.holding import change_header, read_minutes
 from tests.helpers.services.office_elections import Club, finish_minutes
 from tests.helpers.workstations import other_workstation
@@ -94,7 +95,7 @@ def test_reelected_officers_need_no_declaration_unless_marked_as_newcomers(club)
 
 
 def test_member_marked_as_leaving_returns_when_the_election_is_corrected_or_removed(club):
-    club.app.committees.name_officers(NameOfficers(officers=((Office.MEMBER, club.bruno),)))
+    enter_officers(club.app, ((Office.MEMBER, club.bruno),))
     president = (Office.PRESIDENT, club.alice)
     leaving_ids = frozenset({club.bruno})
     election_id = club.elect(president, leaving_ids=leaving_ids)
@@ -110,16 +111,6 @@ def test_member_marked_as_leaving_returns_when_the_election_is_corrected_or_remo
     club.elect(president, election_id=election_id, leaving_ids=leaving_ids)
     club.remove(election_id)
     assert set(club.officers()) == {"Bruno"}
-
-
-def test_question_about_a_replaced_officer_names_the_committee(club):
-    club.name_first_officers()
-    questions = []
-
-    with answering(questions.append):
-        club.elect((Office.PRESIDENT, club.denise), staying_ids=frozenset({club.alice}))
-
-    assert " ".join(questions[0].title.split()) == "Faut-il garder Alice Zola au bureau ?"
 
 
 def test_a_former_officer_keeps_a_plain_board_seat(club):
@@ -275,22 +266,10 @@ def test_a_board_may_leave_the_officers_out(club):
 
 def test_officers_entered_on_the_board_belong_to_the_bureau(club):
     officers = ((Office.PRESIDENT, club.alice), (Office.TREASURER, club.bruno))
-    club.app.committees.name_officers(NameOfficers(officers=officers, kind=CommitteeKind.BOARD))
+    enter_officers(club.app, officers, seat=Seat.BOARD)
     club.elect((Office.TREASURER, club.denise))
     assert club.seats(CommitteeKind.BUREAU) == ["Alice", "Denise"]
     assert club.seats() == ["Alice", "Bruno", "Denise"]
-
-
-def test_the_user_says_whether_a_replaced_officer_remains_a_member(club):
-    club.name_first_officers()
-
-    # Asked whether Alice remains a member, the user chooses to end her mandate.
-    with answering(lambda _question: True):
-        election_id = club.elect((Office.PRESIDENT, club.denise), staying_ids=frozenset({club.alice}))
-    assert "Alice" not in club.officers()
-
-    club.elect((Office.PRESIDENT, club.denise), staying_ids=frozenset({club.alice}), election_id=election_id)
-    assert club.officers()["Alice"] == "Membre"
 
 
 def test_scores_decide_who_is_elected_and_a_tie_is_left_to_the_user(club):
@@ -338,9 +317,9 @@ def test_correcting_an_election_leaves_the_officers_of_a_later_assembly(club, ki
     finish_minutes(club, club.meeting_id)
     later_id = club.add_meeting(club.day + timedelta(days=5))
     officers = ((Office.PRESIDENT, club.camille), (Office.VICE_PRESIDENT, club.denise))
-    # The former officers keep a plain seat on the board.
-    with answering(lambda question: kind is CommitteeKind.BOARD and question.alternative == "Maintenir en fonction"):
-        club.elect(*officers, meeting_id=later_id, committee_id=kind)
+    # The former officers keep a plain seat on the board, if there is one.
+    board_seats = dict.fromkeys((club.alice, club.bruno, club.etienne), kind is CommitteeKind.BOARD)
+    club.elect(*officers, meeting_id=later_id, committee_id=kind, board_seats=board_seats)
     finish_minutes(club, later_id)
     before = club.officers()
 
@@ -440,12 +419,6 @@ def test_a_feminine_title_follows_the_neutral_wording_of_its_election(title, exp
     )
 
 
-def replace_treasurer(club, answer, **fields):
-    """Let Bruno leave the bureau, choose ``answer`` if asked about the board, and return the election's id."""
-    with answering(lambda question: question.alternative == answer):
-        return club.elect((Office.TREASURER, club.denise), leaving_ids=frozenset([club.bruno]), **fields)
-
-
 @pytest.mark.parametrize("has_own_seat", [True, False])
 @pytest.mark.parametrize("answers", [[False], [True], [False, True], [True, False]])
 def test_the_user_says_whether_an_outgoing_officer_stays_on_the_board(club, has_own_seat, answers):
@@ -456,7 +429,7 @@ def test_the_user_says_whether_an_outgoing_officer_stays_on_the_board(club, has_
 
     fields = {"meeting_id": meeting_id}
     for stays in answers:
-        election_id = replace_treasurer(club, "Reste au conseil" if stays else "Quitte aussi le conseil", **fields)
+        election_id = club.elect((Office.TREASURER, club.denise), board_seats={club.bruno: stays}, **fields)
         fields |= {"election_id": election_id, "version": club.app.voting.election(election_id).version}
     club.elect_board(club.camille, meeting_id=first)  # The later election is applied again.
 
@@ -468,37 +441,16 @@ def test_the_user_says_whether_an_outgoing_officer_stays_on_the_board(club, has_
     assert club.officers()["Bruno"] == "Trésorier"
 
 
-def test_nothing_is_asked_about_the_board_if_there_is_none_or_if_it_was_just_elected(club):
-    club.name_first_officers()
-    questions = []
-    with answering(questions.append):
-        club.remove(club.elect((Office.TREASURER, club.denise), leaving_ids=frozenset([club.bruno])))
-    assert not questions
-
-    club.elect_board(club.alice, club.bruno, meeting_id=club.add_meeting(club.day - timedelta(days=200)))
-    club.elect_board(club.alice, club.bruno)
-    with answering(questions.append):
-        club.elect((Office.TREASURER, club.denise), leaving_ids=frozenset([club.bruno]))
-    assert not questions
-
-
 @pytest.mark.parametrize(("kind", "is_asked"), [(MeetingKind.BOARD, False), (MeetingKind.ORDINARY, True)])
 def test_only_an_assembly_puts_at_stake_a_term_that_is_still_running(club, kind, is_asked):
     first_meeting = club.add_meeting(club.day - timedelta(days=240))
     ends_on = club.day + timedelta(days=125)
     club.elect((Office.PRESIDENT, club.alice), meeting_id=first_meeting, ends_on=ends_on)
     club.elect((Office.TREASURER, club.bruno), meeting_id=first_meeting, ends_on=ends_on)
-    questions = []
+    club.elect((Office.SECRETARY, club.etienne), meeting_id=first_meeting, ends_on=ends_on)
 
-    with answering(questions.append):
-        club.elect(
-            (Office.TREASURER, club.denise),
-            (Office.SECRETARY, club.etienne),
-            meeting_id=club.add_meeting(club.day + timedelta(days=1), kind),
-            staying_ids=frozenset({club.alice}),
-            leaving_ids=frozenset({club.bruno}),
-        )
+    meeting_id = club.add_meeting(club.day + timedelta(days=1), kind)
+    election_id = club.elect((Office.TREASURER, club.denise), meeting_id=meeting_id)
 
-    assert any("Alice Zola" in question.text for question in questions) == is_asked
-    assert ("Alice" in club.officers()) != is_asked
-    assert ("Alice" in club.officers(ends_on + timedelta(days=7))) != is_asked
+    assert club.list_undecided(election_id) == ({club.alice, club.etienne} if is_asked else set())
+    assert set(club.officers(ends_on + timedelta(days=7))) == {"Alice", "Denise", "Étienne"}

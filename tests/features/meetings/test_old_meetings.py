@@ -16,7 +16,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.questions import answering
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import PARAMETERS, MeetingKind, ParameterType
-from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveCommittee, SaveMandate
+from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.meetings.models.meetings import Meeting
@@ -39,6 +39,7 @@ from secretariat.features.members.commands import (
 )
 from secretariat.features.members.rules.members import State
 from tests.helpers.meetings import read_rendered_minutes
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.board_meeting_scenario import play
 from tests.helpers.services.board_sample import at as board_at
 from tests.helpers.services.board_sample import prepare_board
@@ -290,7 +291,7 @@ def test_minutes_of_a_past_board_meeting_keep_the_bureau_offices_of_that_day(
     app: Application, clock: FixedClock
 ) -> None:
     meeting, people = prepare_board(app)
-    app.committees.name_officers(NameOfficers(officers=((MandateFunction.TREASURER, people["Maud"]),)))
+    enter_officers(app, ((MandateFunction.TREASURER, people["Maud"]),))
     clock.instant = board_at(15, 0)
     tick(app, meeting)
     name_chair(app, meeting, "Alix Renard")

@@ -309,7 +309,7 @@ def test_the_minutes_name_who_is_not_re_elected(app: Application, clock: FixedCl
     )
     app.committees.save_mandate(seat)
 
-    elect(board, {"Hugo": (12,), "Léa": (10,)})
+    elect(board, {"Hugo": (12,), "Léa": (10,)}, board_seats={person_id: False})
 
     assert "Yves Briand quitte ses fonctions." in read_minutes(app, board.meeting)
 

@@ -7,7 +7,6 @@ import pytest
 from secretariat.core.date_arithmetic import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.locale_formatting import format_date
-from secretariat.core.questions import answering
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.signers import select_signers
@@ -144,17 +143,18 @@ def test_replacing_the_treasurer_while_awaiting_the_assembly_leaves_the_others_i
     }
 
 
-def choosing(label):
-    """Answer every question with the button whose label starts with some words, or else with the proposed one."""
-    return answering(lambda question: question.alternative.startswith(label))
-
-
 @pytest.mark.parametrize("days_late", [-5, 0, 5, 730])
 @pytest.mark.parametrize("kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
 class TestUnrenewedTerms:
     def test_replacing_the_treasurer_leaves_the_others_in_office(self, club, days_late, kind):
         elect_first_board(club, days_late, committee_id=kind)
-        elect(club, {club.camille: Office.TREASURER}, committee_id=kind, leaving_ids=frozenset({club.bruno}))
+        elect(
+            club,
+            {club.camille: Office.TREASURER},
+            committee_id=kind,
+            leaving_ids=frozenset({club.bruno}),
+            staying_ids=frozenset({club.alice, club.denise, club.etienne}),
+        )
 
         assert club.statement().endswith(". M. Bruno Caron quitte ses fonctions.")
         assert read_change(club)["outgoing"] == {"Bruno"}
@@ -162,8 +162,7 @@ class TestUnrenewedTerms:
 
     def test_those_who_leave_are_in_the_minutes_and_on_the_list(self, club, days_late, kind):
         elect_first_board(club, days_late, committee_id=kind)
-        with choosing("Terminer"):
-            elect(club, {club.alice: Office.PRESIDENT}, committee_id=kind)
+        club.let_undecided_go(elect(club, {club.alice: Office.PRESIDENT}, committee_id=kind))
 
         assert "M. Étienne Abeille, M. Bruno Caron et Mme Denise Roy quittent leurs fonctions." in club.statement()
         assert read_change(club) == {"outgoing": {"Bruno", "Denise", "Étienne"}, "unchanged": {"Alice"}}
@@ -172,10 +171,9 @@ class TestUnrenewedTerms:
         elect_first_board(club, days_late, committee_id=kind)
         before = club.app.committees.mandates()
         offices = {club.alice: Office.PRESIDENT, club.bruno: Office.TREASURER, club.denise: None}
-        with choosing("Maintenir"):
-            election_id = elect(club, offices, committee_id=kind)
-        with answering(lambda question: pytest.fail(question.title)):
-            elect(club, offices, committee_id=kind, election_id=election_id, staying_ids=frozenset({club.etienne}))
+        election_id = elect(club, offices, committee_id=kind)
+        assert club.list_undecided(election_id) == {club.etienne}
+        elect(club, offices, committee_id=kind, election_id=election_id, staying_ids=frozenset({club.etienne}))
 
         assert "quitte" not in club.statement()
         assert club.officers()["Étienne"] == "Secrétaire"
@@ -189,8 +187,11 @@ class TestUnrenewedTerms:
 
 @pytest.mark.parametrize("days_late", [-5, 5])
 def test_the_minutes_name_who_leaves_a_board_that_was_typed_afterwards(club, days_late):
-    club.elect_board(club.alice, club.denise, club.etienne)
+    election_id = club.elect_board(club.alice, club.denise, club.etienne)
     elect_first_board(club, days_late)
+    assert any("qui reste en fonction" in issue.text for issue in club.app.minutes.page(club.meeting_id).issues)
+
+    club.let_undecided_go(election_id)
 
     assert "M. Bruno Caron quitte ses fonctions." in club.statement()
     assert read_change(club)["outgoing"] == {"Bruno"}
@@ -248,7 +249,7 @@ def test_a_winner_who_is_not_a_member_is_not_flagged_if_the_file_has_no_members(
 def test_the_bureau_may_be_typed_before_the_board_of_the_same_day(club):
     elect_first_board(club)
     club.elect((Office.PRESIDENT, club.alice), (Office.TREASURER, club.denise), (Office.SECRETARY, club.etienne))
-    club.elect_board(club.alice, club.denise, club.etienne, club.camille)
+    club.let_undecided_go(club.elect_board(club.alice, club.denise, club.etienne, club.camille))
 
     assert read_change(club) == RENEWAL
     assert club.seats() == ["Alice", "Camille", "Denise", "Étienne"]

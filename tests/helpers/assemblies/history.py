@@ -1,6 +1,6 @@
 """Draw what happened at a club's assemblies, and when its secretary typed it. Nothing here calls the program."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import Enum, auto
 from random import Random
@@ -34,6 +34,8 @@ FIRST_BOARD = {
     "Denis Dorval": MandateFunction.MEMBER,
     "Emma Estival": MandateFunction.MEMBER,
 }
+
+_SECRETARY_STEPS_DOWN = {MandateFunction.SECRETARY: MandateFunction.MEMBER}
 
 Board = dict[str, MandateFunction]
 
@@ -70,6 +72,8 @@ class Assembly:
     abstention_count: int
     former_board: Board
     board: Board
+    sharing: str  # an officer who does not stand, and keeps an office that a winner takes too
+    promoted: str  # the member who becomes secretary later in the year, without a meeting
     joining: tuple[str, ...]
     resigning: str
 
@@ -82,6 +86,16 @@ class Assembly:
     @property
     def held_on(self) -> date:
         return self.convocations[-1].planned_on
+
+    @property
+    def promoted_on(self) -> date:
+        return self.held_on + timedelta(days=255)
+
+    @property
+    def next_board(self) -> Board:
+        """Return the board after the promotion, in which the former secretaries are plain members."""
+        board = {name: _SECRETARY_STEPS_DOWN.get(office, office) for name, office in self.board.items()}
+        return board | {self.promoted: MandateFunction.SECRETARY} if self.promoted else self.board
 
     @property
     def voter_count(self) -> int:
@@ -104,10 +118,11 @@ def draw_assemblies(seed: int) -> list[Assembly]:
     for rank, joining in enumerate((LATER_MEMBERS[:2], LATER_MEMBERS[2:])):
         mistake = mistakes[(seed + 2 * rank) % len(mistakes)]
         assembly = _draw_assembly(random, elected_on + TERM, members, board, joining, mistake)
+        assembly = _draw_offices(assembly, seed + rank)
         assemblies.append(assembly)
 
         members = tuple(name for name in (*members, *joining) if name != assembly.resigning)
-        board = assembly.board
+        board = assembly.next_board
         elected_on = assembly.held_on
     return assemblies
 
@@ -143,6 +158,8 @@ def _draw_assembly(
         abstention_count=random.randint(1, 2),
         former_board=former_board,
         board=_draw_board(random, former_board, newcomer),
+        sharing="",
+        promoted="",
         joining=joining,
         resigning=resigning,
         # A meeting convened by the program has had its date read by every member.
@@ -170,7 +187,19 @@ def _draw_board(random: Random, former_board: Board, newcomer: str) -> Board:
         return board
 
     office = board.pop(random.choice(list(board)))
-    successor = next(name for name, function in board.items() if function is MandateFunction.MEMBER)
+    successor = next((name for name, function in board.items() if function is MandateFunction.MEMBER), None)
+    if successor is None:
+        return board | {newcomer: office}
     board[successor] = office
     board[newcomer] = MandateFunction.MEMBER
     return board
+
+
+def _draw_offices(assembly: Assembly, turn: int) -> Assembly:
+    """Let a plain member share the presidency or the treasury, be promoted during the year, or both, in turn."""
+    members = [name for name, office in assembly.board.items() if office is MandateFunction.MEMBER]
+    office = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, None)[turn % 3]
+    holders = [name for name, held in assembly.board.items() if held is office]
+    if members and len(holders) == 1 and assembly.former_board.get(holders[0]) is office:
+        assembly = replace(assembly, board=assembly.board | {members.pop(0): office}, sharing=holders[0])
+    return replace(assembly, promoted=members[0]) if members and turn % 2 else assembly

@@ -3,7 +3,7 @@
 import io
 import re
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 
 import docx
 
@@ -86,3 +86,16 @@ def read_officers(text: str) -> dict[str, tuple[str, str]]:
             assert name not in officers, f"{name} is listed twice"
             officers[name] = (_OFFICER_SECTIONS[title], function)
     return officers
+
+
+def read_report_officers(app: Application, year: int) -> tuple[date, dict[str, str]]:
+    """Return the day for which an activity report lists the officers, and their titles by name."""
+    content = io.BytesIO()
+    app.annual_report.write_pdf(app.annual_report.report(year), content)
+    day, _colon, text = read_pdf(content.getvalue()).partition("En fonction au ")[2].partition(":")
+
+    officers = {}
+    for title, names in re.findall(r"(Président|Trésorier|Secrétaire) : (\w+ \w+(?: et \w+ \w+)?)", text):
+        officers |= dict.fromkeys(names.split(" et "), title)
+    days = (date(year, 1, 1) + timedelta(days=count) for count in range(731))
+    return next(last_on for last_on in days if flat(format_date(last_on)) == day.strip()), officers

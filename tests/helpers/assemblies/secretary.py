@@ -12,7 +12,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation, SetStatute
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
-from secretariat.features.committees.commands import RecordDeclaration, SaveCommittee, SaveMandate
+from secretariat.features.committees.board_rules import Seat
+from secretariat.features.committees.commands import RecordDeclaration, SaveBoard, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
@@ -47,7 +48,7 @@ Step = tuple[date, Callable[[], None]]
 class Club:
     """Create a club with its founders, its statutes and its first board.
 
-    Without ``has_end_dates``, mandates have no end date and the secretary names nobody as leaving.
+    Without ``has_end_dates``, mandates have no end date.
     """
 
     def __init__(self, app: Application, *, has_end_dates: bool = True) -> None:
@@ -123,7 +124,23 @@ class Secretary:
         steps.append((assembly.typed_on, self._type_up))
         if assembly.mistake is not Mistake.NONE:
             steps.append((assembly.corrected_on, self._correct))
+        if assembly.promoted:
+            steps.append((assembly.promoted_on + timedelta(days=2), self._promote))
+            steps.append((assembly.promoted_on + timedelta(days=9), self._correct_promotion))
         return steps
+
+    def _promote(self) -> None:
+        """Record and declare the promotion, three days too early."""
+        committees = self._app.committees
+        day = self.assembly.promoted_on - timedelta(days=3)
+        person_id = self._club.member_ids[self.assembly.promoted]
+        line = next(line for line in committees.board_lines(day) if line.person == person_id)
+        line = replace(line, seat=Seat.BOTH, offices=(MandateFunction.SECRETARY,))
+        committees.save_board(SaveBoard(lines=(line,), changed_on=day))
+        committees.record_declaration(RecordDeclaration(changed_on=day, declared_on=self._app.today))
+
+    def _correct_promotion(self) -> None:
+        self._app.committees.move_change(self.assembly.promoted_on - timedelta(days=3), self.assembly.promoted_on)
 
     def record_declaration(self) -> None:
         """Mark the assembly as declared today. The window uses the date in the file, which may still be wrong."""
@@ -233,26 +250,26 @@ class Secretary:
         candidates = []
         for name, function in typed.board.items():
             offices = () if function is MandateFunction.MEMBER else (function,)
-            candidates.append(StatedCandidate(person=ids[name], offices=offices))
+            if name != typed.sharing:
+                candidates.append(StatedCandidate(person=ids[name], offices=offices))
 
-        leaving_ids: frozenset[int] = frozenset()
-        ends_on = None
-        if self._club.has_end_dates:
-            leaving_ids = frozenset(ids[name] for name in typed.former_board if name not in typed.board)
-            ends_on = self.assembly.held_on + TERM
-
-        self._election_id = self._app.voting.record_election(
-            RecordElection(
-                meeting_id=self.meeting_id,
-                election_id=self._election_id,
-                agenda_item_id=self._election_item_id,
-                committee_id=self._club.board_id,
-                candidates=tuple(candidates),
-                leaving_ids=leaving_ids,
-                stated=StatedResult(is_unanimous=True),
-                ends_on=ends_on,
-            )
+        command = RecordElection(
+            meeting_id=self.meeting_id,
+            election_id=self._election_id,
+            agenda_item_id=self._election_item_id,
+            committee_id=self._club.board_id,
+            candidates=tuple(candidates),
+            sharing_ids=frozenset([ids[typed.sharing]] if typed.sharing else []),
+            stated=StatedResult(is_unanimous=True),
+            ends_on=self.assembly.held_on + TERM if self._club.has_end_dates else None,
         )
+
+        # She answers only the rows that the table marks.
+        for outcome in self._app.voting.preview_board(command).outcomes:
+            if outcome.is_undecided:
+                stays = outcome.person_id in {ids[name] for name in typed.board}
+                command = command.answer(outcome.person_id, stays=stays, seat=Seat.NONE)
+        self._election_id = self._app.voting.record_election(command)
 
 
 def _make_mistake(assembly: Assembly) -> Assembly:

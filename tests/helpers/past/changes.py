@@ -5,7 +5,7 @@ from datetime import date
 
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.commands import EndMandate, NameOfficers
+from secretariat.features.committees.commands import EndMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import SaveEnrolment, StartSeason
 from secretariat.features.dues.rules.class_changes import LoweringChoice
@@ -19,6 +19,7 @@ from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import ChangeFirm
 from tests.helpers.enrolments import save_discount
 from tests.helpers.past.sample import YEAR, PastSample
+from tests.helpers.services.board_entry import enter_officers
 
 NEXT_YEAR = YEAR + 1
 
@@ -146,7 +147,7 @@ def replace_committee_members(sample: PastSample) -> None:
 def create_commission(sample: PastSample) -> None:
     sample.add_committee("Commission Jeunes", CommitteeKind.COMMISSION)
     people = ((MandateFunction.LEADER, sample.person_ids["Anne"]), (MandateFunction.MEMBER, "Yann Wamytan"))
-    sample.app.committees.name_officers(NameOfficers(officers=people, committee_id=sample.ids["Commission Jeunes"]))
+    enter_officers(sample.app, people, on=sample.app.today, commission_id=sample.ids["Commission Jeunes"])
 
 
 def change_employer(sample: PastSample) -> None:

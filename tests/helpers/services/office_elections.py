@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.signers import select_signers
-from secretariat.features.committees.commands import NameOfficers
+from secretariat.features.committees.board_rules import Seat
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
@@ -13,6 +13,7 @@ from secretariat.features.meetings.rules.vote_keys import build_election_key
 from secretariat.features.meetings.voting.commands import RecordElection, StatedCandidate
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.holding import name_chair
 
 
@@ -35,7 +36,7 @@ class Club:
 
     def name_first_officers(self):
         officers = ((Office.PRESIDENT, self.alice), (Office.TREASURER, self.bruno), (Office.SECRETARY, self.bruno))
-        self.app.committees.name_officers(NameOfficers(officers=officers))
+        enter_officers(self.app, officers)
 
     def elect(self, *officers, **fields) -> int:
         """Type up an election of the bureau from ``(office, person)`` pairs, and return its id."""
@@ -56,6 +57,22 @@ class Club:
             candidates=tuple(StatedCandidate(person=person) for person in people),
             **fields,
         )
+
+    def load_command(self, election_id) -> RecordElection:
+        meeting_id = self.app.voting.election(election_id).meeting_id
+        return self.app.voting.election_choices(meeting_id, None, election_id).typed
+
+    def list_undecided(self, election_id):
+        """Return the ids of the people whose row the table of an election marks."""
+        outcomes = self.app.voting.preview_board(self.load_command(election_id)).outcomes
+        return {row.person_id for row in outcomes if row.is_undecided}
+
+    def let_undecided_go(self, election_id):
+        """Answer « Quitte » on each marked row of an election."""
+        command = self.load_command(election_id)
+        for person_id in self.list_undecided(election_id):
+            command = command.answer(person_id, stays=False, seat=Seat.NONE)
+        self.app.voting.record_election(command)
 
     def remove(self, election_id):
         self.app.voting.remove_vote(self.app.voting.election(election_id).meeting_id, build_election_key(election_id))

@@ -14,7 +14,7 @@ import secretariat.features.members_tab.ui.contact_death_dialog
 import secretariat.features.members_tab.ui.employer_change_dialog
 import secretariat.ui
 from secretariat.core.i18n import _, for_document, ngettext
-from secretariat.core.routes import CommitteesRoute, DuesRoute, Route
+from secretariat.core.routes import CommitteeRoute, CommitteesRoute, DuesRoute, Route
 from secretariat.features.accounts_tab.transaction_routes import (
     AccountListRoute,
     FinanceCategoriesRoute,
@@ -37,8 +37,10 @@ from secretariat.features.classes.routes import ClassesRoute
 from secretariat.features.classes.ui.merge_dialog import open_class_merge_dialog
 from secretariat.features.classes.ui.schedule_dialog import open_schedule_dialog
 from secretariat.features.closing.routes import AccountingRoute
+from secretariat.features.committees.rules import JOINABLE_KINDS
 from secretariat.features.committees.ui.committee_editor import CommitteeEditor
 from secretariat.features.committees.ui.mandate_editor import MandateEditor
+from secretariat.features.committees.ui.shared.board_table import BoardTable
 from secretariat.features.dues.routes import LateDuesRoute, NewCampaignRoute
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.ui.new_rate_dialog import NewRateDialog
@@ -322,6 +324,17 @@ def a_list(window: MainWindow) -> None:
     open_saved_list_dialog(get_members_page(window).filtering)
 
 
+def a_newcomer_on_the_board(window: MainWindow) -> None:
+    click_on_page(CommitteesRoute(), lambda page: page.add)(window)
+    settle(window)
+    find_open_form(window).fields["person_0"].control.set_value("Paul Neuf")
+
+
+def a_seat_in_a_commission(window: MainWindow) -> None:
+    commission = next(row for row in window.context.opened.committees.committees() if row.kind in JOINABLE_KINDS)
+    call_on_page(window, CommitteeRoute(commission.id), lambda page: page.new_mandate())
+
+
 def an_election(window: MainWindow) -> None:
     choose_for_voted_item(window, _("Election and candidates…"))
 
@@ -501,7 +514,8 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (AgendaItemEditor, lambda window: click_button(show_meeting(window).agenda.heading.link)),
         (DocumentTitleEditor, lambda window: click_button(show_meeting(window).documents.announce)),
         (CommitteeEditor, click_on_page(CommitteesRoute(), lambda page: page.new_committee_button)),
-        (MandateEditor, click_on_page(CommitteesRoute(), lambda page: page.add)),
+        (BoardTable, a_newcomer_on_the_board),
+        (MandateEditor, a_seat_in_a_commission),
         (HoursPage._open_editor, new_on_page(VolunteerHoursRoute())),
     ],
     "projects": [(ProjectsPage._open_editor, new_on_page(ProjectsRoute()))],

@@ -7,9 +7,10 @@ from collections.abc import Callable
 from PySide6.QtCore import QCoreApplication, QPoint, Qt
 from PySide6.QtGui import QTextCursor
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QMenu
+from PySide6.QtWidgets import QApplication, QMenu, QPushButton
 from shiboken6 import isValid
 
+from secretariat.features.meetings.ui.elected_board_dialog import ElectedBoardDialog
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.ui.widgets.control_values import set_control_value
@@ -75,10 +76,24 @@ def submit_fact_dialog(settle: Callable[[], object], **values: object) -> FactDi
     parent = fact_dialog.parentWidget()
     fact_dialog.submit_button.click()
     settle()
+    confirm_board(settle)
     if parent is not None and not (isValid(fact_dialog) and fact_dialog.isVisible()):
         parent.activateWindow()  # as a desktop does
         QCoreApplication.processEvents()
     return fact_dialog
+
+
+def confirm_board(settle: Callable[[], object]) -> None:
+    """Save the table on which an election ends, if it is open. Whoever it marks stays in office."""
+    for table in QApplication.topLevelWidgets():
+        if isinstance(table, ElectedBoardDialog) and table.isVisible():
+            for row in table.form.rows:
+                seat = table.form.get_seat_field(row)
+                if seat.value() is None:
+                    next(part for part in reversed(seat.findChildren(QPushButton)[:3]) if part.isVisible()).click()
+                    settle()
+            table.submit_button.click()
+            settle()
 
 
 def name_officers(view: MinutesView, settle: Callable[[], object], chair: str, secretary: str) -> None:

@@ -18,14 +18,12 @@ from secretariat.features.committees.rows import CommitteePersonChoice, Committe
 from secretariat.features.committees.rules import (
     JOINABLE_KINDS,
     ORIGIN_LABELS,
-    SIGNATURE_LABELS,
     CommitteeKind,
     MandateFunction,
     MandateOrigin,
-    SignaturePower,
     format_mandate_title,
 )
-from secretariat.features.committees.terms import find_dated_committees, is_office_recorded
+from secretariat.features.committees.ui.shared.board_fields import build_signature_field
 from secretariat.features.committees.ui.shared.person_choices import (
     announce_new_person,
     build_person_picker,
@@ -68,11 +66,9 @@ class MandateEditor(FormPanel):
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
         self._mandate: MandateRow | None = None
         self._today = read_system_date()
-        self._dated_committee_ids: set[int] = set()
-        self._has_officers = False
         self._kinds: dict[int, CommitteeKind] = {}
 
-        self.person = build_person_picker()
+        self.person = build_person_picker(outsiders=Outsiders.ADDED)
         self.committee = ComboField([(None, "")])
         self.function = ComboField([(function, _(function.label)) for function in MandateFunction])
         form = FormWidget()
@@ -81,13 +77,10 @@ class MandateEditor(FormPanel):
         form.add("function", pgettext("mandate", "Position"), self.function, 6)
         form.add_text("title", _("Printed title"), span=6, help=_("For example “Co-president”"))
 
-        signatures = ComboField(
-            [(None, _("Not specified")), *((power, _(SIGNATURE_LABELS[power])) for power in SignaturePower)]
-        )
         signature = form.add(
             "signature",
             _("Authority under the statutes"),
-            signatures,
+            build_signature_field(),
             help=_("Printed on the list for the prefecture. It does not change who signs your letters."),
         )
 
@@ -113,7 +106,6 @@ class MandateEditor(FormPanel):
             form, self._build_command, title=_("New mandate"), verb=_("Save"), drafts=drafts, parent=parent
         )
         self.committee.currentIndexChanged.connect(lambda _index: self._on_committee_changed())
-        self.function.currentIndexChanged.connect(lambda _index: self._show_start_requirement())
 
     def open_mandate(
         self,
@@ -128,8 +120,6 @@ class MandateEditor(FormPanel):
         """Open the form for a mandate or, if ``mandate`` is None, for a new one in the committee ``committee_id``."""
         self._mandate = mandate
         self._today = today
-        self._dated_committee_ids = find_dated_committees(mandates)
-        self._has_officers = is_office_recorded(mandates)
         self._kinds = {committee.id: committee.kind for committee in committees}
 
         self.committee.set_options([(committee.id, committee.name) for committee in committees])
@@ -158,21 +148,15 @@ class MandateEditor(FormPanel):
         self._on_committee_changed()
 
     def _build_new_values(self, committee_id: int | None) -> dict[str, Any]:
-        """Build the values of a new mandate. One in a commission or a club starts today."""
+        """Build the values of a new seat in a commission or a club, which starts today."""
         values: dict[str, Any] = dict.fromkeys(self.form.fields)
         values |= {"committee_id": committee_id, "function": MandateFunction.MEMBER, "origin": MandateOrigin.ELECTED}
-        if committee_id is not None and self._kinds.get(committee_id) in JOINABLE_KINDS:
-            values["starts_on"] = self._today
-        return values
+        return values | {"starts_on": self._today}
 
     @property
     def _allows_empty_start(self) -> bool:
         """Return whether an empty start means since always, as for the first mandates of a board."""
-        if self._mandate is not None:
-            return self._mandate.starts_on == SINCE_ALWAYS
-        if self._has_officers and self.function.value() is not MandateFunction.MEMBER:
-            return False
-        return self._kind not in JOINABLE_KINDS and self.committee.value() not in self._dated_committee_ids
+        return self._mandate is not None and self._mandate.starts_on == SINCE_ALWAYS
 
     @property
     def _kind(self) -> CommitteeKind:
@@ -180,7 +164,6 @@ class MandateEditor(FormPanel):
 
     def _on_committee_changed(self) -> None:
         """Adapt the function titles, and hide the election and signature fields for clubs and commissions."""
-        self.person.outsiders = Outsiders.ADDED if self._kind in JOINABLE_KINDS else Outsiders.REFUSED
         self.function.set_options(
             [(function, format_mandate_title(function, kind=self._kind)) for function in MandateFunction]
         )

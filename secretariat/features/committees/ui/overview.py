@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
+from functools import partial
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QGridLayout, QWidget
@@ -67,6 +68,7 @@ class CommitteeOverviewPage(QWidget):
     list_requested = Signal(object)
     declared = Signal(object)  # the days of the undeclared changes, oldest first
     officers_requested = Signal()
+    move_requested = Signal(object)  # the day of a change
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -136,6 +138,8 @@ class CommitteeOverviewPage(QWidget):
             " ".join(part for part in (time_left, postponement, later_changes) if part),
         )
 
+        move = partial(self.move_requested.emit, days[-1])
+        strip.add_action(button(_("Correct the date"), "link", on=move, needs=Permission.SECRETARIAT))
         strip.add_action(button(_("List of officers"), icon="printer", on=lambda: self.list_requested.emit(days[-1])))
         strip.add_action(
             button(_("Mark as declared"), on=lambda: self.declared.emit(days), needs=Permission.SECRETARIAT)

@@ -10,7 +10,7 @@ from PySide6.QtCore import QSize
 
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import _, for_document, ngettext
+from secretariat.core.i18n import N_, _, for_document, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteesRoute, Route
@@ -19,11 +19,10 @@ from secretariat.features.committees.commands import RecordDeclaration
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.overview import CommitteeOverviewData, CommitteeOverviewPage, list_shown_seats
+from secretariat.features.committees.ui.shared.board_dialog import open_board_dialog
 from secretariat.features.committees.ui.shared.mandate_columns import build_mandate_columns
 from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesPage
-from secretariat.features.committees.ui.shared.officers_dialog import ask_officers
 from secretariat.features.mail.routes import WriteToMembersRoute
-from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.list_export import ExportableList
@@ -49,6 +48,8 @@ def _load_overview(app: Application) -> CommitteeOverviewData:
 class CommitteesPage(MandatesPage):
     """Show the board and the bureau."""
 
+    new_label = N_("Change the board")
+
     def __init__(self, context: UiContext) -> None:
         super().__init__(context, _("Officers and board"), _KINDS)
         self.board = CommitteeOverviewPage()
@@ -62,28 +63,21 @@ class CommitteesPage(MandatesPage):
         self.board.write_requested.connect(self._write)
         self.board.list_requested.connect(self._print_officers)
         self.board.declared.connect(self._declare)
-        self.board.officers_requested.connect(lambda: ask_officers(self))
+        self.board.officers_requested.connect(self.new_mandate)
+        self.board.move_requested.connect(self._move_change)
 
     def go_to(self, route: Route) -> None:
         super().go_to(route)
         if isinstance(route, CommitteesRoute) and route.asks_officers:
-            service = self._app.committees
-            act(self.context, lambda _progress: service.has_bureau(), on_done=self._ask_first_officers, owner=self)
+            self.new_mandate()
 
     def _write(self, committee_id: int) -> None:
         self.context.go_to(WriteToMembersRoute(committee_id=committee_id))
 
-    def _ask_first_officers(self, has_bureau: bool) -> None:
-        if not has_bureau:
-            ask_officers(self)
-
     @needs(Permission.SECRETARIAT)
     def new_mandate(self) -> None:
-        """Open the form for a new mandate or, in a club that has none yet, the one for its whole bureau."""
-        if self._loaded is not None and not self._loaded.mandates and not self.context.member_kind.has_organisations:
-            ask_officers(self)
-        else:
-            super().new_mandate()
+        """Open the table of the board."""
+        open_board_dialog(self)
 
     def get_exportable_list(self) -> ExportableList:
         if self.parts.current() == MANDATES:
@@ -105,6 +99,11 @@ class CommitteesPage(MandatesPage):
     def _ratify(self, mandate_id: int) -> None:
         ratify = partial(self._app.committees.ratify, mandate_id)
         self._ask_past_day(_("Co-option ratified"), _("Assembly date"), f"ratify:{mandate_id}", None, ratify)
+
+    @needs(Permission.SECRETARIAT)
+    def _move_change(self, day: date) -> None:
+        move = partial(self._app.committees.move_change, day)
+        self._ask_past_day(_("Correct the date"), _("Date of the change"), f"move:{day.isoformat()}", day, move)
 
     @needs(Permission.SECRETARIAT)
     def _ask_past_day(

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from argparse import Namespace
+from dataclasses import replace
 
 from secretariat.cli.command_context import CommandContext, add_command
 from secretariat.cli.console import echo, echo_json_rows
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
 from secretariat.core.name_comparison import is_same_name
+from secretariat.features.committees.board_rules import Seat
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.cli.arguments import add_meeting_group
 from secretariat.features.meetings.rules.vote_keys import build_election_key
@@ -34,6 +37,12 @@ def add_office_commands(commands: Subparsers) -> None:
     for office in _OFFICES:
         option = "--" + office.value.replace("_", "-")
         elect_parser.add_argument(option, dest=office.value, action="append", default=[], metavar="NAME")
+    for option, text in (
+        ("--stays", _("this person stays in office")),
+        ("--leaves", _("this person leaves the executive committee and the board")),
+        ("--stays-on-board", _("this person leaves the executive committee only")),
+    ):
+        elect_parser.add_argument(option, action="append", default=[], metavar="NAME", help=text)
     elect_parser.add_argument("--unanimous", action="store_true", help=_("the vote was unanimous"))
     elect_parser.add_argument("--for", dest="for_count", type=int, metavar="N")
     elect_parser.add_argument("--against", dest="against_count", type=int, metavar="N")
@@ -64,7 +73,7 @@ def list_offices(context: CommandContext, arguments: Namespace) -> None:
 def elect_officers(context: CommandContext, arguments: Namespace) -> None:
     """Record a meeting's election to offices, in place of its first one if there is any.
 
-    Raises ``UserError`` if a name matches nobody, or several people.
+    Raises ``UserError`` if a name matches nobody or several people, or if an answer contradicts the vote.
     """
     meeting_id = context.app.meetings.find(arguments.reference)
     people = context.app.committees.person_choices()
@@ -93,8 +102,22 @@ def elect_officers(context: CommandContext, arguments: Namespace) -> None:
         is_accepted=arguments.accepted,
     )
 
-    election_id = context.app.voting.record_election(command)
+    seats = {"stays": None, "leaves": Seat.NONE, "stays_on_board": Seat.BOARD}
+    answers = [(name, seat) for option, seat in seats.items() for name in getattr(arguments, option)]
+    for name, seat in answers:
+        command = command.answer(find_person(name), stays=seat is None, seat=seat)
+
+    outcomes = {row.person_id: row for row in context.app.voting.preview_board(command).outcomes}
+    for name, seat in answers:
+        outcome = outcomes.get(find_person(name))
+        if outcome is None or not (outcome.line.seat if seat is None else outcome.line.seat is seat):
+            raise UserError(N_("{name} is elected, replaced or not in office. Remove this option."), name=name)
+
+    undecided_ids = {person_id for person_id, row in outcomes.items() if row.is_undecided}
+    election_id = context.app.voting.record_election(replace(command, staying_ids=command.staying_ids | undecided_ids))
     echo(context.app.minutes.election_statements(meeting_id)[election_id])
+    if names := sorted({person.name for person in people if person.person_id in undecided_ids}):
+        echo(_("Still in office, unless you use --leaves: {names}.", names=format_list(names)))
 
 
 def remove_offices(context: CommandContext, arguments: Namespace) -> None:

@@ -41,8 +41,7 @@ from secretariat.features.meetings.rules.association_identity import Association
 from secretariat.features.meetings.rules.minutes_text import join_paragraphs
 from secretariat.features.meetings.rules.states import MinutesKind, MinutesState
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
-from secretariat.features.meetings.voting.board_seats import load_board_seats
-from secretariat.features.meetings.voting.queries.elections import load_candidates
+from secretariat.features.meetings.voting.queries.elections import SHARING_KEY, load_board_seats, load_candidates
 
 
 def begin_correction(unit: WriteUnit, meeting: Meeting, minutes: MeetingMinutes) -> None:
@@ -191,6 +190,7 @@ def _describe_vote(session: Session, vote: Resolution | Election) -> list[object
     ]
     term = [str(vote.mandate_ends_on), vote.ends_at_next_assembly, vote.lot]
     departures = [*(vote.leaving_ids or ()), *sorted(load_board_seats(session, vote).items())]
+    departures += (vote.stated or {}).get(SHARING_KEY, ())
     return [vote.attendance_totals, vote.committee_id, vote.is_by_board, term, departures, candidates]
 
 

@@ -142,7 +142,7 @@ class Election(Record):
     is_by_board: Mapped[bool] = mapped_column(default=False, server_default=false())
     is_accepted: Mapped[bool] = mapped_column(default=False, server_default=false())
     ends_at_next_assembly: Mapped[bool] = mapped_column(default=False, server_default=false())
-    # The people who leave the committee (None if nobody was asked), and those who stay without their office.
+    # Answers about those in office: see ``ElectionResult``. ``leaving_ids`` is None if nobody was asked.
     leaving_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
     staying_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
     # What it did to offices, so that a correction can reverse it. It is not sealed.

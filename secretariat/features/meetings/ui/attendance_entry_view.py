@@ -15,13 +15,12 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.name_comparison import is_name_prefix
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
-from secretariat.core.routes import CommitteesRoute
 from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
 from secretariat.core.text_normalization import capitalise_first, parse_search_terms, search_key
 from secretariat.db.change_feed import Changes
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rules import GOVERNING_KINDS, CommitteeKind
-from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, format_members_question
+from secretariat.features.committees.ui.shared.board_dialog import format_members_question, open_board_dialog
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.minutes.rules.attendance_text import format_attendance_totals
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
@@ -248,12 +247,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.members_question = ResultStrip("info", "")
         self.members_question.add_action(button(_("Enter their names"), "primary", compact=True, on=self._ask_members))
 
-        self.committee_link = button(
-            _("Add them in “Officers and board”"),
-            "link",
-            compact=True,
-            on=lambda: self._context.go_to(CommitteesRoute()),
-        )
+        self.committee_link = button(_("Change the board"), "link", compact=True, on=self._ask_members)
         self._missing_member = wrap_layout(row(label(_("Is a member missing?"), "small"), self.committee_link, None))
 
         self.totals_strip = ResultStrip("info", "")
@@ -637,7 +631,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def _ask_members(self) -> None:
         if self._committee is not None and self._detail is not None:
             kind, committee_id = self._committee
-            ask_officers(
+            open_board_dialog(
                 find_parent_page(self), kind=kind, committee_id=committee_id, held_on=self._detail.meeting.held_on
             )
 

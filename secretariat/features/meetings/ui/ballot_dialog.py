@@ -16,10 +16,12 @@ from secretariat.core.structs import Struct
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.vote_enums import BallotChoice, VoteProcedure
 from secretariat.features.meetings.ui.alert_strip import MeetingAlertStrip
+from secretariat.features.meetings.ui.elected_board_dialog import ElectedBoardDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS, MeetingTool, MeetingToolRequest
-from secretariat.features.meetings.voting.choices import VoteContext, VotePreview
-from secretariat.ui.actions import act
+from secretariat.features.meetings.voting.choices import ElectedBoard, VoteContext, VotePreview
+from secretariat.features.meetings.voting.commands import RecordElection
+from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.page_base import find_parent_page
 from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
@@ -195,6 +197,23 @@ class BallotDialog(FactDialog):
         else:
             self.result_strip.set_result("neutral", preview.voters)
         self.previewed.emit(preview)
+
+    def _send(self, command: Any, follow_up: Callable[[], object] | None) -> None:
+        """Save a vote, or go on to the table of the board that an election ends on."""
+        if not (isinstance(command, RecordElection) and command.is_held):
+            super()._send(command, follow_up)
+            return
+
+        def show(board: ElectedBoard) -> None:
+            dialog = ElectedBoardDialog(self._context, self, board, self._save)
+            keys: list[object] = []
+            dialog.saved.connect(keys.append)
+            dialog.accepted.connect(lambda: self._on_saved(keys[0], follow_up))
+
+        preview = self._context.opened.voting.preview_board
+        submit_form_command(
+            self._context, self.form, command, preview, on_done=show, on_refused=self._on_error, owner=self
+        )
 
     def _on_error(self, error: UserError) -> None:
         self._timer.stop()

@@ -1,4 +1,4 @@
-"""Prepare an election, or enter its result: who stays, who leaves, who is elected, and by what vote."""
+"""Prepare an election, or enter its result: who is elected, and by what vote."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from PySide6.QtCore import QSize, Qt
+from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QSizePolicy, QWidget
 
 from secretariat.core.date_parsing import DateTense
@@ -24,11 +24,12 @@ from secretariat.features.committees.rules import (
     format_offices_title,
     parse_offices,
 )
+from secretariat.features.committees.ui.shared.board_fields import OfficeField, SegmentedField
+from secretariat.features.committees.ui.shared.board_table import build_fixed_text
 from secretariat.features.committees.ui.shared.person_choices import announce_new_person, describe_person
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, VoteProcedure
 from secretariat.features.meetings.rules.vote_keys import build_election_key, split_vote_key
 from secretariat.features.meetings.ui.ballot_dialog import BallotDialog, BallotRequest, build_count_field
-from secretariat.features.meetings.ui.election_fields import OfficeField, SegmentedField
 from secretariat.features.meetings.voting.choices import ElectableCommittee, ElectionChoices, VotePreview
 from secretariat.features.meetings.voting.commands import RecordElection, StatedBallots, StatedCandidate
 from secretariat.features.meetings.voting.rows import CandidateRow, SittingMember
@@ -70,11 +71,9 @@ class _Result(enum.StrEnum):
     REELECTED = "reelected"  # of a candidate who is not listed as in office
     NEWCOMER = "newcomer"
     NOT_ELECTED = "not_elected"
-    LEAVES = "leaves"
     UNDECIDED = "undecided"  # shown as no answer
 
 
-_NOT_STANDING = (_Result.STAYS, _Result.LEAVES)
 _WINNING = (_Result.ELECTED, _Result.REELECTED, _Result.NEWCOMER)
 
 
@@ -217,7 +216,7 @@ class _ElectionForm:
         self.show_fields()
 
         results = {line: self._form.value(_name_result_field(line)) for line in self._list_member_lines()}
-        people: list[Any] = [self._members[line] for line, result in results.items() if result not in _NOT_STANDING]
+        people: list[Any] = [self._members[line] for line, result in results.items() if result is not _Result.STAYS]
         people += [field.value() for field in self._people.values() if field.value()]
         member_ids = [None if isinstance(row, str) else row.organisation_id or row.person_id for row in people]
         self._alerts.watch(self._choices.context.meeting_id, member_ids)
@@ -382,16 +381,8 @@ class _ElectionForm:
         EnterKeyFilter(self._form.fields[name_field(line)].control, partial(self._focus_next_line, line, name_field))
 
     def _add_member(self, line: str, member: SittingMember) -> None:
-        name = QLineEdit(member.name)
-        name.setReadOnly(True)
-        name.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self._form.add(_name_person_field(line), _("In office"), name, 3)
-
-        results = [
-            (_Result.STAYS, _("Stays on")),
-            (_Result.ELECTED, _("Re-elected")),
-            (_Result.LEAVES, _("Steps down")),
-        ]
+        self._form.add(_name_person_field(line), _("In office"), build_fixed_text(member.name), 3)
+        results = [(_Result.STAYS, _("Does not stand")), (_Result.ELECTED, _("Re-elected"))]
         if member.is_undated:
             results.append((_Result.NEWCOMER, _("First election")))
         self._add_result_fields(line, results)
@@ -472,8 +463,6 @@ class _ElectionForm:
             if tally := by_college.get(college):
                 values |= {_name_college_field(rank, key): getattr(tally, key) for key in _COUNT_KEYS}
 
-        for leaving_id in typed.leaving_ids:
-            values[_name_result_field(_name_member_line(leaving_id))] = _Result.LEAVES
         self._load_candidates(typed)
         for round_index, ballots in enumerate(typed.rounds):
             values |= {_name_ballot_field(key, round_index): getattr(ballots, key) for key in _BALLOT_LABELS}
@@ -628,6 +617,7 @@ class _ElectionForm:
         self._same_offices_button.setVisible(has_officers and len(committee.members) > 1 and not is_to_come)
         is_written = form.value("method") in (VoteProcedure.SECRET, VoteProcedure.PAPER)
         self._print_button.setVisible(is_written and not self._choices.context.is_past)
+        self._dialog.submit_button.setText(_("Save") if is_to_come else _("Continue"))
         self._show_line_hints(committee)
 
     def _label_line(self, line: str, *, has_titles: bool) -> list[str]:
@@ -655,25 +645,17 @@ class _ElectionForm:
         is_to_come = self._form.value("is_to_come")
         for line, member in self._members.items():
             self._results[line].set_text(_Result.ELECTED, _("Stands again") if is_to_come else _("Re-elected"))
-            self._results[line].set_text(_Result.STAYS, _("Does not stand") if is_to_come else _("Stays on"))
-            self._results[line].offer(_Result.LEAVES, is_offered=not is_to_come)
             if member.is_undated:
                 self._results[line].offer(_Result.NEWCOMER, is_offered=not is_to_come)
-
-            keeps_office = committee.kind is CommitteeKind.BOARD and self._results[line].value() is not _Result.LEAVES
-            self._offices[line].show_kept_office(member.title if keeps_office else "")
+            self._offices[line].show_kept_office(member.title if committee.kind is CommitteeKind.BOARD else "")
 
     def build_command(self, typed: dict[str, Any]) -> RecordElection:
         """Build the command from the form's values. Raises ``ValidationError`` if a line is filled in wrongly."""
         election = self._choices.election
-        member_lines = self._list_member_lines()
-        lines = [*member_lines, *self._people]
+        lines = [*self._list_member_lines(), *self._people]
         candidates = tuple(candidate for line in lines if (candidate := self._read_line(line, typed)))
 
-        elected = {candidate.person for candidate in candidates if candidate.is_elected}
-        results = {self._members[line].person_id: self._get_named_result(line) for line in member_lines}
-        unelected_ids = {row.person_id for row in self._get_committee().members if row.person_id not in elected}
-
+        recorded = self._choices.typed  # It has the answers of the board's table.
         return RecordElection(
             meeting_id=self._choices.context.meeting_id,
             election_id=election.id if election else None,
@@ -685,8 +667,10 @@ class _ElectionForm:
             committee_id=self._get_committee().key,
             seats=typed["seats"],
             candidates=candidates,
-            leaving_ids=frozenset(person_id for person_id, result in results.items() if result is _Result.LEAVES),
-            staying_ids=frozenset(person_id for person_id in unelected_ids if results[person_id] is _Result.STAYS),
+            leaving_ids=recorded.leaving_ids if recorded else frozenset(),
+            staying_ids=recorded.staying_ids if recorded else frozenset(),
+            sharing_ids=recorded.sharing_ids if recorded else frozenset(),
+            board_seats=recorded.board_seats if recorded else {},
             rounds=tuple(
                 StatedBallots(**{key: typed[_name_ballot_field(key, round_index)] for key in _BALLOT_LABELS})
                 for round_index in self._list_rounds()
@@ -737,7 +721,7 @@ class _ElectionForm:
             if result is _Result.STAYS and (has_votes or changes_office):
                 message = N_("Choose “Re-elected” to enter another office or votes.")
                 raise ValidationError({result_key: UserError(message)})
-            if result in _NOT_STANDING and not has_votes:
+            if result is _Result.STAYS:
                 return None
         if not person:
             return None

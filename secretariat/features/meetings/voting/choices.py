@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from secretariat.core.structs import Struct
+from secretariat.features.committees.board_rules import SeatOutcome
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
@@ -71,6 +72,16 @@ class ElectionChoices(Struct, frozen=True, kw_only=True):
     election: ElectionRow | None
     typed: RecordElection | None
     committees: tuple[ElectableCommittee, ...]
+    people: tuple[CommitteePersonChoice, ...]
+
+
+class ElectedBoard(Struct, frozen=True, kw_only=True):
+    """The board that an election would leave. ``people`` include those whom it would add to the directory."""
+
+    command: RecordElection  # with the answers to the questions that it raised
+    outcomes: tuple[SeatOutcome, ...]
+    organisations: Mapping[int, str]
+    is_commission: bool
     people: tuple[CommitteePersonChoice, ...]
 
 

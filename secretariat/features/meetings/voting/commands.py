@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from fractions import Fraction
 
@@ -15,6 +15,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.rules import MajorityBase
+from secretariat.features.committees.board_rules import Seat
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
@@ -123,8 +124,8 @@ class RecordElection(Struct, frozen=True, kw_only=True):
     """Record the result of an election, prepare it if not ``is_held``, or correct the one with ``election_id``.
 
     ``committee_id`` may be the kind of a committee to create. Without ``seats``, no seat is shown as vacant. The counts
-    are those of one vote on the whole list; if every candidate has a score instead, the scores decide. ``leaving_ids``
-    and ``staying_ids`` are people in office. All figures are those of the room: online votes are added to them.
+    are those of one vote on the whole list; if every candidate has a score instead, the scores decide. All figures
+    are those of the room: online votes are added to them. ``ElectionResult`` explains the answers on the others.
     """
 
     meeting_id: int
@@ -146,6 +147,9 @@ class RecordElection(Struct, frozen=True, kw_only=True):
     casting: BallotChoice | None = None
     leaving_ids: frozenset[int] = frozenset()
     staying_ids: frozenset[int] = frozenset()
+    sharing_ids: frozenset[int] = frozenset()
+    board_seats: Mapping[int, bool] = msgspec.field(default_factory=dict)
+    keeps_named_winners: bool | None = None  # although the scores elect others; None asks
     is_by_board: bool = False
     is_accepted: bool = False
     ends_on: date | None = None
@@ -153,6 +157,19 @@ class RecordElection(Struct, frozen=True, kw_only=True):
     lot: int | None = None  # the renewal group of the seats (CA-3)
     totals: AttendanceTotals | None = None  # if they differ from those of the meeting
     position: int | None = None  # of its block in the minutes; None leaves it
+
+    def answer(self, person_id: int, *, stays: bool, seat: Seat | None = None) -> RecordElection:
+        """Return the election with another answer about a person: she stays, takes ``seat``, or else has no answer."""
+        staying_ids = self.staying_ids - {person_id}
+        leaving_ids = self.leaving_ids - {person_id}
+        board_seats = {id_: sits for id_, sits in self.board_seats.items() if id_ != person_id}
+        if stays:
+            staying_ids |= {person_id}
+        elif seat is Seat.BUREAU:
+            leaving_ids |= {person_id}
+        elif seat is not None:
+            board_seats[person_id] = seat is Seat.BOARD
+        return replace(self, staying_ids=staying_ids, leaving_ids=leaving_ids, board_seats=board_seats)
 
     @property
     def has_list_counts(self) -> bool:
@@ -181,9 +198,9 @@ class RecordElection(Struct, frozen=True, kw_only=True):
         people = [candidate.person for candidate in self.candidates]
         elected = [candidate for candidate in self.candidates if candidate.is_elected]
         keys = {name_key(person) if isinstance(person, str) else person for person in people}
-        if self.is_held and not people and not self.leaving_ids:
+        if self.is_held and not (people or self.leaving_ids or self.board_seats):
             check.add_error("person_0", N_("Type the name of at least one candidate."))
-        elif len(keys) < len(people) or any(candidate.person in self.leaving_ids for candidate in elected):
+        elif len(keys) < len(people):
             check.add_error("person_0", N_("The same person is listed twice. Remove one of the two lines."))
 
         if self.is_held and self.seats is not None and len(elected) > self.seats and not self.is_scored:

@@ -11,28 +11,22 @@ from typing import Any, NamedTuple
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.committees.board_writer import end_at_successor
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.new_mandates import build_mandate
-from secretariat.features.committees.officer_changes import (
-    CommitteeRenewal,
-    ElectedPerson,
-    end_at_successor,
-    seat_officers,
-    unseat_officers,
-)
+from secretariat.features.committees.officer_changes import ElectionWriter, unseat_officers
 from secretariat.features.committees.queries.mandates import load_committee_mandates
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
-from secretariat.features.meetings.voting.board_seats import load_board_seats
 from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.election_results import load_election_result
 from secretariat.features.meetings.voting.queries.eligibility import is_outgoing
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.members.queries.merges import resolve_merged_party_id
@@ -140,19 +134,11 @@ def _apply_election(unit: WriteUnit, meeting: Meeting, election: Election, edits
     if committee.kind is not CommitteeKind.BUREAU:  # A seat in the bureau comes and goes with its office.
         _grant_seats(unit, meeting, election, winners)
 
-    renewal = CommitteeRenewal(
-        committee=committee,
-        day=meeting.held_on,
-        ends_on=election_queries.compute_mandate_end(election, meeting, committee),
-        lot=election.lot,
-        elected={person_id: copy_fields(ElectedPerson, candidate) for person_id, candidate in winners.items()},
-        leaving_ids=[resolve(person_id) for person_id in election_queries.load_leaving_ids(unit.session, election)],
-        staying_ids=[resolve(person_id) for person_id in election.staying_ids or ()],
-        board_seats=load_board_seats(unit.session, election),
-        keeps_terms=not (meeting.kind in ASSEMBLIES or election.mandate_ends_on or election.ends_at_next_assembly),
-    )
-
-    changes = seat_officers(unit, renewal) | {"granted": {}, "is_bureau": committee.kind is CommitteeKind.BUREAU}
+    ends_on = election_queries.compute_mandate_end(election, meeting, committee)
+    keeps_terms = not (meeting.kind in ASSEMBLIES or election.mandate_ends_on or election.ends_at_next_assembly)
+    writer = ElectionWriter(unit, meeting.held_on, committee, ends_on, election.lot, keeps_terms=keeps_terms)
+    changes = writer.apply(load_election_result(unit.session, meeting, election, winners))
+    changes |= {"granted": {}, "is_bureau": committee.kind is CommitteeKind.BUREAU}
     for mandate_id in changes["added"]:
         mandate = unit.get(Mandate, mandate_id)
         granted = {name: str(value or "") for name, value in _read_editable_values(mandate).items()}

@@ -127,7 +127,5 @@ class SittingMember(Struct, frozen=True, kw_only=True):
     title: str
     is_undated: bool  # entered as in office since always, perhaps after the meeting
     is_due: bool  # has a term of her own in this committee, which has run out or soon will
-    is_running: bool  # has a term whose planned end is still to come
     is_open_ended: bool  # has an elective mandate without an end date
-    is_by_right: bool
     has_own_seat: bool  # false if she sits only through an office entered on another committee

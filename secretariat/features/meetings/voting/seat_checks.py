@@ -34,32 +34,31 @@ class SeatNotAllowedError(UserError):
     """Raised when a winner already has a mandate, or the organisation has reached its seat limit."""
 
 
-def check_seats_allowed(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
-    """Check that the new winners have no mandate in the way, and that their organisations keep within the limit.
-
-    Raises ``SeatNotAllowedError``.
-    """
-    session = unit.session
+def check_no_conflicts(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
+    """Raise ``SeatNotAllowedError`` if a new winner has a mandate in the way. Call it before seating the winners."""
     committee = unit.get(Committee, election.committee_id)
-    winners = [row for row in election_queries.load_candidates(session, election.id) if keeps_seat(row)]
-    conflicts = find_conflicting_mandates(session, meeting, election)
     if committee.kind is CommitteeKind.BUREAU:
-        conflicts = {}  # An office typed up late ends where the next one starts.
+        return  # An office typed up late ends where the next one starts.
 
-    limit = association_queries.load_statutes_on(session, MeetingKind.BOARD, meeting.held_on).seats_per_organisation
-    waiting = [row for row in winners if row.mandate_id is None]
-    freed_ids = {*(election.leaving_ids or ()), *(row.person_id for row in waiting)}
-    organisation_ids = load_seated_organisation_ids(session, committee.id, meeting.held_on, freed_ids)
-
-    for candidate in waiting:
-        if reason := conflicts.get(candidate.person_id):
+    conflicts = find_conflicting_mandates(unit.session, meeting, election)
+    for candidate in election_queries.load_candidates(unit.session, election.id):
+        if keeps_seat(candidate) and candidate.mandate_id is None and candidate.person_id in conflicts:
             raise SeatNotAllowedError(
                 N_("In “{body}”, {person} {reason}."),
                 body=committee.name,
                 person=candidate.name,
-                reason=format_reasons((reason,)),
+                reason=format_reasons((conflicts[candidate.person_id],)),
             )
 
+
+def check_seat_limits(session: Session, meeting: Meeting, election: Election) -> None:
+    """Raise ``SeatNotAllowedError`` if the election leaves a winner's organisation with too many seats."""
+    winners = [row for row in election_queries.load_candidates(session, election.id) if keeps_seat(row)]
+    limit = association_queries.load_statutes_on(session, MeetingKind.BOARD, meeting.held_on).seats_per_organisation
+    winner_ids = {row.person_id for row in winners}
+    organisation_ids = load_seated_organisation_ids(session, election.committee_id, meeting.held_on, winner_ids)
+
+    for candidate in winners:
         is_at_limit = limit is not None and organisation_ids.count(candidate.organisation_id) >= limit
         if candidate.organisation_id and is_at_limit:
             raise SeatNotAllowedError(

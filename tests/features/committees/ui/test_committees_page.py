@@ -6,6 +6,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
+from pathlib import Path
 
 import pytest
 from PySide6.QtCore import Qt
@@ -13,14 +14,15 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QComboBox, QLabel, QPushButton, QWidget
 
 from secretariat.application import Application
-from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.board_rules import BoardLine, Seat
+from secretariat.features.committees.commands import SaveBoard, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 from secretariat.features.committees.ui.committee_editor import CommitteeEditor
+from secretariat.features.committees.ui.mandate_editor import MandateEditor
 from secretariat.features.committees.ui.page import CommitteesPage
-from secretariat.features.committees.ui.shared.officers_dialog import ask_officers
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.widgets.name_picker import NamePicker
+from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.meetings_sample import MeetingSample
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.meetings import Settle, app, context, notice_texts, sample, settle  # noqa: F401
@@ -40,20 +42,18 @@ def click_button(widget: QWidget, text: str) -> None:
     next(button for button in widget.findChildren(QPushButton) if button.text() == text).click()
 
 
-def test_a_mandate_is_typed_with_the_person_found_by_organisation(
-    page: CommitteesPage,
-    app: Application,
-    settle: Settle,
-    sample: MeetingSample,
-) -> None:
-    app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+def edit_mandate(page: CommitteesPage, app: Application, settle: Settle) -> MandateEditor:
+    """Seat Claire Aubert on the board since always, and open her mandate."""
+    claire = next(person for person in app.committees.person_choices() if person.organisation == "Abeille Data")
+    line = BoardLine(person=claire.person_id, organisation_id=claire.organisation_id, seat=Seat.BOARD)
+    app.committees.save_board(SaveBoard(lines=(line,)))
     settle()
+    page.table.edit_requested.emit(page.model.shown_rows()[0])
+    return page.mandate_editor
 
-    page.new_mandate()
-    editor = page.mandate_editor
-    person = editor.form.fields["person"].control
-    assert isinstance(person, NamePicker)
-    person.setText("abeille")
+
+def test_a_mandate_is_corrected_from_the_history(page: CommitteesPage, app: Application, settle: Settle) -> None:
+    editor = edit_mandate(page, app, settle)
     editor.form.set_values({"function": MandateFunction.PRESIDENT, "title": "Présidente"})
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
@@ -63,29 +63,7 @@ def test_a_mandate_is_typed_with_the_person_found_by_organisation(
 
     (mandate,) = app.committees.mandates()
     assert (mandate.person, mandate.organisation, mandate.title) == ("Claire Aubert", "Abeille Data", "Présidente")
-    assert [line.person for line in page.model.shown_rows()] == ["Claire Aubert"]
     assert app.committees.declarations() == ()
-
-
-def test_an_unknown_name_marks_the_person_field_in_error(
-    page: CommitteesPage,
-    app: Application,
-    settle: Settle,
-) -> None:
-    app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
-    settle()
-
-    page.new_mandate()
-    editor = page.mandate_editor
-    person = editor.form.fields["person"].control
-    assert isinstance(person, NamePicker)
-    person.setText("Personne de ce nom")
-
-    editor.submit()
-    settle()
-    assert editor.form.fields["person"].state == "error"
-    assert app.committees.mandates() == ()
-    editor.discard_and_close()
 
 
 def test_the_delete_key_ends_a_mandate_instead_of_removing_it(
@@ -108,31 +86,6 @@ def test_the_delete_key_ends_a_mandate_instead_of_removing_it(
 
     (mandate,) = app.committees.mandates()
     assert mandate.ended_on == date(2027, 6, 1)
-
-
-def test_the_form_refuses_a_mandate_without_a_start_date_then_one_that_overlaps(
-    page: CommitteesPage, app: Application, settle: Settle
-) -> None:
-    committee = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
-    choice = next(person for person in app.committees.person_choices() if person.organisation == "Abeille Data")
-    app.committees.save_mandate(
-        SaveMandate(committee_id=committee, person_id=choice.person_id, starts_on=date(2025, 1, 1))
-    )
-    settle()
-
-    page.new_mandate()
-    editor = page.mandate_editor
-    person = editor.form.fields["person"].control
-    assert isinstance(person, NamePicker)
-    person.set_value(choice)
-    editor.submit()
-    assert editor.form.invalid_keys() == ("starts_on",)
-
-    editor.form.set_values({"starts_on": date(2027, 6, 1)})
-    editor.submit()
-    settle()
-    assert "fait déjà partie" in editor.problems.accessibleName()
-    editor.discard_and_close()
 
 
 def test_the_board_page_shows_warnings_and_records_a_ratification_and_a_declaration(
@@ -209,12 +162,7 @@ def test_the_mandates_table_shows_who_sat_on_a_chosen_day_and_filters_by_person(
 def test_how_a_person_signs_is_chosen_in_the_mandate_and_shown_on_the_board_page(
     page: CommitteesPage, app: Application, settle: Settle
 ) -> None:
-    app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
-    settle()
-
-    page.new_mandate()
-    editor = page.mandate_editor
-    editor.person.setText("abeille")
+    editor = edit_mandate(page, app, settle)
     editor.form.set_values({"function": MandateFunction.CO_PRESIDENT, "signature": SignaturePower.JOINT})
     editor.submit()
     settle()
@@ -244,7 +192,7 @@ def test_in_a_small_window_the_editor_covers_the_list(page: CommitteesPage, app:
         settle()
         assert_no_cut_text(page, allow_elided=True)
 
-    page.new_mandate()
+    edit_mandate(page, app, settle)
     settle()
     assert page._parts.isHidden()
     assert_no_cut_text(page, allow_elided=True)
@@ -275,7 +223,7 @@ def test_commissions_and_clubs_are_neither_shown_nor_offered(
     app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
     settle()
 
-    page.new_mandate()
+    edit_mandate(page, app, settle)
     options = [box.itemText(index) for box in page.findChildren(QComboBox) for index in range(box.count())]
     shown = " ".join((join_label_texts(page), *options)).lower()
     assert "conseil" in shown
@@ -326,44 +274,6 @@ def test_vice_presidents_are_sorted_by_rank_and_share_one_folded_warning(
     assert warning.isVisible()
 
 
-def test_the_first_officers_keep_their_organisation(page: CommitteesPage, app: Application, settle: Settle) -> None:
-    ask_officers(page)
-    settle()
-    dialog = page.findChild(FormDialog)
-    dialog.form.restore_draft({"president": "abeille"})
-    dialog.submit()
-    settle()
-    assert [mandate.organisation for mandate in app.committees.mandates()] == ["Abeille Data"]
-
-
-def test_co_presidents_are_entered_then_replaced_on_a_date_that_is_required(
-    page: CommitteesPage, context: UiContext, app: Application, settle: Settle
-) -> None:
-    ask_officers(page)
-    settle()
-    dialog = page.findChild(FormDialog)
-    dialog.form.restore_draft({"other_0": "Bruno Hamon", "other_1": "Julie Guerin"})
-    dialog.form.set_values(dict.fromkeys(("office_0", "office_1"), MandateFunction.CO_PRESIDENT))
-    dialog.submit()
-    settle()
-    assert [mandate.title for mandate in app.committees.mandates()] == ["Co-président", "Co-président"]
-
-    page.new_mandate()
-    editor = page.mandate_editor
-    editor.form.fields["person"].control.setText("abeille")
-    editor.form.set_values({"function": MandateFunction.PRESIDENT})
-    editor.submit()
-    settle()
-    assert editor.form.fields["starts_on"].state == "error"
-
-    context.choose = lambda _parent, _question: False
-    editor.form.set_values({"starts_on": app.today})
-    editor.submit()
-    settle()
-    ends = {mandate.person: mandate.ended_on for mandate in app.committees.mandates()}
-    assert ends == {"Bruno Hamon": app.today, "Julie Guerin": app.today, "Claire Aubert": None}
-
-
 def open_declaration_of_two_changes(page: CommitteesPage, app: Application, settle: Settle) -> FormDialog:
     """Change the board on 1 and 8 April, then click « Marquer comme déclaré »."""
     committee = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
@@ -395,6 +305,19 @@ def test_no_day_is_proposed_for_declaring_several_changes(
     dialog.reject()
 
 
+def test_the_banner_corrects_the_date_of_the_last_change(
+    page: CommitteesPage, app: Application, settle: Settle
+) -> None:
+    open_declaration_of_two_changes(page, app, settle).reject()
+    click_button(page.board, "Corriger la date")
+    (dialog,) = (dialog for dialog in page.findChildren(FormDialog) if dialog.isVisible())
+    dialog.form.set_values({"on": date(2027, 4, 20)})
+    dialog.submit()
+    settle()
+
+    assert [row.changed_on for row in app.committees.declarations()] == [date(2027, 4, 20), date(2027, 4, 1)]
+
+
 def test_a_declaration_leaves_a_later_change_to_declare(page: CommitteesPage, app: Application, settle: Settle) -> None:
     dialog = open_declaration_of_two_changes(page, app, settle)
     dialog.form.set_values({"on": date(2027, 4, 5)})
@@ -414,3 +337,18 @@ def test_renewal_groups_are_asked_for_a_board_but_not_for_a_club(page: Committee
     QTest.keyClick(editor.form.fields["kind"].control, Qt.Key.Key_Down)
     assert lots.isHidden()
     editor.discard_and_close()
+
+
+def test_the_company_that_an_officer_represents_is_stored_and_printed(
+    page: CommitteesPage, app: Application, settle: Settle, tmp_path: Path
+) -> None:
+    page.new_mandate()
+    settle()
+    dialog = page.findChild(FormDialog)
+    dialog.form.restore_draft({"person_0": "abeille", "details_0": True})
+    settle()
+    dialog.submit()
+    settle()
+
+    app.committees.print_officers(tmp_path / "list.pdf", app.today)
+    assert "représentant Abeille Data" in flat(" ".join(texts((tmp_path / "list.pdf").read_bytes())))

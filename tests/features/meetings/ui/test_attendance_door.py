@@ -9,7 +9,6 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import CommitteesRoute
 from secretariat.core.signed_qr_codes import build_proxy_code
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting
@@ -213,17 +212,6 @@ def test_a_refused_holder_is_explained_under_her_field(app: Application, door: D
     assert stay.form.invalid_keys() == ("holder_id",)
     assert holder.visibleRegion().boundingRect() == holder.rect()
     stay.reject()
-
-
-def test_a_boards_list_leads_to_where_its_members_are_added(
-    app: Application, door: Door, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    routes: list[object] = []
-    monkeypatch.setattr(door.view._context, "go_to", routes.append)
-    door.open(prepare_board(app)[0])
-
-    door.user.click(door.view.committee_link)
-    assert routes == [CommitteesRoute()]
 
 
 def test_the_door_shows_who_voted_online_and_the_quorum_that_they_make(

@@ -11,12 +11,13 @@ from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.commands import NameOfficers, SaveCommittee
+from secretariat.features.committees.board_rules import Seat
+from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm, ask_officers
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.ui.elected_board_dialog import ElectedBoardDialog
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
@@ -24,6 +25,7 @@ from secretariat.features.members.models import College, Membership
 from secretariat.shell.ui.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.office_elections import Club
 from tests.helpers.ui.minutes_editor_steps import click_passage, editor_text, submit_fact_dialog
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -37,9 +39,7 @@ def test_officers_are_elected_from_the_minutes_which_then_name_them(window: Main
     treasurer_id = add_person(app, "Bruno Caron", civility="Monsieur")
     add_person(app, "Anne Denis")
     leaving_id = add_person(app, "Yves Briand")
-    app.committees.name_officers(
-        NameOfficers(officers=((MandateFunction.MEMBER, leaving_id), (MandateFunction.TREASURER, treasurer_id)))
-    )
+    enter_officers(app, ((MandateFunction.MEMBER, leaving_id), (MandateFunction.TREASURER, treasurer_id)))
 
     held_on = app.today - timedelta(days=11)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
@@ -80,12 +80,17 @@ def test_officers_are_elected_from_the_minutes_which_then_name_them(window: Main
     QTest.keyClick(QApplication.activePopupWidget() or president, Qt.Key.Key_Tab)
     assert president.text() == "Anne Allain"
 
-    # Yves leaves, the other outgoing officer is re-elected, and Anne becomes president.
-    assert fields[f"result_of_{leaving_id}"].control.value() == "stays"
-    fields[f"result_of_{leaving_id}"].control.choose("leaves")
-    next(child for child in dialog.findChildren(QPushButton) if child.text() == "Tous réélus").click()
+    # The treasurer is re-elected, and Anne becomes president. The table then asks about Yves, who leaves.
+    fields[f"result_of_{treasurer_id}"].control.choose("elected")
+    for key, value in {"office_0": "Président", "for_count": 4, "against_count": 0, "abstention_count": 0}.items():
+        fields[key].control.set_value(value)
+    dialog.submit()
     settle(window)
-    submit_fact_dialog(lambda: settle(window), office_0="Président", for_count=4, against_count=0, abstention_count=0)
+    table = dialog.findChild(ElectedBoardDialog)
+    table.form.get_seat_field(f"of_{leaving_id}").choose(str(Seat.NONE))
+    settle(window)
+    table.submit()
+    settle(window)
     statement = (
         "L’assemblée réélit M. Bruno Caron comme trésorier et élit Mme Anne Allain comme présidente, par 4 voix pour. "
     )
@@ -255,24 +260,6 @@ def test_a_board_is_reelected_with_its_offices_only_on_request_whatever_the_last
     assert club.officers() == {"Alice": "Présidente", "Bruno": "Trésorier et secrétaire"}
 
 
-def test_enter_goes_to_the_next_name_among_the_members_of_a_board(
-    window: MainWindow, home: Path, user: SimulatedUser
-) -> None:
-    _club, page = open_club(window, home)
-    ask_officers(page, kind=CommitteeKind.BOARD)
-    settle(window)
-    (form,) = window.findChildren(OfficersForm)
-
-    user.click(form.person_fields["other_0"])
-    user.type("Deni")
-    user.press("Return")
-
-    assert form.person_fields["other_0"].text() == "Denise Roy"
-    assert form.window().focusWidget() is form.person_fields["other_1"]
-    user.press("Ctrl+Return")
-    settle(window)
-
-
 def test_a_feminine_title_is_printed_as_typed_without_a_civility(window: MainWindow, home: Path) -> None:
     club = Club(bootstrap.new_association(home / "club.secretariat", Settings(actor="Catherine Bertin")))
     club.app.close_without_backup()
@@ -300,7 +287,7 @@ def test_reelecting_a_large_board_brings_the_vote_into_view(
     create_club(app)
     names = ("Arnal", "Cabrol", "Fabre", "Granier", "Hugon", "Maurel", "Ollier", "Pujol", "Vidal")
     officers = tuple((MandateFunction.MEMBER, add_person(app, f"Claude {name}")) for name in names)
-    app.committees.name_officers(NameOfficers(officers=officers))
+    enter_officers(app, officers)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=None))
     app.close_without_backup()
 

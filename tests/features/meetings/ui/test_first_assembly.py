@@ -93,10 +93,10 @@ def test_notice_without_a_rule_is_never_shown_as_met(club: MainWindow, days: int
 def test_officers_form_refuses_an_unknown_name_then_saves(club: MainWindow) -> None:
     call_on_page(club, CommitteesRoute(), lambda page: page.new_mandate())
     dialog = find_dialog(club)
-    treasurer = dialog.form.fields["treasurer"].control
+    treasurer = dialog.form.fields["person_1"].control
     treasurer.setText("Inconnu")
     dialog.record.click()
-    assert dialog.form.invalid_keys() == ("treasurer",)
+    assert dialog.form.invalid_keys() == ("person_1",)
 
     treasurer.setText("bria")
     dialog.record.click()
@@ -112,9 +112,10 @@ def test_first_step_opens_the_officers_form_which_adds_a_non_member(club: MainWi
     settle(club)
     dialog = find_dialog(club)
 
-    for office in ("treasurer", "secretary"):
+    for office in ("person_1", "person_2"):
         dialog.form.fields[office].control.setText("Yves Brion")
-    assert "pas dans la liste" in dialog.form.fields["treasurer"].message
+    dialog.form.validate("person_1")
+    assert "non adhérente" in dialog.form.fields["person_1"].message
     dialog.record.click()
     settle(club)
     assert [row.person for row in app.committees.mandates()].count("Yves Brion") == 1
@@ -132,7 +133,7 @@ def test_first_step_opens_the_officers_form_although_a_signer_was_named(club: Ma
     club.go_to(CommitteesRoute(asks_officers=True))
     settle(club)
     dialog = find_dialog(club)
-    dialog.form.fields["president"].control.setText("Yves Briand")
+    dialog.form.fields["person_0"].control.setText("Yves Briand")
     dialog.record.click()
     settle(club)
     assert {row.person for row in club.context.opened.committees.mandates()} == {"Françoise Allain", "Yves Briand"}

@@ -18,7 +18,6 @@ from secretariat.core.i18n import N_
 from secretariat.core.questions import ActionQuestion
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
@@ -36,6 +35,7 @@ from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.voting_sample import add_resolution, set_rule
 from tests.helpers.ui.counting_user import CountingUser
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
@@ -103,7 +103,7 @@ def name_bureau(window: MainWindow) -> None:
     app = window.context.opened
     person_ids = {row.name: row.person_id for row in app.committees.person_choices()}
     officers = tuple((office, person_ids[name]) for office, name in zip(OFFICES, NAMES, strict=False))
-    app.committees.name_officers(NameOfficers(officers=officers))
+    enter_officers(app, officers)
 
 
 @pytest.fixture
@@ -153,9 +153,9 @@ def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(club: Main
     # The first time, the members of the bureau have to be named.
     counting_user = start("01/12/2026", chooses_kind=True)
     counting_user.click(get_view(club).name_members)
-    for name, tab_count in zip(NAMES, (1, 1, 1, 2, 1), strict=True):
+    for name in NAMES:
         user.type(name)
-        counting_user.press(*["Tab"] * tab_count)
+        counting_user.press("Return")
     counting_user.click("Enregistrer")
     write_and_send(club, counting_user)
     assert counting_user.count <= 25

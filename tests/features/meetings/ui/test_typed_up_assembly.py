@@ -41,6 +41,7 @@ from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.setup_cache import build_file_once
 from tests.helpers.ui.minutes_editor_steps import (
     click_passage,
+    confirm_board,
     name_officers,
     scroll_to_text,
     submit_fact_dialog,
@@ -407,6 +408,7 @@ def test_going_to_the_next_vote_includes_the_election(club: MainWindow) -> None:
     election = dialog(FactDialog)
     election.follow_up_button.click()
     settle(club)
+    confirm_board(lambda: settle(club))
     assert dialog(FactDialog).form.value("title") == "Quitus"
     dialog(FactDialog).reject()
 

@@ -25,6 +25,7 @@ from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.name_picker import NamePicker
 from tests.helpers.services.holding import tick
 from tests.helpers.services.office_elections import Club
+from tests.helpers.ui.minutes_editor_steps import confirm_board
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import open_on_blank_page, settle
 
@@ -77,6 +78,7 @@ class Evening:
     def save(self) -> None:
         self.dialog.submit_button.click()
         settle(self.window)
+        confirm_board(lambda: settle(self.window))
         assert not any(child.isVisible() for child in self.window.findChildren(BallotDialog))
 
 

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QComboBox, QStackedWidget, QWidget
 
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import _
+from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission
 from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import search_key
@@ -84,9 +84,10 @@ class MandatesPage(MeetingSubview):
     """
 
     has_export = True
+    new_label = N_("New mandate")
 
     def __init__(self, context: UiContext, title: str, kinds: Sequence[CommitteeKind]) -> None:
-        self.add = button(_("New mandate"), "primary", icon="plus", on=self.new_mandate)
+        self.add = button(_(self.new_label), "primary", icon="plus", on=self.new_mandate)
         self.new_committee_button = button(
             _("New board or committee"), on=lambda: self._open_committee(None), needs=Permission.SECRETARIAT
         )
@@ -166,7 +167,7 @@ class MandatesPage(MeetingSubview):
             "people",
             _("No members in this committee yet"),
             _("Add the first mandate."),
-            [button(_("New mandate"), on=self.new_mandate)],
+            [button(_(self.new_label), on=self.new_mandate)],
         )
         self._empty_panel = make_centred_panel(self.empty)
         self._stack = make_stack(self.table, self._empty_panel)

@@ -43,7 +43,7 @@ from secretariat.features.meetings.queries.vote_order import get_vote_key, load_
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, ResolutionState, VoteChannel
 from secretariat.features.meetings.text.name_formatting import FormattedName
-from secretariat.features.meetings.voting.queries.elections import load_candidates
+from secretariat.features.meetings.voting.queries.elections import load_candidates, load_seat_outcomes
 from secretariat.features.meetings.voting.queries.resolutions import find_roll_shortfall
 from secretariat.features.meetings.voting.queries.typed_elections import (
     EMPTY_ABSTENTIONS_KEY,
@@ -109,6 +109,8 @@ def load_vote_facts(
 def _find_problem(session: Session, meeting: Meeting, record: Resolution | Election) -> str:
     """Say why a result does not fit the attendance, which may have been corrected since; empty if it does."""
     if isinstance(record, Election):
+        if any(row.is_undecided for row in load_seat_outcomes(record)):  # The former board was typed afterwards.
+            return _("Open the election, and say who stays in office.")
         return find_count_problem(session, meeting, record)
 
     cast = VoteFigures.from_json(record.figures).tally.total if record.figures else 0

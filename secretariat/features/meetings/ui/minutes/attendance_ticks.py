@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
@@ -79,7 +79,7 @@ class AttendanceTicks(QWidget):
 
     recorded = Signal()
 
-    def __init__(self, context: UiContext) -> None:
+    def __init__(self, context: UiContext, ask_members: Callable[[], None]) -> None:
         super().__init__()
         self._context = context
         self._app = context.opened
@@ -88,10 +88,17 @@ class AttendanceTicks(QWidget):
         self.ticks: list[PersonTick] = []
 
         self.tick_all = button(_("Tick all"), compact=True, on=self._tick_all)
+        self.add_member = button(pgettext("function", "Member"), "link", icon="plus", compact=True, on=ask_members)
         self.add_guest = button(pgettext("attendance", "Guest"), "link", icon="plus", compact=True, on=self._ask_guest)
         self.guest = with_accessible_name(_GuestField(outsiders=Outsiders.AS_TYPED), _("Guest’s name"), width=220)
         self._flow = FlowLayout(self, spacing=6)
-        for widget in (make_tick_heading(_("People present:")), self.tick_all, self.add_guest, self.guest):
+        for widget in (
+            make_tick_heading(_("People present:")),
+            self.tick_all,
+            self.add_member,
+            self.add_guest,
+            self.guest,
+        ):
             self._flow.addWidget(widget)
         self.guest.hide()
 

@@ -20,7 +20,7 @@ from secretariat.core.roles import Permission
 from secretariat.db.change_feed import Changes
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, format_members_question
+from secretariat.features.committees.ui.shared.board_dialog import format_members_question, open_board_dialog
 from secretariat.features.meetings.minutes.rows import MinutesPage
 from secretariat.features.meetings.minutes.rules.marked_lines import DECISION_MARK, TODO_MARK, TodoLine, read_todos
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
@@ -128,7 +128,7 @@ class MinutesView(Panel):
         self.members_question = ResultStrip("info")
         self.name_members = button(_("Enter their names"), on=self._ask_members)
         self.members_question.add_action(self.name_members)
-        self.people = AttendanceTicks(context)
+        self.people = AttendanceTicks(context, self._ask_members)
         self.attendance = label("", wrap=True)
         self.attendance_button = button(
             _("Attendance…"), icon="people", compact=True, on=self.attendance_requested.emit
@@ -320,7 +320,7 @@ class MinutesView(Panel):
         assert self._loaded is not None
         meeting = self._loaded.meeting
         kind = CommitteeKind(meeting.kind.value)
-        ask_officers(
+        open_board_dialog(
             find_parent_page(self),
             self.take_focus,
             kind=kind,

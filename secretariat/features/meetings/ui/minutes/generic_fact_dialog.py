@@ -37,6 +37,7 @@ class FactDialog(ModalDialog):
         *,
         height: int = 300,
         width: int = 600,
+        form: FormWidget | None = None,
     ) -> None:
         super().__init__(parent, title, subtitle, size=QSize(width, context.theme.px(height)))
         self._context = context
@@ -44,7 +45,7 @@ class FactDialog(ModalDialog):
         self._call: Callable[[Any], object] = lambda _command: None  # both are set by ``open_with``
         self.check_unchanged: Callable[[], None] = lambda: None  # runs in the background, before any saving
 
-        self.form = FormWidget()
+        self.form = form or FormWidget()
         self.error_strip = ResultStrip("bad", "")
         fields = Panel("surface", margins=(0,))
         fields.add(self.form, None)
@@ -114,15 +115,18 @@ class FactDialog(ModalDialog):
     def _submit(self, follow_up: Callable[[], object] | None) -> None:
         command = build_command_from_form(self.form, self._build_command, on_refused=self._on_error)
         if command is not None:
-            submit_form_command(
-                self._context,
-                self.form,
-                command,
-                self._save,
-                on_done=lambda answer: self._on_saved(answer, follow_up),
-                on_refused=self._on_error,
-                owner=self,
-            )
+            self._send(command, follow_up)
+
+    def _send(self, command: Any, follow_up: Callable[[], object] | None) -> None:
+        submit_form_command(
+            self._context,
+            self.form,
+            command,
+            self._save,
+            on_done=lambda answer: self._on_saved(answer, follow_up),
+            on_refused=self._on_error,
+            owner=self,
+        )
 
     def _save(self, command: object) -> object:
         self.check_unchanged()

@@ -11,6 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.committees.board_rules import Seat
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.queries.mandates import has_mandates, load_mandate_rows
 from secretariat.features.committees.queries.person_choices import load_person_choices
@@ -93,10 +94,16 @@ def load_election_choices(
 
 
 def _load_outgoing_members(session: Session, committee: Committee, day: date) -> tuple[SittingMember, ...]:
-    """Load who sits on the board or the bureau; the election of another committee proposes nobody."""
+    """Load who sits on the board, or in the bureau once the board is elected; nobody for a commission."""
     if committee.kind not in GOVERNING_KINDS:
         return ()
-    return load_sitting_members(session, committee, day)
+
+    gone_ids: set[int] = set()
+    for election in election_queries.load_elections_of_day(session, day):
+        if committee.kind is CommitteeKind.BUREAU and election.committee_id != committee.id:
+            outcomes = election_queries.load_seat_outcomes(election)
+            gone_ids.update(row.person_id for row in outcomes if row.former.seat & ~row.line.seat & Seat.BUREAU)
+    return tuple(row for row in load_sitting_members(session, committee, day) if row.person_id not in gone_ids)
 
 
 def _load_board_ids(session: Session) -> set[int]:

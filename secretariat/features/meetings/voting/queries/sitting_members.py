@@ -15,7 +15,6 @@ from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     CommitteeKind,
     MandateFunction,
-    MandateOrigin,
     list_held_offices,
 )
 from secretariat.features.committees.terms import is_open_ended, is_term_due, select_last_known
@@ -47,9 +46,7 @@ def load_sitting_members(session: Session, committee: Committee, day: date) -> t
                 title=office_mandate.title if offices else office_mandate.given_title,
                 is_undated=office_mandate.starts_on == SINCE_ALWAYS,
                 is_due=mandate.committee_id == committee.id and is_term_due(mandate, day),
-                is_running=mandate.planned_end_on is not None and day < mandate.planned_end_on,
                 is_open_ended=is_open_ended(mandate),
-                is_by_right=mandate.origin is MandateOrigin.BY_RIGHT,
                 has_own_seat=mandate.committee_id == committee.id,
             )
         )

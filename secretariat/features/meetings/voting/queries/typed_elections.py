@@ -11,7 +11,13 @@ from secretariat.features.meetings.models.voting import Candidate, Election, Ele
 from secretariat.features.meetings.queries.vote_order import get_vote_key
 from secretariat.features.meetings.rules.vote_enums import ElectionKind, VoteProcedure
 from secretariat.features.meetings.voting.commands import RecordElection, StatedBallots, StatedCandidate
-from secretariat.features.meetings.voting.queries.elections import load_candidate_votes, load_candidates, load_rounds
+from secretariat.features.meetings.voting.queries.elections import (
+    SHARING_KEY,
+    load_board_seats,
+    load_candidate_votes,
+    load_candidates,
+    load_rounds,
+)
 from secretariat.features.meetings.voting.queries.online_ballots import load_online_ballots
 from secretariat.features.meetings.voting.rules.election_winners import RoundCount, keeps_seat
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
@@ -69,13 +75,14 @@ def load_election_command(session: Session, election: Election) -> RecordElectio
         for college, tally in vote.by_college.items()
     }
     stated = StatedResult.from_json(election.stated)
+    board_seats = load_board_seats(session, election)
     return RecordElection(
         meeting_id=election.meeting_id,
         election_id=election.id,
         version=election.version,
         agenda_item_id=election.agenda_item_id,
         committee_id=election.committee_id,
-        is_held=election.is_closed and bool(candidates or election.leaving_ids),
+        is_held=election.is_closed and bool(candidates or election.leaving_ids or board_seats),
         kind=election.kind,
         seats=election.seats or None,
         candidates=candidates,
@@ -95,6 +102,8 @@ def load_election_command(session: Session, election: Election) -> RecordElectio
         casting=vote.casting,
         leaving_ids=frozenset(election.leaving_ids or ()),
         staying_ids=frozenset(election.staying_ids or ()),
+        sharing_ids=frozenset((election.stated or {}).get(SHARING_KEY, ())),
+        board_seats=board_seats,
         is_by_board=election.is_by_board,
         is_accepted=election.is_accepted,
         ends_on=election.mandate_ends_on,

@@ -4,9 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
-from datetime import date
-
-from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
@@ -32,36 +29,29 @@ from secretariat.features.meetings.queries.meetings import load_agenda_records, 
 from secretariat.features.meetings.queries.online_voters import load_online_boxes
 from secretariat.features.meetings.queries.vote_order import get_vote_key
 from secretariat.features.meetings.rules.agenda_titles import find_election_item
-from secretariat.features.meetings.rules.committee_names import format_elected_to
-from secretariat.features.meetings.rules.states import Ballot, MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
-from secretariat.features.meetings.voting.board_seats import BOARD_SEATS_KEY, settle_board_seats
 from secretariat.features.meetings.voting.commands import RecordElection, StatedCandidate
 from secretariat.features.meetings.voting.errors import VoteStateError
 from secretariat.features.meetings.voting.mandate_sync import reapply_elections, set_term, take_back_seat
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.election_choices import guess_elected_kind
+from secretariat.features.meetings.voting.queries.elections import BOARD_SEATS_KEY, SHARING_KEY
 from secretariat.features.meetings.voting.queries.eligibility import load_active_join_dates
 from secretariat.features.meetings.voting.queries.sitting_members import load_sitting_members
 from secretariat.features.meetings.voting.queries.typed_elections import load_election_command, load_standing_candidates
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
-from secretariat.features.meetings.voting.seat_checks import check_seats_allowed
+from secretariat.features.meetings.voting.seat_checks import check_no_conflicts
 from secretariat.features.meetings.voting.service.election_counts import ElectionCount, count_election, save_rounds
 from secretariat.features.meetings.voting.service.online_boxes import delete_online_boxes
 from secretariat.features.meetings.voting.service.resolution_records import (
     delete_placeholder_resolutions,
 )
-from secretariat.features.meetings.voting.unrenewed_terms import (
-    is_replaced,
-    load_departed_ids,
-    load_unsettled_members,
-    settle_unrenewed_terms,
-)
 from secretariat.features.meetings.voting.vote_positions import place_vote, release_vote
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Gender, infer_gender
 
-_OVERRULED_KEY = "keeps_named"  # of ``Election.stated``: the user kept winners that the scores contradict
+OVERRULED_KEY = "keeps_named"  # of ``Election.stated``: the user kept winners that the scores contradict
 
 
 def record_election(unit: WriteUnit, meeting: Meeting, command: RecordElection) -> tuple[Election, ElectionCount]:
@@ -70,9 +60,8 @@ def record_election(unit: WriteUnit, meeting: Meeting, command: RecordElection) 
     Raises ``InconsistentCountsError`` for impossible figures, and another ``UserError`` if the committee, the seats or
     the offices are not allowed.
     """
-    former_result = set()
     if command.election_id is not None:
-        former_result = _load_result(unit, unit.load(Election, command.election_id, command.version))
+        unit.load(Election, command.election_id, command.version)
 
     with reapply_elections(unit, meeting.held_on):
         election = _save_election(unit, meeting, command)
@@ -87,17 +76,18 @@ def record_election(unit: WriteUnit, meeting: Meeting, command: RecordElection) 
         _save_offices(unit, meeting, election, records, command)
         set_term(unit, election, command.ends_on, ends_at_next_assembly=command.ends_at_next_assembly)
 
-        if _load_result(unit, election) != former_result:
-            election.staying_ids = []  # The earlier answers were about another result.
         if command.is_held:
             election.seats = command.seats or len(count.won_in)
-            _save_departures(unit, meeting, election, command)
-            settle_board_seats(unit.session, meeting, election)
-            check_seats_allowed(unit, meeting, election)
+            election.leaving_ids = sorted(command.leaving_ids)
+            election.staying_ids = sorted(command.staying_ids)
+            election.stated = (election.stated or {}) | {
+                BOARD_SEATS_KEY: {str(person_id): stays for person_id, stays in command.board_seats.items()},
+                SHARING_KEY: sorted(command.sharing_ids),
+            }
+            check_no_conflicts(unit, meeting, election)
         election.is_closed = command.is_held
 
     unit.touch(election)
-    _settle_next_election(unit, election.committee_id, meeting.held_on)
     return election, count
 
 
@@ -132,17 +122,16 @@ def decide_election_again(unit: WriteUnit, meeting: Meeting, election: Election)
     Impossible figures are left to the checks of the minutes.
     """
     # The rounds that an earlier version counted may have had withdrawals and draws, which cannot be played again.
-    if not election.is_closed or election.stated is None or election.stated.get(_OVERRULED_KEY):
+    if not election.is_closed or election.stated is None or election.stated.get(OVERRULED_KEY):
         return []
     command = load_election_command(unit.session, election)
     if not (command.has_list_counts or command.is_scored):
         return []
 
     records = load_standing_candidates(unit.session, election.id)
-    board_seats = election.stated.get(BOARD_SEATS_KEY)
+    answers = {key: value for key, value in election.stated.items() if key in (BOARD_SEATS_KEY, SHARING_KEY)}
     won_in = count_election(unit, meeting, election, records, command).won_in
-    if board_seats:  # A count writes ``stated`` anew.
-        election.stated = election.stated | {BOARD_SEATS_KEY: board_seats}
+    election.stated = election.stated | answers  # A count writes ``stated`` anew.
 
     if won_in.keys() == {record.id for record in records if keeps_seat(record)}:
         _set_winners(unit, records, won_in)
@@ -150,7 +139,6 @@ def decide_election_again(unit: WriteUnit, meeting: Meeting, election: Election)
 
     with reapply_elections(unit, meeting.held_on):
         _set_winners(unit, records, won_in)
-        settle_unrenewed_terms(unit.session, meeting, election)
 
     names = format_list([record.name for record in records if record.id in won_in])
     if not names:
@@ -169,31 +157,6 @@ def delete_election(unit: WriteUnit, meeting: Meeting, election: Election) -> No
             take_back_seat(unit, candidate)
             unit.delete(candidate)
         unit.delete(election)
-
-
-def _load_result(unit: WriteUnit, election: Election) -> set[tuple[object, ...]]:
-    """Load who won what in which committee, to tell whether a correction changes it."""
-    candidates = election_queries.load_candidates(unit.session, election.id)
-    return {(election.committee_id, row.person_id, *row.offices) for row in candidates if keeps_seat(row)}
-
-
-def _settle_next_election(unit: WriteUnit, committee_id: int, day: date) -> None:
-    """Ask what became of the winners at the following election, if it was typed first and can still change."""
-    query = (
-        select(Election, Meeting)
-        .join(Meeting, Meeting.id == Election.meeting_id)
-        .where(Election.committee_id == committee_id, Election.is_closed)
-        .where(Meeting.held_on > day, Meeting.state != MeetingState.CANCELLED)
-        .order_by(Meeting.held_on, Election.id)
-    )
-    following = unit.session.execute(query.limit(1)).first()
-    if following is None:
-        return
-
-    election, meeting = following
-    if meeting.minutes_state is not MinutesState.SEALED and load_unsettled_members(unit.session, meeting, election):
-        with reapply_elections(unit, meeting.held_on):
-            settle_unrenewed_terms(unit.session, meeting, election)
 
 
 def _save_election(unit: WriteUnit, meeting: Meeting, command: RecordElection) -> Election:
@@ -333,6 +296,7 @@ def _count(
         election.against_count = None
         election.abstention_count = None
         election.leaving_ids = None
+        election.staying_ids = None
         return ElectionCount(named={}, won_in={})
 
     count = count_election(unit, meeting, election, records, command)
@@ -343,9 +307,9 @@ def _count(
         unit.notices.append(_("The list does not have the required majority: nobody is elected."))
 
     contradicts = command.is_scored and len(count.named) <= election.seats and count.won_in.keys() != count.named.keys()
-    if contradicts and _ask_to_keep_named_winners([record.name for record in records if record.id in count.won_in]):
+    if contradicts and _keeps_named_winners(command, [record.name for record in records if record.id in count.won_in]):
         count.won_in = count.named
-        election.stated = {**(election.stated or {}), _OVERRULED_KEY: True}
+        election.stated = {**(election.stated or {}), OVERRULED_KEY: True}
         for round_ in election_queries.load_rounds(unit.session, election.id):
             round_.figures = None
     return count
@@ -358,8 +322,10 @@ def _set_winners(unit: WriteUnit, records: Sequence[Candidate], won_in: Mapping[
             take_back_seat(unit, record)
 
 
-def _ask_to_keep_named_winners(computed_names: list[str]) -> bool:
+def _keeps_named_winners(command: RecordElection, computed_names: list[str]) -> bool:
     """Ask whether to keep the winners that the user named, although the votes elect ``computed_names``."""
+    if command.keeps_named_winners is not None:
+        return command.keeps_named_winners
     question = ActionQuestion(
         title=_("Who was elected?"),
         text=_(
@@ -396,42 +362,8 @@ def _save_offices(
             has_same_offices = won <= set(member.offices) and custom_title in ("", member.title)
             record.is_reelected = has_same_offices and not typed.is_newcomer
 
-    filled = [office for record in records if keeps_seat(record) for office in record.offices]
-    if MandateFunction.PRESIDENT in filled and sum(office in PRESIDENCY for office in filled) > 1:
+    presidents = [record for record in records if keeps_seat(record) and PRESIDENCY.intersection(record.offices)]
+    if len(presidents) > 1 and any(
+        MandateFunction.PRESIDENT in row.offices and not row.is_reelected for row in presidents
+    ):
         raise UserError(N_("Several people share the presidency. Choose “Co-president” for each of them."))
-
-
-def _save_departures(unit: WriteUnit, meeting: Meeting, election: Election, command: RecordElection) -> None:
-    """Store who leaves and who stays. Ask about those whose seat is at stake, or whose office another person takes."""
-    session = unit.session
-    committee = unit.get(Committee, election.committee_id)
-    answered_ids = command.staying_ids.intersection(election.staying_ids or ())
-
-    # An assembly may renew terms early. Elsewhere, somebody said to stay finishes a running term without a question.
-    running_ids = set()
-    if meeting.kind not in ASSEMBLIES:
-        members = load_sitting_members(session, committee, meeting.held_on)
-        running_ids = {member.person_id for member in members if member.is_running}
-
-    election.leaving_ids = sorted(command.leaving_ids)
-    election.staying_ids = sorted(answered_ids | (command.staying_ids & running_ids))
-    settle_unrenewed_terms(session, meeting, election)
-
-    staying_ids = {*command.staying_ids, *election.staying_ids} - load_departed_ids(session, meeting, election)
-    staying_ids -= election_queries.load_winner_ids(session, election)
-
-    to_body = format_elected_to(committee.kind, committee.name)
-    for member in load_sitting_members(session, committee, meeting.held_on):
-        if member.person_id not in staying_ids - answered_ids or not is_replaced(session, election, member):
-            continue
-        question = ActionQuestion(
-            title=_("Does {name} still belong {to_body}?", name=member.name, to_body=to_body),
-            text=_("Another person is elected to the office “{title}”.", title=member.title),
-            proposed=_("Keep as a member"),
-            alternative=_("End the mandate"),
-        )
-        if chooses_alternative(question):
-            staying_ids.remove(member.person_id)
-            election.leaving_ids = [*election.leaving_ids, member.person_id]
-
-    election.staying_ids = sorted(staying_ids)

@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from secretariat.core.i18n import N_
 from secretariat.core.questions import answering
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.queries.person_choices import load_organisation_names, load_person_choices
+from secretariat.features.committees.rules import GOVERNING_KINDS
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Election, Resolution
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
@@ -14,11 +19,15 @@ from secretariat.features.meetings.rules.agenda_titles import is_election_title
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
 from secretariat.features.meetings.rules.vote_keys import split_vote_key
 from secretariat.features.meetings.service_base import MeetingsServiceBase, check_minutes_not_signed, lock_meeting
-from secretariat.features.meetings.voting.choices import ElectionChoices, VoteChoices, VotePreview
+from secretariat.features.meetings.voting.choices import ElectedBoard, ElectionChoices, VoteChoices, VotePreview
 from secretariat.features.meetings.voting.commands import RecordElection, RecordVote
 from secretariat.features.meetings.voting.errors import VoteStateError
 from secretariat.features.meetings.voting.queries.election_choices import load_election_choices
-from secretariat.features.meetings.voting.queries.elections import load_election_row, load_election_rows
+from secretariat.features.meetings.voting.queries.elections import (
+    load_election_row,
+    load_election_rows,
+    load_seat_outcomes,
+)
 from secretariat.features.meetings.voting.queries.resolutions import (
     build_majority_rule,
     get_resolution_rule,
@@ -27,9 +36,9 @@ from secretariat.features.meetings.voting.queries.resolutions import (
 from secretariat.features.meetings.voting.queries.vote_choices import load_vote_choices
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
-from secretariat.features.meetings.voting.seat_checks import check_candidates_eligible
+from secretariat.features.meetings.voting.seat_checks import check_candidates_eligible, check_seat_limits
 from secretariat.features.meetings.voting.service.decisions import decide_votes_again
-from secretariat.features.meetings.voting.service.elections import add_blank_election, record_election
+from secretariat.features.meetings.voting.service.elections import OVERRULED_KEY, add_blank_election, record_election
 from secretariat.features.meetings.voting.service.previews import rehearse_election, rehearse_vote
 from secretariat.features.meetings.voting.service.resolution_records import add_resolution, find_item_resolution
 from secretariat.features.meetings.voting.service.resolution_results import save_vote_result
@@ -135,7 +144,9 @@ class VotingService(MeetingsServiceBase):
         with self._store.write() as unit:
             meeting = self._lock_for_vote(unit, command.meeting_id, has_result=command.is_held)
             election, _count = record_election(unit, meeting, command)
-            if not command.is_held:
+            if command.is_held:
+                check_seat_limits(unit.session, meeting, election)
+            else:
                 check_candidates_eligible(unit.session, meeting, election, self._today(unit))
 
             message = N_("Result of “{title}” recorded") if command.is_held else N_("Election “{title}” recorded")
@@ -153,6 +164,20 @@ class VotingService(MeetingsServiceBase):
         with self._store.rehearse() as unit, answering(lambda _question: False):
             meeting = unit.get(Meeting, command.meeting_id)
             return rehearse_election(unit, meeting, command, self._today(unit))
+
+    def preview_board(self, command: RecordElection) -> ElectedBoard:
+        """Tell who would be in office after an election, without saving anything. Raises as recording it does."""
+        with self._store.rehearse() as unit:
+            meeting = self._lock_for_vote(unit, command.meeting_id, has_result=True)
+            election, _count = record_election(unit, meeting, command)
+            outcomes = load_seat_outcomes(election)
+            return ElectedBoard(
+                command=replace(command, keeps_named_winners=OVERRULED_KEY in (election.stated or {})),
+                outcomes=outcomes,
+                people=load_person_choices(unit.session, meeting.held_on, [row.person_id for row in outcomes]),
+                organisations=load_organisation_names(unit.session),
+                is_commission=unit.get(Committee, election.committee_id).kind not in GOVERNING_KINDS,
+            )
 
     def remove_vote(self, meeting_id: int, key: str) -> None:
         """Remove a vote (« vote 12 ») or an election (« election 3 »), with the mandates that it gave."""

@@ -1,4 +1,4 @@
-"""Provide the controls of the election dialog."""
+"""Provide the controls in which offices and seats are chosen."""
 
 from __future__ import annotations
 
@@ -6,15 +6,28 @@ from collections.abc import Sequence
 from typing import Any
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QComboBox
+from PySide6.QtWidgets import QComboBox, QLineEdit
 
 from secretariat.core.i18n import _, document_language
-from secretariat.features.committees.rules import PROTOCOL_ORDER, MandateFunction, format_offices_title
+from secretariat.features.committees.rules import PROTOCOL_ORDER, MandateFunction, SignaturePower, format_offices_title
+from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.segmented_control import SegmentedControl
+
+_USUAL_PAIRS = (
+    (MandateFunction.PRESIDENT, MandateFunction.TREASURER),
+    (MandateFunction.PRESIDENT, MandateFunction.SECRETARY),
+    (MandateFunction.TREASURER, MandateFunction.SECRETARY),
+)
+
+
+def build_signature_field() -> ComboField:
+    return ComboField([(None, _("Not specified")), *((power, _(power.label)) for power in SignaturePower)])
 
 
 class OfficeField(QComboBox):
     """Choose a usual office, or type another one. The text goes into the minutes, so it is in French."""
+
+    value_changed = Signal(str)
 
     def __init__(self) -> None:
         super().__init__()
@@ -24,18 +37,21 @@ class OfficeField(QComboBox):
         offices = [office for office in PROTOCOL_ORDER if office is not MandateFunction.LEADER]
         with document_language():
             self.addItems([format_offices_title([office], "") for office in offices])
+            self.addItems([format_offices_title(pair, "") for pair in _USUAL_PAIRS])
+        self.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
+        self._edit = self.findChildren(QLineEdit)[0]
+        self._edit.textEdited.connect(self.value_changed)
 
     def value(self) -> str:
         return self.currentText().strip()
 
     def set_value(self, value: str | None) -> None:
         self.setEditText(value or "")
+        self._edit.setCursorPosition(0)
 
     def show_kept_office(self, title: str) -> None:
         """Recall, while the field is empty, the office that the election leaves as it is."""
-        edit = self.lineEdit()
-        assert edit is not None
-        edit.setPlaceholderText(_("Until now: {title}", title=title) if title else "")
+        self._edit.setPlaceholderText(_("Until now: {title}", title=title) if title else "")
 
     def wheelEvent(self, event: Any) -> None:
         event.ignore()  # The wheel scrolls the form.
@@ -63,4 +79,5 @@ class SegmentedField(SegmentedControl):
 
     def offer(self, value: object, *, is_offered: bool) -> None:
         """Show or hide an option. The chosen one stays in view."""
-        self._buttons[str(value)].setVisible(is_offered or self.value() == value)
+        if part := self._buttons.get(str(value)):
+            part.setVisible(is_offered or self.value() == value)
