@@ -217,7 +217,9 @@ class Secretary:
                 abstention_count=tally.abstention_count,
                 casting=casting,
             )
-        self.app.voting.record_election(election)
+        outcomes = self.app.voting.preview_board(election).outcomes
+        leaving_ids = frozenset(row.person_id for row in outcomes if row.is_undecided)
+        self.app.voting.record_election(replace(election, leaving_ids=leaving_ids))
 
     def record_movements(self, vote: Table, key: str) -> None:
         """Record who came and went after a vote."""

@@ -51,6 +51,14 @@ def test_replaced_officers_leave_the_bureau_and_keep_their_seats_on_the_board(cl
     assert all(name in club.statement() for name in ("Alice Zola", "Bruno Caron", "quitte"))
 
 
+def test_the_minutes_say_who_leaves_the_bureau_when_the_board_is_elected_with_its_offices(club):
+    enter_board(club)
+
+    club.elect((Office.PRESIDENT, club.denise), committee_id=CommitteeKind.BOARD)
+
+    assert "Alice Zola quitte le bureau" in club.statement()
+
+
 def test_a_shared_office_has_two_holders_who_both_sign(club):
     enter_board(club)
 

@@ -11,6 +11,7 @@ from secretariat.core.i18n import _, document_language, ngettext
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.board_rules import Seat
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.queries.mandates import find_committee_by_kind, load_mandate_rows
 from secretariat.features.committees.rules import PROTOCOL_ORDER, CommitteeKind, MandateFunction
@@ -131,11 +132,14 @@ def load_remarks(session: Session, election: Election) -> str:
 
 def load_departures(session: Session, election: Election) -> str:
     """State who leaves office at an election, and who only leaves the bureau; empty if nobody does."""
-    leaving_ids = election_queries.load_leaving_ids(session, election)
+    outcomes = election_queries.load_seat_outcomes(election)
+    board_member_ids = {
+        row.person_id for row in outcomes if row.former.seat & Seat.BUREAU and row.line.seat is Seat.BOARD
+    }
+    leaving_ids = election_queries.load_leaving_ids(session, election) | board_member_ids
     if not leaving_ids:
         return ""
 
-    board_member_ids = set()
     if session.get_one(Committee, election.committee_id).kind is CommitteeKind.BUREAU:
         day = session.get_one(Meeting, election.meeting_id).held_on
         for mandate in load_mandate_rows(session, day):

@@ -59,7 +59,8 @@ class BoardForm(BoardTable):
         self._today = today
         self._usual_seat = Seat.BUREAU if kind is CommitteeKind.BUREAU else Seat.BOARD
         self._names = [describe_person(person) for person in choices.people]
-        self._organisation_names = [NameChoice(id_, name) for id_, name in choices.organisations.items()]
+        self._organisation_names = [NameChoice(id_, name, name) for id_, name in choices.organisations.items()]
+        self._civilities = dict.fromkeys(("", "Mme", "M.", *(person.civility for person in choices.people)))
         self._lines: dict[str, BoardLine] = {}  # of those in office, by row
         self._new_rows: list[str] = []
         self._row_keys: dict[str, list[str]] = {}
@@ -105,8 +106,7 @@ class BoardForm(BoardTable):
             self._propose(f"signature_{row}", line.signature)
 
     def _add_person(self, row: str, name: QWidget) -> None:
-        civilities = dict.fromkeys(("", "Mme", "M.", *(person.civility for person in self.people.values())))
-        civility = ComboField([(text, text) for text in civilities])
+        civility = ComboField([(text, text) for text in self._civilities])
         first_index = len(self.fields)
         self.add_row(
             row,
