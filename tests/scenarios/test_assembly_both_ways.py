@@ -217,8 +217,11 @@ class Secretary:
                 abstention_count=tally.abstention_count,
                 casting=casting,
             )
+
+        # She answers only the rows that the table marks, as they were answered at the live count.
+        ended_ids = {self.club.people[line.split()[0]] for line in self.assembly["mandates"] if not line.endswith("-")}
         outcomes = self.app.voting.preview_board(election).outcomes
-        leaving_ids = frozenset(row.person_id for row in outcomes if row.is_undecided)
+        leaving_ids = frozenset(row.person_id for row in outcomes if row.is_undecided) & ended_ids
         self.app.voting.record_election(replace(election, leaving_ids=leaving_ids))
 
     def record_movements(self, vote: Table, key: str) -> None:
