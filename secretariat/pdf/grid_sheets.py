@@ -18,7 +18,7 @@ from secretariat.pdf.writer import PdfWriter, create_pdf
 
 _LARGEST_SIZE = 22
 _PADDINGS = (16.0, 12.0, 9.0, 7.0, 5.0, 4.0, 3.0, 2.0)  # in mm, above and below a row
-_CELL_MARGINS = 2.6  # in mm, left and right together
+_INSET_PER_POINT = 0.22  # in mm on each side of a text that fills a page, for each point of its size
 
 
 class GridCell(NamedTuple):
@@ -65,26 +65,29 @@ def write_grid_sheets(
 
 def _fill_page(pdf: PdfWriter, sheet: GridSheet) -> tuple[Block, ...]:
     """Lay out a sheet in the largest type that breaks no word and needs one page, or else in its own size."""
-    room = (pdf.new_canvas().width - 2 * MARGIN) / len(sheet.columns) - _CELL_MARGINS
+    room = (pdf.new_canvas().width - 2 * MARGIN) / len(sheet.columns)
     texts = [column.title for column in sheet.columns] + [text for row in sheet.rows for cell in row for text in cell]
     words = {word for text in texts for word in text.replace("\n", " ").split(" ")}
-    widest = max(measure_text(word, Face.SEMIBOLD, 1.0) for word in words) / MM
+    widest = max(measure_text(word, Face.SEMIBOLD, 1.0) for word in words) / MM + 2 * _INSET_PER_POINT
 
     def fits(blocks: Sequence[Block]) -> bool:
         return len(paginate_document(pdf, blocks)) == 1
 
-    sizes = range(min(_LARGEST_SIZE, int(room / widest)), int(sheet.size), -1)
-    size = next((size for size in sizes if fits(_build_blocks(pdf, sheet, size))), sheet.size)
+    sizes = range(min(_LARGEST_SIZE, int((room - 0.2) / widest)), int(sheet.size), -1)
+    size = next((size for size in sizes if fits(_build_blocks(pdf, sheet, size, _PADDINGS[-1]))), sheet.size)
     padded = (_build_blocks(pdf, sheet, size, padding) for padding in _PADDINGS)
-    return next(filter(fits, padded), None) or _build_blocks(pdf, sheet, size)
+    return next(filter(fits, padded), None) or _build_blocks(pdf, sheet, size, _PADDINGS[-1])
 
 
 def _build_blocks(pdf: PdfWriter, sheet: GridSheet, size: float, padding: float = 1.2) -> tuple[Block, ...]:
     page = pdf.new_canvas()
     wide = page.width - 2 * MARGIN
     texts = [[f"{cell.heading}\n{cell.text}" for cell in row] for row in sheet.rows]
-    columns = fit_column_widths(sheet.columns, texts, wide=wide, size=size)
-    shape = PdfTableLayout(columns, wide=wide, size=size, pitch=size * 0.48, tallest=page.height - 100, padding=padding)
+    inset = size * _INSET_PER_POINT if sheet.fills_page else 1.2
+    columns = fit_column_widths(sheet.columns, texts, wide=wide, size=size, inset=inset)
+    shape = PdfTableLayout(
+        columns, wide=wide, size=size, pitch=size * 0.48, tallest=page.height - 100, padding=padding, inset=inset
+    )
 
     heading = Block(tuple(build_heading_strips(sheet.title, list(filter(None, sheet.notes)), wide=wide)))
     header = shape.add_grid(add_background(shape.build_header(columns), left=MARGIN, wide=wide, fill=PANEL))

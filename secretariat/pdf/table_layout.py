@@ -34,16 +34,16 @@ class PdfColumn(Struct, frozen=True, kw_only=True):
 
 
 def fit_column_widths(
-    columns: Sequence[PdfColumn], rows: Sequence[Sequence[str]], *, wide: float, size: float = 8.5
+    columns: Sequence[PdfColumn], rows: Sequence[Sequence[str]], *, wide: float, size: float = 8.5, inset: float = _PAD
 ) -> tuple[PdfColumn, ...]:
     """Return the columns with widths in mm, adjusted so that words are not broken.
 
     Columns with spare space give it to those that lack some. ``wide`` is the table width in mm, ``size`` the font size
-    in points.
+    in points, and ``inset`` the space in mm on each side of a text.
     """
 
     def measure_widest(texts: set[str], face: Face = Face.REGULAR) -> float:
-        return max((measure_text(text, face, size) for text in texts), default=0.0) / MM + 2 * _PAD + 0.1
+        return max((measure_text(text, face, size) for text in texts), default=0.0) / MM + 2 * inset + 0.1
 
     total_weight = sum(column.width for column in columns)
     widths = [wide * column.width / total_weight for column in columns]
@@ -85,6 +85,7 @@ class PdfTableLayout:
         pitch: float = 4.2,
         tallest: float = 200.0,
         padding: float = _PAD,
+        inset: float = _PAD,
     ) -> None:
         total_weight = sum(column.width for column in columns)
         self._left = left
@@ -92,6 +93,7 @@ class PdfTableLayout:
         self._size = size
         self._pitch = pitch
         self._padding = padding  # above and below a row
+        self._inset = inset  # on each side of a text
         self._line_limit = max(1, int((tallest - 2 * _PAD) / pitch))
 
         self._aligns = [column.align for column in columns]
@@ -101,7 +103,7 @@ class PdfTableLayout:
     def build_header(self, columns: Sequence[PdfColumn]) -> Strip:
         """Build the strip of column titles, with a rule below."""
         lines = [
-            break_lines(column.title, self._size, column_width - 2 * _PAD, Face.SEMIBOLD)
+            break_lines(column.title, self._size, column_width - 2 * self._inset, Face.SEMIBOLD)
             for column, column_width in zip(columns, self._widths, strict=True)
         ]
         line_count = max((len(cell) for cell in lines), default=1)
@@ -110,7 +112,7 @@ class PdfTableLayout:
     def build_row(self, cells: Sequence[str | tuple[TextLine, ...]]) -> list[Strip]:
         """Lay out one table row as a single strip, or as several if it is taller than a page."""
         lines = [
-            break_lines(cell, self._size, column_width - 2 * _PAD) if isinstance(cell, str) else cell
+            break_lines(cell, self._size, column_width - 2 * self._inset) if isinstance(cell, str) else cell
             for cell, column_width in zip(cells, self._widths, strict=True)
         ]
         line_count = max((len(cell) for cell in lines), default=1)
@@ -123,7 +125,7 @@ class PdfTableLayout:
 
     def break_cell(self, index: int, heading: str, text: str) -> tuple[TextLine, ...]:
         """Wrap for a column a heading in bold and a text under it, either of which may be empty."""
-        width = self._widths[index] - 2 * _PAD
+        width = self._widths[index] - 2 * self._inset
         heading_lines = break_lines(heading, self._size, width, Face.SEMIBOLD) if heading else ()
         return (*heading_lines, *(break_lines(text, self._size, width) if text else ()))
 
@@ -162,13 +164,13 @@ class PdfTableLayout:
 
     def _compute_text_x(self, index: int, line: TextLine) -> float:
         if self._aligns[index] is Align.LEFT:
-            return self._lefts[index] + _PAD
+            return self._lefts[index] + self._inset
 
         # The space that ends a wrapped line must not shift it.
         used = sum(measure_text(text.rstrip(" "), face, self._size) for face, text in line[-1:]) / MM
         used += sum(measure_text(text, face, self._size) for face, text in line[:-1]) / MM
         free = self._widths[index] - used
-        return self._lefts[index] + (free - _PAD if self._aligns[index] is Align.RIGHT else free / 2)
+        return self._lefts[index] + (free - self._inset if self._aligns[index] is Align.RIGHT else free / 2)
 
 
 def add_background(strip: Strip, *, left: float, wide: float, fill: str) -> Strip:
