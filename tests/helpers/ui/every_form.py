@@ -34,7 +34,6 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.ui.shared.signer_question import ask_signer
 from secretariat.features.charters.ui.forms import SignatureForm, build_charter_form
 from secretariat.features.classes.routes import ClassesRoute
-from secretariat.features.classes.ui.merge_dialog import open_class_merge_dialog
 from secretariat.features.classes.ui.schedule_dialog import open_schedule_dialog
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.committees.rules import JOINABLE_KINDS
@@ -196,17 +195,6 @@ def in_settings(section: str, button: str) -> WindowAction:
         add.click()
 
     return opener
-
-
-def a_class_merge(window: MainWindow) -> None:
-    dues = window.context.opened.dues
-    if len(dues.activities()) < 2:
-        added = [PricedActivity(name=name, amount=Decimal(150)) for name in ("Violon", "Alto")]
-        dues.save_activities([*dues.activities(), *added])
-    window.go_to(ClassesRoute())
-    settle(window)
-    page = window.current_page()
-    open_class_merge_dialog(page, page.rows[0], page.rows, {page.rows[0].season.year: page.rows[0].season.label})
 
 
 def a_class_schedule(window: MainWindow) -> None:
@@ -453,7 +441,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (AdmissionDialog, admission),
         (BulkEditDialog._build_form, of_many),
     ],
-    "members, classes": [(open_schedule_dialog, a_class_schedule), (open_class_merge_dialog, a_class_merge)],
+    "members, classes": [(open_schedule_dialog, a_class_schedule)],
     "members, guardian and departure": [
         (open_guardian_dialog, edit_a_person_who_is_no_member),
         (open_state_change_dialog, open_a_departure),
