@@ -72,7 +72,13 @@ class SmallPrint(Struct, frozen=True):
     text: str
 
 
-FormPart = BlankRow | TickList | TickQuestion | SmallPrint
+class FormParagraph(Struct, frozen=True):
+    """A paragraph in the form's ordinary type."""
+
+    text: str
+
+
+FormPart = BlankRow | TickList | TickQuestion | SmallPrint | FormParagraph
 
 
 class HandwrittenSection(Struct, frozen=True):
@@ -168,6 +174,8 @@ def _lay_out_section(section: HandwrittenSection, density: _Density, accent: str
                 strips += _lay_out_list(part.lines, density)
             case TickQuestion():
                 strips += _lay_out_question(part, density)
+            case FormParagraph():
+                strips += [*paragraph(part.text, size=density.size, pitch=density.pitch), Strip(density.line_padding)]
             case SmallPrint():
                 strips += [Strip(0.6), *paragraph(part.text, size=_NOTE_SIZE, pitch=3.7), Strip(0.6)]
 

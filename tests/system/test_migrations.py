@@ -134,6 +134,7 @@ FROZEN = {
     "0112_meeting_papers.py": "53bd2acd64834106",
     "0113_mailing_sources.py": "0d515a29794c8f46",
     "0114_attending_persons.py": "bffd557b02520c37",
+    "0115_markdown_templates.py": "412fce05c578669a",
 }
 
 

@@ -98,6 +98,7 @@ class Association(LookColumns, Record):
     card_line: Mapped[str] = mapped_column(default="", server_default="")
     card_back_text: Mapped[str] = mapped_column(Text, default="", server_default="")
     card_has_code: Mapped[bool] = mapped_column(default=True, server_default=true())
+    sheet_text: Mapped[str] = mapped_column(Text, default="", server_default="")  # printed on the enrolment sheet
     departements: Mapped[list[str]] = mapped_column(Json, default=list)
     is_demonstration: Mapped[bool] = mapped_column(default=False)
     window_side: Mapped[str] = mapped_column(default="right")

@@ -130,6 +130,7 @@ class AssociationService(BaseService):
                     "card_line",
                     "card_back_text",
                     "card_has_code",
+                    "sheet_text",
                     "window_side",
                     "reminder_after_days",
                     "reminder_every_days",

@@ -221,7 +221,7 @@ def get_filter_field(key: str, fields: Mapping[str, MemberFilterField]) -> Membe
 
 def _list_taken_activities(row: MemberRow) -> tuple[str, ...]:
     # Filters offer only classes, but a saved list may name an activity that has since been marked as a supplement.
-    return tuple(map(str, (*row.activities, *row.supplement_ids))) if row.is_enrolled else ()
+    return tuple(map(str, (*row.activities, *row.supplement_ids, *row.stopped_class_ids))) if row.is_enrolled else ()
 
 
 def _list_expected_activities(row: MemberRow) -> tuple[str, ...]:

@@ -99,6 +99,7 @@ class MemberRow(Struct, frozen=True, kw_only=True):
     activities: Mapping[int, str]  # the names by id of the classes in which she is enrolled
     renewal_activities: Mapping[int, str]  # if she is not enrolled, those that she would renew with
     supplement_ids: frozenset[int]  # those of her enrolment, or that she would renew with
+    stopped_class_ids: tuple[int, ...]  # those that she took until the whole class was stopped
     discount: Discount | None
     shared_dues: tuple[SharedDue, ...]
     renewal: Decimal | None

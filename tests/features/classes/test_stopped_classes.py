@@ -3,16 +3,21 @@
 from datetime import date
 from io import BytesIO
 
+import pypdfium2
 import pytest
+from sqlalchemy import event
 
 from secretariat.features.classes.commands import SaveSchedule
 from secretariat.features.classes.documents import write_timetable
 from secretariat.features.classes.service import ClassService
+from secretariat.features.dues.commands import MergeActivities
 from secretariat.features.dues.queries.enrolment_sheets import load_sheet_offer
+from secretariat.pdf.styles import MARGIN, MM
 from tests.helpers.classes import MONDAY, WEDNESDAY, get_class, save_jazz
 from tests.helpers.dance_club import DanceClub
 from tests.helpers.document_text import extract_lines
 from tests.helpers.families import add_person
+from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.quick
@@ -71,3 +76,44 @@ def test_a_stopped_class_runs_again_once_it_has_a_pupil(club: DanceClub) -> None
     club.change_bea(add=club.jazz, is_mistake=True)
 
     assert get_class(club).stopped_on is None
+
+
+def test_the_history_names_the_class_that_is_stopped(club: DanceClub) -> None:
+    club.change_bea(stop=club.jazz)
+    assert flat(club.app.history(limit=1)[0].label) == "« Jazz » arrêté pour Bea Noel"
+
+    club.app.undo()
+    stop_jazz(club)
+    assert flat(club.app.history(limit=1)[0].label) == "Cours « Jazz » arrêté le 12 janvier 2027"
+
+
+def test_the_timetable_leaves_room_between_its_text_and_the_rules(club: DanceClub) -> None:
+    save_jazz(club, slots=(WEDNESDAY,))
+    timetable = BytesIO()
+    write_timetable(timetable, club.app.association.letterhead(), club.app.service(ClassService).classes())
+
+    text = pypdfium2.PdfDocument(timetable.getvalue())[0].get_textpage()
+    start, _length = text.search("Studio").get_next()
+    assert text.get_charbox(start)[0] / MM - MARGIN > 3
+
+
+def test_merging_classes_and_listing_who_waits_read_no_row_one_by_one(club: DanceClub) -> None:
+    app = club.app
+    reads: list[str] = []
+
+    def count_reads(first_rank: int, count: int) -> int:
+        for rank in range(first_rank, first_rank + count):
+            add_person(app, f"Ana Roux{rank}", joined_on=app.today, activity_ids=(club.jazz,))
+            app.dues.add_to_waiting_list(add_person(app, f"Zoé Zola{rank}"), club.jazz)
+
+        reads.clear()
+        app.service(ClassService).phones([row.party_id for row in app.dues.waiting_pupils()])
+        app.dues.awaited_places()
+        app.dues.merge_activities(MergeActivities(absorbed_id=club.jazz, kept_id=club.eveil, year=2026))
+        read_count = sum(statement.startswith("SELECT") for statement in reads)
+        app.undo()
+        return read_count
+
+    event.listen(app.store.engine, "before_cursor_execute", lambda _link, _cursor, sql, *_more: reads.append(sql))
+    few = count_reads(0, 2)
+    assert count_reads(2, 6) <= few

@@ -341,3 +341,12 @@ def test_a_sheet_leaves_out_a_lone_free_rate_and_an_address_that_is_unknown(app:
     assert "155,00" in text
     assert "0,00" not in text
     assert "autorisation, adressez-vous à l’un de ses responsables." in text
+
+
+def test_the_own_text_is_on_the_blank_sheet_until_it_is_undone(app: Application) -> None:
+    create_school(app)
+    app.service(EnrolmentSheetService).save_own_text("Les cours reprennent le 12 septembre.")
+    assert "Les cours reprennent" in read_pdf(print_sheets(app, SheetAudience.BLANK_PERSON))
+
+    app.undo()
+    assert "À savoir" not in read_pdf(print_sheets(app, SheetAudience.BLANK_PERSON))

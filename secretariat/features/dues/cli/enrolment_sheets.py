@@ -37,6 +37,7 @@ def add_sheet_command(dues: Subparsers) -> None:
         ("--prefill", _("prefill this custom field, this time only")),
     ):
         parser.add_argument(option, action="append", default=[], metavar=_("NAME"), help=text)
+    parser.add_argument("--text", metavar="TEXT", help=_("print this text above the signature, this time only"))
 
 
 def print_sheets(context: CommandContext, arguments: Namespace) -> None:
@@ -53,7 +54,10 @@ def print_sheets(context: CommandContext, arguments: Namespace) -> None:
         raise UserError(N_("There is no such enrolment sheet to print for {year}."), year=draft.offer.season.label)
 
     uses = dict.fromkeys(arguments.ask, SheetUse.BLANK) | dict.fromkeys(arguments.prefill, SheetUse.PREFILLED)
-    write_sheets(target, _use_fields(draft.offer, uses), members, ConsoleProgress())
+    offer = _use_fields(draft.offer, uses)
+    if arguments.text is not None:
+        offer = replace(offer, own_text=arguments.text)
+    write_sheets(target, offer, members, ConsoleProgress())
     echo(ngettext("{count} enrolment sheet: {file}", "{count} enrolment sheets: {file}", len(members), file=target))
 
 

@@ -31,6 +31,7 @@ from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.document_series import write_series
 from secretariat.pdf.handwritten_form import (
     BlankRow,
+    FormParagraph,
     FormPart,
     HandwrittenForm,
     HandwrittenSection,
@@ -124,6 +125,7 @@ def _build_form(offer: SheetOffer, member: SheetMember) -> HandwrittenForm:
         HandwrittenSection(_("Papers to enclose"), _list_paper_parts(offer, member)),
         HandwrittenSection(pgettext("sheet", "Consents"), _list_consents(offer, member)),
         HandwrittenSection(pgettext("sheet", "Payment"), _list_payment_parts(offer, member)),
+        HandwrittenSection(pgettext("sheet", "Please note"), _list_own_paragraphs(offer), may_break=True),
         HandwrittenSection(_("Signature"), _list_signature_parts(offer, member)),
     )
     title = format_sheet_title(offer)
@@ -333,6 +335,10 @@ def _list_payment_parts(offer: SheetOffer, member: SheetMember) -> tuple[FormPar
     notes = list_price_notes(offer)
     total = _build_row(WritingBox(_("Total to pay"), "", 2.8), WritingBox(_("Remarks on the payment"), "", 6.8))
     return (TickList(tuple(ways)), total, *([SmallPrint(" ".join(notes))] if notes else []))
+
+
+def _list_own_paragraphs(offer: SheetOffer) -> tuple[FormPart, ...]:
+    return tuple(FormParagraph(line.strip()) for line in offer.own_text.splitlines() if line.strip())
 
 
 def _list_signature_parts(offer: SheetOffer, member: SheetMember) -> tuple[FormPart, ...]:

@@ -10,7 +10,12 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.date_arithmetic import add_months
 from secretariat.core.locale_formatting import format_phone, format_ridet, format_siret, join_texts
-from secretariat.features.association.queries import load_association_detail, load_enabled_features, load_logo
+from secretariat.features.association.queries import (
+    load_association,
+    load_association_detail,
+    load_enabled_features,
+    load_logo,
+)
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.queries.class_places import load_waiting_rows
 from secretariat.features.dues.queries.classes import load_schedules, load_stop_days
@@ -84,6 +89,7 @@ def load_sheet_offer(session: Session, today: date, year: int) -> SheetOffer:
         means=tuple(session.scalars(means)),
         asks_guardians=_may_have_minors(session, today, is_club=not association.member_kind.has_organisations),
         has_tenders="newsletter" in load_enabled_features(session),
+        own_text=load_association(session).sheet_text,
     )
 
 

@@ -9,9 +9,12 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.queries.class_pupils import load_season_pupils
+from secretariat.features.dues.queries.classes import load_stop_days
 from secretariat.features.dues.queries.rates import find_year_scale, get_late_joining, load_activities, load_rates
 from secretariat.features.dues.queries.season_periods import load_period, load_priced_season
 from secretariat.features.dues.rows.campaigns import RenewableDiscount, SeasonDraft
+from secretariat.features.dues.rules.classes import NO_PUPILS
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.dues_options import load_discounts, load_listed_discount_ids
 from secretariat.features.members.queries.members import count_active_members
@@ -51,7 +54,15 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
         family_discount=scale.family_discount if scale else None,
         activities=load_activities(session, priced.year),
         discounts=_load_renewable_discounts(session, period.year - 1) if is_new else (),
+        stop_days=_load_former_stop_days(session, today, period.year) if is_new else {},
     )
+
+
+def _load_former_stop_days(session: Session, today: date, year: int) -> dict[int, date]:
+    """Load the stop days of the season before ``year``, except for the classes that have pupils again since."""
+    days = load_stop_days(session, today, year - 1)
+    pupils = load_season_pupils(session, today, year) if days else {}
+    return {id_: day for id_, day in days.items() if not pupils.get(id_, NO_PUPILS).enrolled_ids}
 
 
 def _load_renewable_discounts(session: Session, year: int) -> tuple[RenewableDiscount, ...]:

@@ -152,3 +152,4 @@ class SeasonDraft(Struct, frozen=True, kw_only=True):
     family_discount: FamilyDiscount | None
     activities: tuple[PricedActivity, ...]
     discounts: tuple[RenewableDiscount, ...]  # empty once the season has its own prices
+    stop_days: Mapping[int, date]  # likewise; by activity id, the classes that were stopped in the previous season

@@ -64,6 +64,7 @@ class SheetOffer(Struct, frozen=True, kw_only=True):
         means: Names of the association's other means of payment, such as Pass'Sport.
         asks_guardians: Whether a person whose age is unknown may be a minor.
         has_tenders: Whether the association sends calls for tenders.
+        own_text: Printed above the signature, such as the rules of the club.
     """
 
     association: AssociationDetail
@@ -79,6 +80,7 @@ class SheetOffer(Struct, frozen=True, kw_only=True):
     means: tuple[str, ...]
     asks_guardians: bool
     has_tenders: bool
+    own_text: str
 
 
 class SheetContact(Struct, frozen=True, kw_only=True):

@@ -4,6 +4,8 @@ from datetime import date
 
 from sqlalchemy import select
 
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_date
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
@@ -41,6 +43,8 @@ def mark_class_stopped(unit: WriteUnit, activity_id: int, year: int, on: date) -
 
     write_schedule(unit, activity_id, year, load_schedules(session, year).get(activity_id, NO_SCHEDULE))
     session.scalars(select(ClassSchedule).filter_by(activity_id=activity_id, year=year)).one().stopped_on = on
+    name = unit.get(Activity, activity_id).name
+    unit.label(N_("Class “{name}” stopped on {date}"), name=name, date=format_date(on))
 
 
 def copy_schedule(unit: WriteUnit, former_id: int, activity_id: int, year: int) -> None:

@@ -184,7 +184,20 @@ def _change_enrolments(
                 _check_answered(questions)
             class_changes.apply(command.lowerings)
         repricing.apply(accept_changes, needs_treasurer=True)
+    _label_stop(unit, offer, questions)
     return questions
+
+
+def _label_stop(unit: WriteUnit, offer: SeasonOffer, questions: Sequence[LoweringQuestion]) -> None:
+    """Name in the history the class that a change stops, if it stops one and starts none in its place."""
+    if len(questions) != 1 or not questions[0].is_stop:
+        return
+    (stop,) = questions
+    if len(offer.enrolled_ids) == 1:
+        name = unit.get(Party, min(offer.enrolled_ids)).name
+        unit.label(N_("“{activity}” stopped for {name}"), activity=stop.name, name=name)
+    elif stop.pupil_count > 1:
+        unit.label(N_("“{activity}” stopped for {count} pupils"), activity=stop.name, count=stop.pupil_count)
 
 
 def _check_answered(questions: Sequence[LoweringQuestion]) -> None:
@@ -203,7 +216,8 @@ def _edit_enrollees(
     class_changes: ClassChanges | None,
 ) -> None:
     """Give the enrollees their new choices, except the classes that are left to ``class_changes``."""
-    for party_id in sorted(offer.enrolled_ids):
+    for party in unit.session.scalars(select(Party).where(Party.id.in_(offer.enrolled_ids)).order_by(Party.id)).all():
+        party_id = party.id
         member = repricing.members[party_id]
         choice = choices[party_id]
         # The activities that she already takes, or has stopped, keep their prices.
@@ -222,7 +236,7 @@ def _edit_enrollees(
         elif class_changes and command.offers_missed_weeks:
             class_changes.offer_missed_weeks(party_id, choice.activity_ids - member.charged_activities.keys())
         if choice != offer.choices[party_id]:
-            unit.touch(unit.get(Party, party_id))  # for her history
+            unit.touch(party)  # for her history
 
 
 def _enrol(unit: WriteUnit, command: SaveEnrolment) -> set[int]:

@@ -1,4 +1,4 @@
-"""Prepare the paper enrolment sheets, and remember which custom fields they ask for."""
+"""Prepare the paper enrolment sheets, and remember their custom fields and the association's own text."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import Collection
 
 from secretariat.core.i18n import N_
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import load_association
 from secretariat.features.dues.documents.enrolment_sheets import BLANK_ORGANISATION, BLANK_PERSON
 from secretariat.features.dues.queries.enrolment_sheets import (
     load_season_party_ids,
@@ -57,3 +58,8 @@ class EnrolmentSheetService(BaseService):
         """Choose what all sheets do with a custom field; None leaves it out."""
         with self._store.write(N_("Fields of the enrolment sheet changed")) as unit:
             unit.get(CustomField, field_id).sheet_use = use
+
+    def save_own_text(self, text: str) -> None:
+        """Save the text that all sheets print above the signature; an empty one removes it."""
+        with self._store.write(N_("Text of the enrolment sheet changed")) as unit:
+            load_association(unit.session).sheet_text = text.strip()

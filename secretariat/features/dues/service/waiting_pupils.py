@@ -87,9 +87,10 @@ def offer_to_empty_lists(unit: WriteUnit, year: int, edits: Iterable[EnrolmentEd
     for activity_id in sorted({wait.activity_id for wait in waits}):
         if activity_id in pupils and pupils[activity_id].enrolled_ids:
             continue
+        name = unit.get(Activity, activity_id).name
         question = ActionQuestion(
-            title=_("Empty the waiting list of “{name}”?", name=unit.get(Activity, activity_id).name),
-            text=_("This class has no pupil left. If it is closed, nobody has a reason to wait."),
+            title=_("Empty the waiting list of “{name}”?", name=name),
+            text=_("“{name}” has no pupil left. If it is closed, nobody has a reason to wait.", name=name),
             proposed=_("Keep the list"),
             alternative=_("Empty the list"),
             has_default=False,

@@ -7,8 +7,8 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from functools import partial
 
-from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QButtonGroup, QCheckBox, QRadioButton, QWidget
+from PySide6.QtCore import QSignalBlocker, QSize, QTimer
+from PySide6.QtWidgets import QButtonGroup, QCheckBox, QPlainTextEdit, QRadioButton, QWidget
 
 from secretariat.application import Application
 from secretariat.core.file_names import safe_file_name
@@ -33,6 +33,7 @@ from secretariat.ui.widgets.pdf_preview import PdfPreview
 
 _OPTIONS_WIDTH = 380
 _MAX_PREVIEWED = 60
+_TYPING_PAUSE_MS = 600
 
 
 class _FieldTicks(QWidget):
@@ -82,6 +83,12 @@ class EnrolmentSheetsDialog(ModalDialog):
         self.fields: dict[int, _FieldTicks] = {}
         self._field_rows = column(spacing=6)
         self._fields_note = label("", "small", wrap=True)
+        self.own_text = QPlainTextEdit()
+        self.own_text.setTabChangesFocus(True)
+        self.own_text.setFixedHeight(100)
+        self.own_text.setPlaceholderText(_("Rules of the club, dates, what to bring…"))
+        self._saved_text = ""
+        self._typing_pause = QTimer(self, singleShot=True, interval=_TYPING_PAUSE_MS)
         self.summary = label("", "strong", wrap=True)
         self.preview = PdfPreview(context.runner)
         self._build_body()
@@ -89,6 +96,10 @@ class EnrolmentSheetsDialog(ModalDialog):
         self.save_button = self.add_button(_("Save as PDF…"), icon="download", on=self._save)
         self.print_button = self.add_form_buttons(_("Print…"), icon="printer", on=self._print, is_default=True)
         self.seasons.activated.connect(self._load)
+        self.own_text.textChanged.connect(self._typing_pause.start)
+        self._typing_pause.timeout.connect(self._show_preview)
+        self.finished.connect(self._typing_pause.stop)
+        self.finished.connect(self._save_own_text)
         self.live = LiveQuery(self, context)
         self._load()
 
@@ -102,7 +113,8 @@ class EnrolmentSheetsDialog(ModalDialog):
 
         options = Panel("surface", margins=(0, 0, 12, 0), spacing=10)
         options.add(self._season_row, label(_("Sheets to print"), "strong"), radios, 6)
-        options.add(label(_("Custom fields"), "strong"), wrap_layout(self._field_rows), self._fields_note, None)
+        options.add(label(_("Custom fields"), "strong"), wrap_layout(self._field_rows), self._fields_note, 6)
+        options.add(FieldRow(_("Your text, above the signature"), self.own_text), None)
         options.add(self.summary)
         self._season_row.hide()
         scroller = ScrollColumn(options)
@@ -124,6 +136,10 @@ class EnrolmentSheetsDialog(ModalDialog):
         is_first = self._draft is None
         self._show_fields(draft.offer.fields)
         self._draft = draft
+        if self.own_text.toPlainText().strip() == self._saved_text != draft.offer.own_text:  # never over her typing
+            with QSignalBlocker(self.own_text):
+                self.own_text.setPlainText(draft.offer.own_text)
+            self._saved_text = draft.offer.own_text
         self.seasons.set_options(list(draft.season_labels.items()))
         self.seasons.set_value(draft.offer.season.year)
         set_shown(self._season_row, len(draft.season_labels) > 1)
@@ -170,6 +186,14 @@ class EnrolmentSheetsDialog(ModalDialog):
             service = self._context.opened.service(EnrolmentSheetService)
             act(self._context, lambda _progress: service.use_field(field_id, use), is_quiet=True)
 
+    def _save_own_text(self) -> None:
+        """Remember her text in the file, if it has changed and she may write to it."""
+        text = self.own_text.toPlainText().strip()
+        if text != self._saved_text and self._context.can_write(Permission.COMMON):
+            self._saved_text = text
+            service = self._context.opened.service(EnrolmentSheetService)
+            act(self._context, lambda _progress: service.save_own_text(text))
+
     def _choose_audience(self, audience: SheetAudience, _checked: bool = False) -> None:
         self._audience = audience
         self.audiences[audience].setChecked(True)
@@ -181,7 +205,7 @@ class EnrolmentSheetsDialog(ModalDialog):
         """Write the sheets, or the first ``limit``, then call ``on_done`` with the PDF and their page counts."""
         assert self._draft is not None
         assert self._audience is not None
-        offer = self._draft.offer
+        offer = replace(self._draft.offer, own_text=self.own_text.toPlainText())
         members = self._draft.members[self._audience][:limit]
 
         def write(progress: Progress) -> tuple[bytes, tuple[int, ...]]:
@@ -193,8 +217,8 @@ class EnrolmentSheetsDialog(ModalDialog):
         act(self._context, write, on_done=lambda result: on_done(*result), lane="files", title=title, owner=self)
 
     def _show_preview(self) -> None:
-        assert self._draft is not None
-        assert self._audience is not None
+        if self._draft is None or self._audience is None:  # she typed before the sheets were loaded
+            return
         count = len(self._draft.members[self._audience])
         self._preview_number += 1
         number = self._preview_number
@@ -204,7 +228,9 @@ class EnrolmentSheetsDialog(ModalDialog):
                 return
             self.preview.show_pdf(content)
             summary = ngettext("{count} enrolment sheet.", "{count} enrolment sheets.", count)
-            if max(page_counts) > 1:
+            if max(page_counts) > 2:
+                summary += " " + _("Shorten your text to have each on one piece of paper.")
+            elif max(page_counts) > 1:
                 summary += " " + _("Choose two-sided printing to have each on one piece of paper.")
             if count > len(page_counts):
                 summary += " " + _("The preview shows the first {count}.", count=len(page_counts))
@@ -214,6 +240,7 @@ class EnrolmentSheetsDialog(ModalDialog):
 
     def _save(self) -> None:
         assert self._draft is not None
+        self._save_own_text()
         name = safe_file_name(f"{format_sheet_title(self._draft.offer)}.pdf")
         self._render(lambda content, _page_counts: save_pdf(self._context, self, name, content), is_saved=True)
 
@@ -222,6 +249,7 @@ class EnrolmentSheetsDialog(ModalDialog):
             title = self.windowTitle()
             send_to_printer(self._context, self, content, sum(page_counts), title=title, on_done=lambda _result: None)
 
+        self._save_own_text()
         self._render(send)
 
 

@@ -8,10 +8,11 @@ from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date, join_details
+from secretariat.core.locale_formatting import format_date, format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import CampaignYearRoute
 from secretariat.features.dues.rows.campaigns import RenewableDiscount, SeasonDraft
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.ui.season_prices_form import SeasonPricesForm, confirm_discard
 from secretariat.features.members.text import format_discount
 from secretariat.ui.actions import act
@@ -72,6 +73,8 @@ class NewSeasonDialog(ModalDialog):
         self.prices.finished.connect(self.submit)
 
         rates = Panel("surface", margins=(0, 0, 8, 0))
+        self._add_stopped_classes(rates, season)
+        self._unchanged = self.prices.build_command()
         rates.add(label(_("Keep or change the rates"), "strong"), self.prices, None)
         columns = row((ScrollColumn(rates), 2), spacing=16)
 
@@ -86,6 +89,32 @@ class NewSeasonDialog(ModalDialog):
         note = ResultStrip("info", *_describe_opening(season))
         fill_layout(self.body, (columns, 1), self.prices.strip, note)
         self.save_button = self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
+
+    def _add_stopped_classes(self, panel: Panel, season: SeasonDraft) -> None:
+        """Take the classes that were stopped off the list, each with a box that puts it back."""
+        self.stopped_boxes: dict[int, QCheckBox] = {}
+        for activity in season.activities:
+            if activity.activity_id is not None and activity.activity_id in season.stop_days:
+                day = format_short_date(season.stop_days[activity.activity_id])
+                box = _build_box(_("Offer “{name}” again (stopped on {date})", name=activity.name, date=day))
+                box.clicked.connect(lambda is_ticked=False, activity=activity: self._offer_class(activity, is_ticked))
+                self.stopped_boxes[activity.activity_id] = box
+                self._offer_class(activity, False)
+
+        if self.stopped_boxes:
+            heading = _("Classes stopped in {year} are left out, unless you tick them", year=season.previous.label)
+            panel.add(label(heading, "strong", wrap=True), *self.stopped_boxes.values(), 8)
+            self.prices.activities.changed.connect(self._tick_listed_classes)
+
+    def _offer_class(self, activity: PricedActivity, is_offered: bool) -> None:
+        editor = self.prices.activities
+        others = [other for other in editor.activities() if other.activity_id != activity.activity_id]
+        editor.set_activities([*others, activity] if is_offered else others)
+
+    def _tick_listed_classes(self) -> None:
+        listed_ids = {activity.activity_id for activity in self.prices.activities.activities()}
+        for activity_id, box in self.stopped_boxes.items():
+            box.setChecked(activity_id in listed_ids)
 
     def submit(self) -> None:
         """Save the season's prices and close, or show why they were refused."""
@@ -103,16 +132,20 @@ class NewSeasonDialog(ModalDialog):
 
     def reject(self) -> None:
         """Close the dialog, after a confirmation if the prices were changed."""
-        if not self.prices.is_dirty or confirm_discard(self, self._context):
+        if self.prices.build_command() == self._unchanged or confirm_discard(self, self._context):
             super().reject()
 
 
 def _build_discount_box(entry: RenewableDiscount, season: SeasonDraft) -> QCheckBox:
-    text = join_details(entry.name, format_discount(entry.discount, season.currency))
+    box = _build_box(join_details(entry.name, format_discount(entry.discount, season.currency)))
+    box.setChecked(entry.is_proposed)
+    return box
+
+
+def _build_box(text: str) -> QCheckBox:
     box = QCheckBox(text.replace("&", "&&"))
     box.setToolTip(text)
     box.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
-    box.setChecked(entry.is_proposed)
     return box
 
 

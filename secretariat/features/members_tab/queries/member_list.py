@@ -17,6 +17,7 @@ from secretariat.core.text_normalization import name_key_from_normalized, normal
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
+from secretariat.features.dues.queries.classes import load_last_pupil_ids, load_stop_days
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -133,6 +134,16 @@ def _select_listed_columns() -> Select[Any]:
     )
 
 
+def _load_stopped_class_ids(session: Session, on: date, today: date) -> dict[int, tuple[int, ...]]:
+    """Load by party id the classes of a day's season that she took until they were stopped as a whole."""
+    year = load_period(session, on).year
+    class_ids: dict[int, tuple[int, ...]] = {}
+    for activity_id, stopped_on in load_stop_days(session, today, year).items():
+        for party_id in load_last_pupil_ids(session, year, activity_id, stopped_on):
+            class_ids[party_id] = (*class_ids.get(party_id, ()), activity_id)
+    return class_ids
+
+
 def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool, today: date) -> list[MemberRow]:
     """Load each kind of data once for all members, then join it to each party in one pass.
 
@@ -151,6 +162,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
     activity_names = load_activity_names(session)
     supplement_ids = load_supplement_ids(session) if activity_names else frozenset()
     class_names = {id_: name for id_, name in activity_names.items() if id_ not in supplement_ids}
+    stopped_class_ids = _load_stopped_class_ids(session, on, today) if class_names else {}
     dues_statuses = load_dues_statuses(session, on, known_members=members)
     households = load_household_names(session)
     guardians = load_guardians(session, today)
@@ -305,6 +317,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
                 activities=classes if member.is_enrolled else no_activities,
                 renewal_activities=no_activities if member.is_enrolled else classes,
                 supplement_ids=supplement_ids and supplement_ids & member.activity_ids,
+                stopped_class_ids=stopped_class_ids.get(id_, ()),
                 discount=member.discount,
                 shared_dues=shared_dues.get(id_, ()),
                 renewal=dues.renewal,

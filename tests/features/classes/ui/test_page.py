@@ -16,9 +16,12 @@ from secretariat.features.classes.ui.page import ClassesPage
 from secretariat.features.classes.ui.printing import TeacherListPreview
 from secretariat.features.classes.ui.pupil_dialog import NewPupilDialog
 from secretariat.features.classes.ui.slots_field import SlotsField
-from secretariat.features.dues.commands import StartSeason
+from secretariat.features.dues.commands import SaveEnrolment, StartSeason
+from secretariat.features.dues.rules.class_changes import LoweringChoice
 from secretariat.features.dues.rules.classes import Slot
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.ui.new_season_dialog import NewSeasonDialog
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.shell.ui.main_window import MainWindow
@@ -168,6 +171,7 @@ def test_a_whole_class_is_stopped_from_its_row(window: MainWindow, page: Classes
     dialog = find_dialog(EnrolmentDialog)
     settle(window)
     (question,) = dialog.fields.quote.lowerings
+    assert row.name in dialog.form.fields["lowerings"].title.text()
     dialog.lowerings.boxes[row.id].weeks.click()
     settle(window)
     click_button(dialog.record)
@@ -183,6 +187,39 @@ def test_a_whole_class_is_stopped_from_its_row(window: MainWindow, page: Classes
     assert set(stopped.last_pupil_ids) == set(row.pupils)
     assert conditions["Écrire aux élèves"]
     assert not conditions["Inscrire un élève"]
+
+    next(action for text, action, _condition in page.list_actions(stopped) if text == "Voir les fiches des élèves")()
+    settle(window)
+    assert {member.id for member in window.current_page().model.shown_rows()} == set(row.pupils)
+
+
+@pytest.mark.parametrize("is_ticked", [False, True])
+def test_a_new_season_offers_a_stopped_class_only_if_she_ticks_it(
+    window: MainWindow, page: ClassesPage, is_ticked: bool
+) -> None:
+    row = page.rows[0]
+    year = row.season.year
+    dues = window.context.opened.dues
+    edit = EnrolmentEdit(removed_ids=frozenset({row.id}))
+    lowerings = {row.id: LoweringChoice.NOTHING}
+    dues.save_enrolment(
+        SaveEnrolment(party_ids=tuple(row.pupils), year=year, edit=edit, lowerings=lowerings, closed_id=row.id)
+    )
+    window.context.ask_choices = lambda _parent, question: (None,) * len(question.fields)
+
+    dialog = NewSeasonDialog(page, window.context, dues.season_draft(year + 1))
+    dialog.open()
+    settle(window)
+    (box,) = dialog.stopped_boxes.values()
+    assert row.name in box.text()
+    if is_ticked:
+        box.click()
+    settle(window)
+    dialog.submit()
+    settle(window)
+
+    assert (row.id in {activity.activity_id for activity in dues.activities(year + 1)}) is is_ticked
+    assert row.id in {activity.activity_id for activity in dues.activities(year)}
 
 
 def test_with_two_seasons_open_a_merger_asks_from_which_and_counts_the_places(

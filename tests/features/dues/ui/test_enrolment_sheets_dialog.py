@@ -81,3 +81,22 @@ def test_renewal_drafts_become_one_message_in_bcc_and_back(school: MainWindow, u
     user.click(composer.options.bcc)
     user.wait(400)
     assert flat(composer.foot.send.text()) == "Préparer 2 brouillons et 1 lettre"
+
+
+def test_her_own_text_is_printed_as_typed_and_kept_in_the_file(
+    school: MainWindow, user: SimulatedUser, tmp_path: Path
+) -> None:
+    text = "Tenue <b>obligatoire</b> & chaussons.\nAucun remboursement."
+    dialog = open_dialog(school, user)
+    dialog.own_text.setPlainText(text)
+    dialog.reject()
+    user.wait(300)
+
+    dialog = open_dialog(school, user)
+    assert dialog.own_text.toPlainText() == text
+    school.context.ask_save = Mock(return_value=tmp_path / "fiches.pdf")
+    user.click(dialog.save_button)
+    user.wait(300)
+
+    dialog.reject()
+    assert read_pdf((tmp_path / "fiches.pdf").read_bytes()).count("Tenue <b>obligatoire</b> & chaussons.") == 4

@@ -272,6 +272,9 @@ class EnrolmentDialog(FormDialog):
             self.lowerings.show_questions(self.fields.quote.lowerings)
         only_adds = all(box.is_optional for box in self.lowerings.boxes.values())
         title = _("The lessons have already begun") if only_adds else _("By how much is the due lowered?")
+        if self._closed_id is not None:
+            class_name = self._enrolment.activity_names[self._closed_id]
+            title = _("By how much is the due lowered for the pupils of “{name}”?", name=class_name)
         self.form.fields["lowerings"].title.setText(title)
         self.form.fields["lowerings"].setVisible(bool(self.lowerings.boxes) and not self._is_mistake)
         if self.lowerings.boxes.keys() - asked_ids:
