@@ -32,6 +32,7 @@ from secretariat.features.meetings.voting.queries.elections import load_candidat
 from secretariat.features.meetings.voting.queries.voters import load_vote_voters
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.members.commands import NewGuardian
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services import evoting_sample
@@ -67,8 +68,9 @@ def club(tmp_path_factory: pytest.TempPathFactory) -> Club:
 
     births = {name: date(1960 + index, 1, 1) for index, name in enumerate(ADULTS)} | CHILDREN
     people = {name: add_person(app, f"{name} Martin", born_on=born_on) for name, born_on in births.items()}
-    for child in CHILDREN:
-        app.members.set_guardian(people[child], people["Anne"])
+    # Each has a parent of her own. Version 1.2.0 wrongly gave a parent one limit of proxies for each child.
+    for child, parent in zip(CHILDREN, ("Odile", "Paul"), strict=True):
+        app.members.set_guardian(people[child], NewGuardian(first_name=parent, last_name="Martin"))
 
     board_id = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     for name, ends_on in MANDATE_ENDS.items():
