@@ -11,6 +11,7 @@ from secretariat.core.i18n import N_, TextChoices
 PICTURE_PREFIX = "picture:"
 PICTURE_NAME = re.compile(rf"{PICTURE_PREFIX}[0-9a-f]{{64}}")
 """The name of a picture in a text. It holds the SHA-256 of the content, so what seals a text seals its pictures."""
+_PICTURE = re.compile(rf'^!\[(.*)\]\({PICTURE_NAME.pattern} "\w+"\)$', re.MULTILINE)
 _MAX_HEIGHT = 1.1  # as a share of the text's width, so that an upright picture fits on a page
 
 
@@ -35,6 +36,11 @@ def fit_picture(width: PictureWidth, pixels: tuple[int, int], text_width: float)
 def list_picture_names(markdown: str) -> list[str]:
     """List the names of a text's pictures, each once."""
     return list(dict.fromkeys(PICTURE_NAME.findall(markdown)))
+
+
+def strip_pictures(markdown: str) -> str:
+    """Replace each picture of a text with its description."""
+    return _PICTURE.sub(r"\1", markdown)
 
 
 @lru_cache(maxsize=16)

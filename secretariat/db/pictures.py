@@ -8,6 +8,9 @@ from sqlalchemy.orm import Session
 from secretariat.core.text_pictures import PICTURE_PREFIX, list_picture_names
 from secretariat.db.attachments import attachment
 
+SHOWS_PICTURES = {"shows_pictures": True}
+"""The ``info`` of a column whose text may show pictures, so that erasure knows that they are in use."""
+
 
 def list_picture_digests(markdown: str) -> list[str]:
     """List the attachment digests of a text's pictures, each once."""

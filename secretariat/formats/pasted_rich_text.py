@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import sys
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from html.parser import HTMLParser
@@ -10,6 +11,7 @@ from itertools import groupby, zip_longest
 
 import msgspec
 
+from secretariat.core.i18n import _
 from secretariat.core.rich_text import (
     BULLET,
     LINE_BREAK,
@@ -20,15 +22,21 @@ from secretariat.core.rich_text import (
     MarkdownTable,
     Runs,
     clean_link,
+    get_picture,
+    isolate_pictures,
     join_run_texts,
     normalize_runs,
 )
 from secretariat.core.structs import Struct
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.core.text_pictures import PICTURE_NAME, PictureWidth
 
 _HEADINGS = {"h1": 1, "h2": 2, "h3": 3, "h4": 3, "h5": 3, "h6": 3}
 _BLOCKS = {*_HEADINGS, "p", "div", "li", "ul", "ol", "dt", "dd", "pre", "blockquote", "section", "article", "caption"}
 _TABLE_TAGS = {"table", "tr", "td", "th"}
-_HIDDEN = {"style", "script", "title", "xml", "template", "svg", "object", "iframe", "select", "noscript", "del"}
+_HIDDEN = {"style", "script", "title", "xml", "template", "svg", "object", "iframe", "select", "noscript"}
+_STRUCK = {"s", "strike", "del"}
+_EMBEDDED = {"svg", "object", "iframe", "video", "audio", "embed", "canvas"}
 _VOID = {"br", "hr", "img", "meta", "link", "col", "input", "wbr", "area", "base", "source", "embed"}
 _MAX_SPAN = 50
 _PLAIN = MarkdownRun("")
@@ -42,6 +50,21 @@ _EXTRA_INDENTS = {"o": 0.1, "§": 0.2, "\uf0a7": 0.2}  # by the bullets of Word'
 _TAB_SIZE = 4
 _BEFORE_FIRST_ROW = -1
 _MIN_BOLD_WEIGHT = 600
+_DECLARATION = re.compile(r"([\w-]+)\s*:\s*([^;]*[^;\s])")
+_SHEET_PROPERTIES = ("font-weight", "font-style", "text-align", "text-decoration", "text-line-through")
+_MAX_SPACER_WIDTH = 2  # pixels; such a picture only makes a margin or counts readers
+_MAX_WIDTHS = {PictureWidth.SMALL: 270, PictureWidth.MEDIUM: 480}  # pixels
+
+
+class PastedContent(Struct, frozen=True, kw_only=True):
+    """The parts of a paste, with its ``struck_texts`` and a phrase for each other thing that is ``left_out``.
+
+    A picture is a line of its own, and its name is the address that the paste gives it.
+    """
+
+    parts: tuple[MarkdownPart, ...] = ()
+    struck_texts: tuple[str, ...] = ()
+    left_out: tuple[str, ...] = ()
 
 
 def read_pasted_text(text: str) -> list[MarkdownPart]:
@@ -78,14 +101,19 @@ def _read_table(lines: Sequence[str]) -> MarkdownTable | None:
     return MarkdownTable(tuple(zip(*columns, strict=True)), (False,) * len(columns))
 
 
-def read_pasted_html(html: str) -> list[MarkdownPart]:
-    """Read HTML as lines and tables. Fonts, colours and pictures are dropped, and nothing is loaded."""
+def read_pasted_html(html: str) -> PastedContent:
+    """Read HTML as lines, tables and pictures. Fonts, colours and struck text are dropped, and nothing is loaded."""
     reader = _PastedHtmlReader()
     # Word puts its list markers between conditions, which are not valid HTML.
     html = re.sub(r"<!(?:--)?\[if !supportLists\](?:--)?>", "<marker>", html)
     reader.feed(html.replace("<![endif]>", "</marker>").replace("<![", "<!x["))
     reader.finish()
-    return _convert_typed_lists(reader.parts)
+    parts = ((isolated, margin) for part, margin in reader.parts for isolated in isolate_pictures([part]))
+    return PastedContent(
+        parts=tuple(_convert_typed_lists(parts)),
+        struck_texts=tuple(filter(None, map(collapse_spaces, reader.struck_texts))),
+        left_out=(_("a drawing or a video"),) if reader.has_embedded_object else (),
+    )
 
 
 def _convert_typed_lists(parts: Iterable[tuple[MarkdownPart, float]]) -> list[MarkdownPart]:
@@ -93,7 +121,7 @@ def _convert_typed_lists(parts: Iterable[tuple[MarkdownPart, float]]) -> list[Ma
     result: list[MarkdownPart] = []
     indents: list[float] = []
     for part, margin in parts:
-        if isinstance(part, MarkdownTable):
+        if isinstance(part, MarkdownTable) or get_picture(part):
             indents = []
             result.append(part)
             continue
@@ -135,6 +163,7 @@ class _OpenElement(Struct, frozen=True, kw_only=True):
     word_level: int = 0  # level of a paragraph in one of Word's lists, from 1
     indent: float = 0.0
     is_hidden: bool = False
+    is_struck: bool = False
     is_marker: bool = False
     is_right: bool = False
     keeps_spaces: bool = False
@@ -143,6 +172,8 @@ class _OpenElement(Struct, frozen=True, kw_only=True):
 class _PastedCell(Struct):
     lines: list[tuple[MarkdownLine, float]] = msgspec.field(default_factory=list)
     is_right: bool = False
+    row_span: int = 1
+    column_span: int = 1
 
     def to_runs(self) -> Runs:
         """Return the cell's paragraphs as one text with line breaks, and list markers as characters."""
@@ -159,6 +190,9 @@ class _PastedHtmlReader(HTMLParser):
     def __init__(self) -> None:
         super().__init__()
         self.parts: list[tuple[MarkdownPart, float]] = []
+        self.struck_texts = [""]  # the last one grows until valid text follows
+        self.has_embedded_object = False
+        self._sheet: dict[str, dict[str, str]] = {}  # declarations by selector
         self._open = [_OpenElement()]
         self._runs: list[MarkdownRun] = []
         self._marker = ""
@@ -175,13 +209,18 @@ class _PastedHtmlReader(HTMLParser):
         self._end_line()
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        attributes = {name: value or "" for name, value in attrs}
+        css = self._read_css(tag, attributes)
+        is_shown = not self._open[-1].is_hidden and css.get("display") != "none"
+        if is_shown and tag in _EMBEDDED:
+            self.has_embedded_object = True
         if tag in _VOID:
-            if tag == "br" and not self._open[-1].is_hidden:
+            if is_shown and tag == "br":
                 self._runs.append(self._open[-1].style._replace(text=LINE_BREAK))
+            elif is_shown and tag == "img":
+                self._add_picture(attributes, css)
             return
 
-        attributes = {name: value or "" for name, value in attrs}
-        css = dict(re.findall(r"([\w-]+)\s*:\s*([^;]*[^;\s])", attributes.get("style", "").lower()))
         if tag in _BLOCKS or tag in _TABLE_TAGS:
             self._end_line()
         if tag == self._open[-1].tag and tag in ("p", "li", "td", "th"):  # their end tags are optional
@@ -210,9 +249,17 @@ class _PastedHtmlReader(HTMLParser):
     def handle_data(self, data: str) -> None:
         element = self._open[-1]
         text = _UNPRINTABLE.sub("", data)
-        if element.is_marker:
+        if element.tag == "style":
+            self._read_sheet(data)
+        elif element.is_marker:
             self._marker += text
+        elif element.is_struck and not element.is_hidden:
+            self.struck_texts[-1] += text
+            if any(map(str.isspace, (text[:1], text[-1:]))) and self._runs and self._runs[-1].text[-1:].isalnum():
+                self._runs.append(MarkdownRun(" "))  # the words on each side stay apart
         elif not element.is_hidden:
+            if self.struck_texts[-1] and text.strip():
+                self.struck_texts.append("")
             if element.keeps_spaces:
                 # The added full stop keeps a final line break, which ``splitlines`` would drop.
                 text = LINE_BREAK.join(f"{text}.".splitlines())[:-1]
@@ -223,6 +270,42 @@ class _PastedHtmlReader(HTMLParser):
             if text:
                 self._runs.append(element.style._replace(text=text))
 
+    def _read_sheet(self, text: str) -> None:
+        """Note the emphasis and alignment of a style sheet, where Excel and Word put them. Parents are ignored."""
+        for rule in re.sub(r"(?s)/\*.*?\*/|<!--|-->", "", text.lower()).split("}"):
+            selectors, _brace, body = rule.rpartition("{")
+            css = {name: value for name, value in _DECLARATION.findall(body) if name.startswith(_SHEET_PROPERTIES)}
+            for *parents, selector in filter(None, map(str.split, selectors.split(","))):
+                if not parents or "." in selector:
+                    self._sheet.setdefault(selector, {}).update(css)
+
+    def _read_css(self, tag: str, attributes: dict[str, str]) -> dict[str, str]:
+        css = dict(self._sheet.get(tag, ()))
+        for name in attributes.get("class", "").lower().split():
+            css |= self._sheet.get(f".{name}", {}) | self._sheet.get(f"{tag}.{name}", {})
+        return css | dict(_DECLARATION.findall(attributes.get("style", "").lower()))
+
+    def _add_picture(self, attributes: dict[str, str], css: dict[str, str]) -> None:
+        address = attributes.get("src", "").strip()
+        description = collapse_spaces(_UNPRINTABLE.sub("", attributes.get("alt", "")))
+        stated_width = css.get("width", "") if css.get("width", "").endswith("px") else attributes.get("width", "")
+        pixels = sys.maxsize if "%" in stated_width else _read_number(stated_width, _MAX_WIDTHS[PictureWidth.MEDIUM])
+        width = next((width for width, limit in _MAX_WIDTHS.items() if pixels <= limit), PictureWidth.FULL)
+
+        name, _hash, own_width = address.partition("#")
+        if PICTURE_NAME.fullmatch(name) and own_width in tuple(PictureWidth):  # copied in an editor of the program
+            address = name
+            width = PictureWidth(own_width)
+
+        if self._open[-1].is_marker:
+            self._marker = "•"
+        elif description and not any(character.isascii() or character.isalnum() for character in description):
+            self.handle_data(description)  # an emoji
+        elif self._open[-1].is_struck:
+            self.struck_texts[-1] += f" {description or _('Picture')} "
+        elif address and pixels > _MAX_SPACER_WIDTH:
+            self._runs.append(MarkdownRun(description, image=address, width=width))
+
     def _inherit(self, tag: str, attributes: dict[str, str], css: dict[str, str]) -> _OpenElement:
         outer = self._open[-1]
         element = replace(
@@ -231,6 +314,7 @@ class _PastedHtmlReader(HTMLParser):
             style=_inherit_style(outer.style, tag, attributes, css),
             heading=_HEADINGS.get(tag, 1 if attributes.get("class") == "MsoTitle" else outer.heading),
             is_hidden=outer.is_hidden or tag in _HIDDEN or css.get("display") == "none",
+            is_struck=outer.is_struck or _is_struck(tag, attributes, css),
             is_marker=outer.is_marker or tag == "marker" or css.get("mso-list") == "ignore",
             is_right=_asks_right_alignment(css, attributes, by_default=outer.is_right),
             keeps_spaces=tag == "pre" or (outer.keeps_spaces and tag not in _BLOCKS),
@@ -268,7 +352,7 @@ class _PastedHtmlReader(HTMLParser):
         rows, columns = (max(1, min(_MAX_SPAN, _read_number(attributes.get(key), 1))) for key in ("rowspan", "colspan"))
         for row in range(self._row, self._row + rows):
             self._cells |= {(row, rank): _PastedCell() for rank in range(column, column + columns)}
-        self._cell = self._cells[self._row, column]
+        self._cell = self._cells[self._row, column] = _PastedCell(row_span=rows, column_span=columns)
 
     def _close_from(self, index: int) -> None:
         while len(self._open) > index:
@@ -289,6 +373,8 @@ class _PastedHtmlReader(HTMLParser):
         marker = self._marker.strip()
         self._runs = []
         self._marker = ""
+        if self.struck_texts[-1]:
+            self.struck_texts.append("")
         if not runs:
             return
 
@@ -326,9 +412,31 @@ class _PastedHtmlReader(HTMLParser):
         if width == 1:  # a frame around text, as in e-mails, or a single cell of a spreadsheet
             self.parts += [line for (cell,) in rows for line in cell.lines]
         elif any(cell.lines for cell in cells.values()):
+            rows = _merge_heading_rows(rows)
             texts = tuple(tuple(cell.to_runs() for cell in row) for row in rows)
             right = tuple(_is_right_aligned(column) for column in zip(*(rows[1:] or rows), strict=True))
             self.parts.append((MarkdownTable(texts, right), 0.0))
+
+
+def _merge_heading_rows(rows: list[list[_PastedCell]]) -> list[list[_PastedCell]]:
+    """Make one row of a heading on several levels: « 2025 » above « Prévu » and « Réalisé » goes with each."""
+    depth = max(cell.row_span for cell in rows[0])
+    if not 1 < depth < len(rows) or all(cell.column_span == 1 for cell in rows[0]):
+        return rows
+
+    heading = [_PastedCell() for _cell in rows[0]]
+    for row in rows[:depth]:
+        for column, cell in enumerate(row):
+            for covered in heading[column : column + cell.column_span]:
+                covered.lines += cell.lines
+    return [heading, *rows[depth:]]
+
+
+def _is_struck(tag: str, attributes: dict[str, str], css: dict[str, str]) -> bool:
+    """Return whether an element's text has a line through it, or is a deletion that Word tracks."""
+    decoration = css.get("text-decoration", "") + css.get("text-decoration-line", "")
+    has_line = "line-through" in decoration or css.get("text-line-through", "none") != "none"
+    return has_line or tag in _STRUCK or attributes.get("class") == "msoDel"
 
 
 def _inherit_style(outer: MarkdownRun, tag: str, attributes: dict[str, str], css: dict[str, str]) -> MarkdownRun:
@@ -358,7 +466,9 @@ def _build_heading(runs: Runs, level: int, number: int | None, marker: str) -> M
 
 
 def _is_right_aligned(column: Sequence[_PastedCell]) -> bool:
-    return {cell.is_right for cell in column if cell.lines} == {True}
+    """Return whether most of a column's filled cells are aligned on the right."""
+    alignments = [cell.is_right for cell in column if cell.lines]
+    return 2 * sum(alignments) > len(alignments)
 
 
 def _build_word_item(marker: str, runs: Runs, depth: int) -> MarkdownLine:
@@ -374,4 +484,6 @@ def _build_word_item(marker: str, runs: Runs, depth: int) -> MarkdownLine:
 
 def _asks_right_alignment(css: dict[str, str], attributes: dict[str, str], *, by_default: bool) -> bool:
     alignment = css.get("text-align", attributes.get("align"))
+    if alignment == "general":  # Excel's default, under which it aligns numbers with the attribute
+        alignment = attributes.get("align")
     return by_default if alignment is None else alignment == "right"

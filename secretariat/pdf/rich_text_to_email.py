@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
-from html import escape
+from html import escape, unescape
 from itertools import groupby
 from textwrap import TextWrapper
 
@@ -174,6 +174,12 @@ def _render_html_picture(picture: MarkdownRun, content: bytes | None) -> str:
         f'style="width:100%;max-width:{width:.0f}px;height:auto;border:0">'
     )
     return f'<p align="center" style="{PARAGRAPH_STYLE}">{image}</p>'
+
+
+def find_picture_description(page: str, picture: bytes) -> str:
+    """Return the description that an e-mail's HTML gives to a picture, or an empty string."""
+    match = re.search(f'"cid:{compute_content_id(picture)}" alt="([^"]+)"', page)
+    return unescape(match[1]) if match else ""
 
 
 def _render_html_table(table: MarkdownTable, accent: str) -> str:

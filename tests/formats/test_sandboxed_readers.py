@@ -38,6 +38,7 @@ import secretariat.pdf.picture_page
 import secretariat.pdf.writer
 import secretariat.shell.selftest
 import secretariat.ui.theme
+import secretariat.ui.widgets.rich_text_pictures
 from secretariat.formats.csv_reader import read_delimited
 from secretariat.formats.sandboxed_readers import open_list_file
 from secretariat.formats.table_reader import read_table
@@ -123,6 +124,7 @@ EXEMPT_MODULES = {
     secretariat.features.association.export_service: "writes an archive, and reads none",
     secretariat.features.annual_report.ui.photo_line: "pictures drawn anew when they were chosen",
     secretariat.formats.pasted_rich_text: "the clipboard's text, not a file, read by a parser in pure Python",
+    secretariat.ui.widgets.rich_text_pictures: "pictures drawn anew when they were chosen",
     secretariat.pdf.docx_layout: "pictures drawn anew when they were chosen",
     secretariat.features.mail.message_spool: "values written here a moment ago, in a file without a name",
     secretariat.features.closing.documents.accountant_archive: "writes an archive, and reads none",

@@ -19,6 +19,7 @@ from secretariat.core.rich_text import (
     normalize_runs,
     parse_markdown,
 )
+from secretariat.core.text_pictures import PictureWidth
 
 _PIECES = [*"ab é1.-*_`~#|[]<>&{}\\!()+=:«’€😀\u00a0", LINE_BREAK, "&amp;", "1. ", "- ", "--", "<b>", "~~~"]
 _RUNS = st.lists(
@@ -61,10 +62,15 @@ _TABLES = st.builds(
     st.lists(st.tuples(_RUNS, _RUNS), min_size=1, max_size=2).map(tuple),
     st.tuples(st.booleans(), st.booleans()),
 )
+_PICTURES = st.builds(
+    lambda words, width: MarkdownLine((MarkdownRun(words, image=f"picture:{'0' * 64}", width=width),)),
+    st.lists(st.sampled_from(_PIECES), max_size=4).map(lambda pieces: " ".join("".join(pieces).split())),
+    st.sampled_from(PictureWidth),
+)
 DOCUMENTS = st.lists(
     st.one_of(
         _draw_list(),
-        st.one_of(_TEXTS.map(lambda runs: MarkdownLine(runs)), _HEADINGS, _TABLES).map(lambda part: [part]),
+        st.one_of(_TEXTS.map(lambda runs: MarkdownLine(runs)), _HEADINGS, _TABLES, _PICTURES).map(lambda part: [part]),
     ),
     max_size=3,
 ).map(lambda groups: [part for group in groups for part in group])
@@ -95,4 +101,4 @@ def _describe_runs(runs: Runs) -> object:
     for run in runs:
         style = (run.is_bold, run.is_italic, run.tone, run.link, run.image)
         styles += [style for character in run.text if not character.isspace()]
-    return text, styles
+    return text, styles, [(run.image, run.width) for run in runs if run.image]

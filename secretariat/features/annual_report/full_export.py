@@ -21,6 +21,8 @@ def _export_reports(archive: ExportArchive) -> None:
         report = load_report(archive.session, archive.now, version.year, number=version.number)
         archive.add_document((*folder, _("Activity report") + ".pdf"), partial(service.write_pdf, report))
 
+        texts = select(ReportChapter.text).filter_by(report_id=version.id).order_by(ReportChapter.position)
+        archive.add_pictures(folder, "\n".join(archive.session.scalars(texts)))
         photos = select(ReportPhoto).join(ReportChapter).where(ReportChapter.report_id == version.id)
         for photo in archive.session.scalars(photos.order_by(ReportPhoto.id)):
             caption = photo.caption or _("Photo")

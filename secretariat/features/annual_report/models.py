@@ -9,6 +9,7 @@ from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Identifier, UtcDateTime
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import PersonalDataSpec, ownerless_tables
+from secretariat.db.pictures import SHOWS_PICTURES
 from secretariat.features.annual_report import FEATURE
 from secretariat.features.annual_report.rules import ReportCard
 from secretariat.features.association.models import LookColumns
@@ -79,7 +80,7 @@ class ReportChapter(Record):
     key: Mapped[str]
     position: Mapped[int]
     title: Mapped[str] = mapped_column(default="")
-    text: Mapped[str] = mapped_column(Text, default="")
+    text: Mapped[str] = mapped_column(Text, default="", info=SHOWS_PICTURES)
     is_included: Mapped[bool] = mapped_column(default=True)
     frozen_title: Mapped[str] = mapped_column(default="")
     frozen_listing: Mapped[str | None] = mapped_column(Text, default=None)

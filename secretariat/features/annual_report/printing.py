@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, for_document
 from secretariat.db.attachments import store_attachment
+from secretariat.db.pictures import load_pictures
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.annual_report.queries import chapters, report_versions
 from secretariat.features.annual_report.queries.report_assemblies import find_report_document
@@ -39,6 +40,7 @@ def build_printed_report(session: Session, now: datetime, report: AnnualReport) 
     detail = association_queries.load_association_detail(session)
     logo = association_queries.load_logo(session)
     document = build_report_document(for_document(report), load_report_chapters(session, now, report), detail, logo)
+    document = replace(document, photos={**document.photos, **load_pictures(session, document.body)})
 
     version = report_versions.find_report_version(session, report)
     if version is None or version.frozen_at is None:

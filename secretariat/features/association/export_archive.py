@@ -23,6 +23,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.registry import Hook
 from secretariat.db.attachments import attachment
 from secretariat.db.personal_data import Attribute, get_mapped_column
+from secretariat.db.pictures import list_picture_digests
 from secretariat.db.store import Store
 from secretariat.features.association.queries import load_time_zone
 from secretariat.formats.table_writer import Value, write_table
@@ -96,6 +97,11 @@ class ExportArchive:
         if adds_extension:
             path = (*path[:-1], path[-1] + _find_extension(stored.file_name))
         self.add_file(path, bytes(stored.content))
+
+    def add_pictures(self, folder: ArchivePath, markdown: str) -> None:
+        """Add the pictures that a text shows."""
+        for digest in list_picture_digests(markdown):
+            self.add_attachment((*folder, _("Picture")), digest, adds_extension=True)
 
     def add_document(self, path: ArchivePath, write: Callable[[Path], R]) -> R | None:
         """Add the file that ``write`` creates at the path that it receives, and return its result.

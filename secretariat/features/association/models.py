@@ -18,6 +18,7 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.db.pictures import SHOWS_PICTURES
 from secretariat.features.association import FEATURE
 from secretariat.features.association.rows import CardDesign, PaperLook
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Territory
@@ -186,7 +187,7 @@ class CustomisedTemplate(Record):
     __extra__ = (UniqueConstraint("name"),)
 
     name: Mapped[str]
-    body: Mapped[str] = mapped_column(Text)
+    body: Mapped[str] = mapped_column(Text, info=SHOWS_PICTURES)
     subject: Mapped[str] = mapped_column(Text, default="", server_default="")
 
 

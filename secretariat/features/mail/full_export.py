@@ -1,4 +1,4 @@
-"""Add the letters and e-mails, with their attachments, to the full export. Sending accounts stay out."""
+"""Add the letters and e-mails, with their files and pictures, to the full export. Sending accounts stay out."""
 
 from collections.abc import Callable, Iterable
 from hashlib import sha256
@@ -8,7 +8,9 @@ from sqlalchemy import select
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _
 from secretariat.core.registry import Hook
+from secretariat.core.text_pictures import get_picture_extension
 from secretariat.features.association.export_archive import FULL_EXPORT, ArchivePath, ExportArchive
+from secretariat.features.association.models import CustomisedTemplate
 from secretariat.features.mail import FEATURE
 from secretariat.features.mail.ballot_links import may_hold_ballot_link, replace_links
 from secretariat.features.mail.models import Mailing, Message
@@ -27,6 +29,9 @@ def _export_mailings(archive: ExportArchive) -> None:
         {N_("Date"): Mailing.created_at, N_("Title"): Mailing.title, N_("Author"): Mailing.created_by},
     )
 
+    templates = archive.session.scalars(select(CustomisedTemplate.body).order_by(CustomisedTemplate.id))
+    archive.add_pictures((_("Letters and e-mails"), _("Templates")), "\n".join(templates))
+
     withheld_ids = {mailing_id for load in MAILINGS_WITH_CODES.all() for mailing_id in load(archive)}
     for mailing in archive.session.scalars(select(Mailing).order_by(Mailing.id)):
         folder = (_("Letters and e-mails"), f"{mailing.id:04} {mailing.title}")
@@ -42,6 +47,7 @@ def _add_mailing(archive: ExportArchive, folder: ArchivePath, mailing: Mailing, 
     texts: dict[int, str] = {}
     subjects: dict[int, str] = {}
     added_digests: set[str] = set()
+    added_pictures: set[bytes] = set()
     card_prefix = _("Membership card {year}", year="")
 
     for message in messages:
@@ -56,6 +62,11 @@ def _add_mailing(archive: ExportArchive, folder: ArchivePath, mailing: Mailing, 
         if mailing.about_table != "meeting" and may_hold_ballot_link(message.subject, content.text):
             texts[message.id] = replace_links(content.text, _("[link removed]"))
             added_digests.add(message.digest)  # skips the attached letter, which repeats the text
+
+        for picture in content.pictures:
+            if picture not in added_pictures:
+                added_pictures.add(picture)
+                archive.add_file((*folder, f"{_('Picture')}.{get_picture_extension(picture)}"), picture)
 
         # An attachment that everybody received is added once. A card stays out, since its signed code opens check-in.
         for file in content.files:

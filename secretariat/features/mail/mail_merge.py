@@ -175,7 +175,7 @@ class MailMerge(Struct, frozen=True, kw_only=True):
 
     def build_emails(self, group: Sequence[Addressee]) -> Iterator[OutgoingMessage]:
         """Yield each member's part of the one e-mail of a group: the common text, with their own attachments."""
-        email = _build_email(self.text.build_email_letter(group))
+        email = build_email(self.text.build_email_letter(group))
         attachments = self.text.build_group_attachments(group, self.enclosures)
 
         for member, files in zip(address_together(group), attachments, strict=True):
@@ -220,7 +220,7 @@ class MailMerge(Struct, frozen=True, kw_only=True):
         note = _("This is a copy for your information. Personal documents go to the legal guardian only.")
         letter = replace(letter, parts=(LetterParagraphs(paragraphs=(note,), is_boxed=True), *letter.parts))
         files = self.text.build_attachments(children[0], set(self.enclosures) - personal_keys)
-        return replace(_build_email(letter), files=files)
+        return replace(build_email(letter), files=files)
 
     def _build_printed_letter(self, recipient: Addressee) -> OutgoingMessage:
         (document,) = self.text.build_enclosures(recipient, {self.text.letter_key})
@@ -263,7 +263,7 @@ class MailMerge(Struct, frozen=True, kw_only=True):
         )
 
 
-def _build_email(letter: Letter) -> OutgoingMessage:
+def build_email(letter: Letter) -> OutgoingMessage:
     """Render a letter as an e-mail that has no recipient yet."""
     page = render_letter_html(letter)
     return OutgoingMessage(

@@ -15,6 +15,7 @@ from secretariat.features.meetings.minutes.queries.minutes import load_annexes
 from secretariat.features.meetings.minutes.queries.seals import load_signed_document_rows
 from secretariat.features.meetings.minutes.service.minute_book import MinuteBookService
 from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem, MeetingDocument
+from secretariat.features.meetings.queries.meetings import load_minutes_record
 from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, MinutesState
 from secretariat.features.meetings.service.meetings import MeetingsService
 
@@ -69,6 +70,8 @@ def _export_meetings(archive: ExportArchive) -> None:
         folder = (_("Meetings"), f"{meeting.reference} {meeting.title}")
         _add_minutes(archive, folder, meeting)
         _add_meeting_lists(archive, folder, meeting)
+        if minutes := load_minutes_record(archive.session, meeting.id):
+            archive.add_pictures(folder, minutes.body)
 
         for file in archive.session.scalars(select(MeetingDocument).filter_by(meeting_id=meeting.id)):
             archive.add_attachment((*folder, _("Documents"), file.file_name), file.digest)

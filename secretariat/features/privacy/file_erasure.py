@@ -33,6 +33,7 @@ from secretariat.features.privacy.queries.stored_files import (
     load_online_statements_with_files,
     load_retained_invoice_copies,
 )
+from secretariat.features.privacy.queries.text_pictures import load_sent_pictures
 from secretariat.features.privacy.row_anonymizer import RowAnonymizer
 
 
@@ -72,6 +73,9 @@ def remove_rows_and_files(eraser: RowAnonymizer, affected_files: FileMentions, *
     deleted_if_unused |= _remove_owned_rows(eraser)
     if with_documents:
         eraser.remove(get_data_spec(MessageFile), [id_ for ids in affected_files.enclosures.values() for id_ in ids])
+
+    if affected_files.pictures:
+        deleted_if_unused |= affected_files.pictures - load_sent_pictures(session).keys()
 
     for chunk in chunk_ids((deleted_if_unused - load_digests_in_use(session)) | deleted_anyway):
         session.execute(delete(attachment).where(attachment.c.digest.in_(chunk)))

@@ -15,6 +15,7 @@ from PySide6.QtGui import (
     QTextCursor,
     QTextDocument,
     QTextFormat,
+    QTextImageFormat,
     QTextLength,
     QTextListFormat,
     QTextOption,
@@ -32,6 +33,7 @@ from secretariat.core.rich_text import (
     Runs,
     normalize_runs,
 )
+from secretariat.core.text_pictures import PictureWidth
 from secretariat.ui import theme
 
 _FACT_KEY_PROPERTY = QTextFormat.Property.UserProperty.value + 1
@@ -40,6 +42,7 @@ PASSAGE_PROPERTY = _FACT_KEY_PROPERTY + 11
 FIELD_OBJECT = QTextFormat.ObjectTypes.UserObject.value + 10
 _HEADINGS = {1: "title", 2: "sub", 3: "bodyb"}
 _LEADING = 6
+_OBJECT_CHARACTER = "\ufffc"
 INVISIBLE_TONE = "unseen"
 """Tone of transparent text that is painted over but stays available to screen readers and search."""
 
@@ -142,6 +145,46 @@ def _build_char_format(run: MarkdownRun, step: str, colour: str, _size: int, _sc
     return text_format
 
 
+def insert_run(cursor: QTextCursor, run: MarkdownRun, look: RichLineStyle = FREE_TEXT_STYLE, heading: int = 0) -> None:
+    """Insert text or a picture at a cursor."""
+    if not run.width:
+        cursor.insertText(run.text, get_char_format(run, look, heading))
+        return
+
+    picture = QTextImageFormat()
+    picture.merge(get_char_format(MarkdownRun("", passage=run.passage)))
+    picture.setName(format_resource_name(run.image, run.width))
+    picture.setProperty(QTextFormat.Property.ImageAltText, run.text)
+    picture.setMaximumWidth(QTextLength(QTextLength.Type.PercentageLength, 100))
+    cursor.insertImage(picture)
+
+
+def format_resource_name(name: str, width: PictureWidth) -> str:
+    """Return the name under which Qt asks for a picture, and copies it."""
+    return f"{name}#{width}"
+
+
+def read_picture(character_format: QTextFormat) -> MarkdownRun | None:
+    """Return the picture that has a character format, or None for text."""
+    if not character_format.isImageFormat():
+        return None
+    name, _hash, width = character_format.toImageFormat().name().partition("#")
+    return MarkdownRun(
+        character_format.stringProperty(QTextFormat.Property.ImageAltText),
+        image=name,
+        width=PictureWidth(width),
+        passage=character_format.stringProperty(PASSAGE_PROPERTY),
+    )
+
+
+def iter_pictures(document: QTextDocument) -> Iterator[tuple[int, MarkdownRun]]:
+    """Yield the position and the run of each picture."""
+    cursor = QTextCursor(document)
+    while not (cursor := document.find(_OBJECT_CHARACTER, cursor)).isNull():
+        if picture := read_picture(cursor.charFormat()):
+            yield cursor.selectionStart(), picture
+
+
 def set_list_item(cursor: QTextCursor, number: int, depth: int = 0, *, continues: bool = False) -> None:
     """Make the cursor's paragraphs list items, with a ``BULLET`` or from ``number``.
 
@@ -214,7 +257,7 @@ class RichTextWriter:
         if part.number is not None:
             set_list_item(cursor, part.number, part.depth)
         for run in part.runs:
-            cursor.insertText(run.text, get_char_format(run, look, part.heading))
+            insert_run(cursor, run, look, part.heading)
 
     def _write_table(self, grid: MarkdownTable, look: RichLineStyle) -> None:
         table = self.cursor.insertTable(len(grid.rows), len(grid.right), _build_table_format(look))
@@ -235,7 +278,7 @@ class RichTextWriter:
                 )
                 cursor.setBlockFormat(paragraph_format)
                 for run in runs:
-                    cursor.insertText(run.text, get_char_format(run))
+                    insert_run(cursor, run)
 
         self.cursor.setPosition(table.lastPosition() + 1)
         self._uses_current_block = True
@@ -333,6 +376,9 @@ def _iter_runs(block: QTextBlock, *, is_heading: bool = False) -> Iterator[Markd
         end = start + 2 * format_range.length
         text = encoded[start:end].decode("utf-16-le", "replace")
         character_format = format_range.format
+        if picture := read_picture(character_format):
+            yield from [picture] * format_range.length
+            continue
         yield MarkdownRun(
             text,
             character_format.fontWeight() >= QFont.Weight.DemiBold and not is_heading,

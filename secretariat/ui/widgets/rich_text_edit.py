@@ -1,42 +1,69 @@
-"""Provide a text editor limited to formatting that Markdown can store: headings, emphasis, lists, tables, links."""
+"""Provide a text editor limited to formatting that Markdown can store: headings, lists, tables, links, pictures."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
+from functools import partial
+from itertools import groupby
 
-from PySide6.QtCore import QEvent, QMimeData, Qt, QUrl, Signal
+from PySide6.QtCore import QEvent, QMimeData, QPoint, QSignalBlocker, Qt, QUrl, Signal
 from PySide6.QtGui import (
+    QContextMenuEvent,
     QFont,
     QImage,
     QKeyEvent,
     QKeySequence,
+    QMouseEvent,
     QTextCharFormat,
     QTextCursor,
+    QTextDocument,
 )
 from PySide6.QtWidgets import QWidget
 
+from secretariat.core.i18n import _
 from secretariat.core.rich_text import (
     BULLET,
     MAX_LIST_DEPTH,
     MarkdownLine,
+    MarkdownPart,
+    MarkdownRun,
     MarkdownTable,
     format_markdown,
     parse_markdown,
 )
-from secretariat.formats.pasted_rich_text import read_pasted_html, read_pasted_text
+from secretariat.core.text_pictures import PICTURE_NAME, PictureWidth
+from secretariat.formats.pasted_rich_text import PastedContent
 from secretariat.ui import theme
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.rich_text_blocks import (
     RichTextWriter,
+    format_resource_name,
     get_block_format,
     get_char_format,
     get_list_depth,
     get_list_number,
+    insert_run,
+    iter_pictures,
     iter_spans,
     read_line,
+    read_picture,
     remove_list_item,
     set_list_item,
 )
-from secretariat.ui.widgets.rich_text_paste import insert_pasted_parts
+from secretariat.ui.widgets.rich_text_dialogs import RichTextLinkDialog, RichTextPictureDialog
+from secretariat.ui.widgets.rich_text_paste import describe_losses, insert_pasted_parts, leave_picture_line
+from secretariat.ui.widgets.rich_text_pictures import (
+    EditorPictures,
+    PictureSource,
+    ReadyPaste,
+    is_picture_file,
+    keep_stored_pictures,
+    list_local_files,
+    read_clipboard,
+    read_files,
+)
 from secretariat.ui.widgets.spell_checked_edit import SpellCheckedEdit
 
 _TYPED_STYLE = re.compile(r"[-*•]|1\.|#{1,3}")
@@ -48,7 +75,7 @@ _SPACES = (" ", "\u00a0")
 
 
 class RichTextEdit(SpellCheckedEdit):
-    """Edit formatted text that is stored as Markdown. Pasted text loses its fonts, colours and pictures.
+    """Edit formatted text that is stored as Markdown. Pasted text loses its fonts and colours.
 
     Ctrl+G or Ctrl+B toggles bold and Ctrl+I italics. « - » or « 1. » starts a list, Tab at the start of an item nests
     it, and « # » starts a heading. ``edited`` fires at each change, except those of ``set_markdown``.
@@ -61,12 +88,22 @@ class RichTextEdit(SpellCheckedEdit):
         self.setTabChangesFocus(True)
         self.document().setIndentWidth(theme.current().px(22))
         self._is_loading = False
+        self.text_number = 0  # rises when another text is loaded, into which an unfinished paste must not go
+        self._ui_context: UiContext | None = None
+        self._pictures: EditorPictures | None = None
         self.textChanged.connect(self._on_text_changed)
         theme.current().changed.connect(self._on_theme_changed)
+
+    def use_context(self, context: UiContext) -> None:
+        """Let the editor store and show pictures, and post notices. Call it before loading a text."""
+        self._ui_context = context
+        self._pictures = EditorPictures(context, self)
+        self._pictures.loaded.connect(self._show_loaded_picture)
 
     def set_markdown(self, text: str) -> None:
         """Replace the text and clear the undo history."""
         self._is_loading = True
+        self.text_number += 1
         self.clear()
 
         cursor = QTextCursor(self.document())
@@ -205,13 +242,136 @@ class RichTextEdit(SpellCheckedEdit):
         cursor.setPosition(first_cell_position)
         self.setTextCursor(cursor)
 
-    def insertFromMimeData(self, source: QMimeData) -> None:
-        """Paste without colours, fonts and pictures, as one undo step."""
-        plain = source.text()
-        parts = read_pasted_html(source.html()) if source.hasHtml() else []
-        if not parts:
-            parts = read_pasted_text(plain)
+    def edit_link(self) -> None:
+        """Ask for the link of the selection, of the link under the cursor, or of a text to insert."""
+        cursor = self.textCursor()
+        link = cursor.charFormat().anchorHref()
+        if link and not cursor.hasSelection():
+            self.setTextCursor(_select_link(cursor, link))
 
+        dialog = RichTextLinkDialog(self, link, asks_text=not self.textCursor().hasSelection())
+        dialog.chosen.connect(self.set_link)
+        dialog.open()
+
+    def set_link(self, link: str, text: str) -> None:
+        """Link the selection, or unlink it with an empty ``link``. Without a selection, insert ``text`` as a link."""
+        cursor = self.textCursor()
+        if not cursor.hasSelection():
+            self.insertFromMimeData(ReadyPaste(PastedContent(parts=(MarkdownLine((MarkdownRun(text, link=link),)),))))
+            return
+
+        text_format = QTextCharFormat()
+        text_format.setAnchor(bool(link))
+        text_format.setAnchorHref(link)
+        text_format.setToolTip(link)
+        text_format.setFontUnderline(bool(link))
+        text_format.setForeground(theme.current().color("accent_text" if link else "text"))
+        self.apply_format(text_format)
+
+    def choose_picture(self) -> None:
+        """Ask for a picture to insert or, if one is selected, for its width and its description."""
+        if self._get_selected_picture():
+            self._edit_picture()
+        elif self._ui_context is not None:
+            file = self._ui_context.ask_open(self, _("Insert a picture"), [(_("Images"), "*.png *.jpg *.jpeg")])
+            if file is not None:
+                self._paste_later(*read_files([file]), asks_details=True)
+
+    def _get_selected_picture(self) -> MarkdownRun | None:
+        cursor = self.textCursor()
+        if cursor.selectionEnd() - cursor.selectionStart() != 1 or not self.is_in_free_text():
+            return None
+        cursor.setPosition(cursor.selectionEnd())
+        return None if cursor.atBlockStart() else read_picture(cursor.charFormat())
+
+    def _select_picture_at(self, point: QPoint) -> bool:
+        """Select the picture under a point of the viewport. Return whether there is one that may be changed."""
+        layout = self.document().documentLayout()
+        in_document = point + QPoint(self.horizontalScrollBar().value(), self.verticalScrollBar().value())
+        if not layout.imageAt(in_document):
+            return False
+        position = layout.hitTest(in_document, Qt.HitTestAccuracy.ExactHit)
+        self._select_character(position)
+        return self._get_selected_picture() is not None
+
+    def _select_character(self, position: int) -> None:
+        cursor = self.textCursor()
+        cursor.setPosition(position)
+        cursor.movePosition(QTextCursor.MoveOperation.NextCharacter, QTextCursor.MoveMode.KeepAnchor)
+        self.setTextCursor(cursor)
+
+    def _edit_picture(self) -> None:
+        if picture := self._get_selected_picture():
+            position = self.textCursor().selectionStart()
+            dialog = RichTextPictureDialog(self, picture)
+            dialog.chosen.connect(partial(self._replace_picture, position))
+            dialog.open()
+
+    def _replace_picture(self, position: int, picture: MarkdownRun) -> None:
+        """Replace the nearest copy of a picture: the text may have been loaded again since it was at ``position``."""
+        positions = [at for at, shown in iter_pictures(self.document()) if shown.image == picture.image]
+        if positions and not self.isReadOnly():
+            self._select_character(min(positions, key=lambda at: abs(at - position)))
+            cursor = self.textCursor()
+            cursor.beginEditBlock()
+            insert_run(cursor, picture)
+            cursor.endEditBlock()
+            self.setTextCursor(cursor)
+
+    def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
+        """Open the width and the description of a picture."""
+        if self._select_picture_at(event.position().toPoint()):
+            self._edit_picture()
+        else:
+            super().mouseDoubleClickEvent(event)
+
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        """Offer the widths and the description on a picture."""
+        if event.reason() != QContextMenuEvent.Reason.Keyboard:
+            self._select_picture_at(event.pos())
+        picture = self._get_selected_picture()
+        if picture is None:
+            super().contextMenuEvent(event)
+            return
+
+        replace_picture = partial(self._replace_picture, self.textCursor().selectionStart())
+        menu = PlainMenu(self)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        for width in PictureWidth:
+            action = menu.addAction(_(width.label), partial(replace_picture, picture._replace(width=width)))
+            action.setCheckable(True)
+            action.setChecked(width is picture.width)
+        menu.addSeparator()
+        menu.addAction(_("Description…"), self._edit_picture)
+        menu.addAction(_("Cut"), self.cut)
+        menu.addAction(_("Copy"), self.copy)
+        menu.popup(event.globalPos())
+
+    def canInsertFromMimeData(self, source: QMimeData) -> bool:
+        """Accept text and pictures. Other files are left to the screen, which may attach them."""
+        if files := list_local_files(source):
+            return self._pictures is not None and all(map(is_picture_file, files))
+        return source.hasImage() or super().canInsertFromMimeData(source)
+
+    def insertFromMimeData(self, source: QMimeData) -> None:
+        """Paste without colours and fonts, as one undo step, and name what is left out.
+
+        With new pictures, the paste is repeated once they are stored.
+        """
+        content, sources = read_clipboard(source)
+        if sources and self._pictures is not None:
+            self._paste_later(content, sources)
+            return
+
+        content = keep_stored_pictures(content, {})
+        losses = describe_losses(content)
+        if content.parts or not losses:
+            self._insert_parts(content.parts, source)
+        if losses and self._ui_context is not None:
+            self._ui_context.notify(losses, kind="warning")
+
+    def _insert_parts(self, parts: Sequence[MarkdownPart], source: QMimeData) -> None:
+        plain = source.text()
         cursor = self.textCursor()
         cursor.beginEditBlock()
         cursor.removeSelectedText()
@@ -220,16 +380,45 @@ class RichTextEdit(SpellCheckedEdit):
         if plain.startswith(_SPACES) and not cursor.atBlockStart():
             cursor.insertText(plain[0])
         insert_pasted_parts(cursor, parts, source)
-        if plain.endswith(_SPACES) and parts:
+        if plain.endswith(_SPACES) and plain.strip():
             cursor.insertText(plain[-1])
 
         cursor.endEditBlock()
         self.setTextCursor(cursor)
         self.ensureCursorVisible()
 
-    def loadResource(self, _kind: int, _name: QUrl | str) -> QImage:
-        """Refuse to load any resource named in the text, because a path may point to another computer."""
-        return QImage()
+    def _paste_later(
+        self, content: PastedContent, sources: dict[str, PictureSource], *, asks_details: bool = False
+    ) -> None:
+        text_number = self.text_number
+
+        def paste(stored: PastedContent) -> None:
+            if text_number != self.text_number or self.isReadOnly():
+                return
+            self.insertFromMimeData(ReadyPaste(stored))
+            if asks_details and stored.parts:
+                self._select_character(self.textCursor().position() - 1)
+                self._edit_picture()
+                self.moveCursor(QTextCursor.MoveOperation.EndOfBlock)
+
+        assert self._pictures is not None
+        self._pictures.store(content, sources, paste)
+
+    def loadResource(self, _kind: int, name: QUrl | str) -> QImage:
+        """Draw a stored picture. Refuse any other resource, because a path may point to another computer."""
+        picture, _hash, width = QUrl(name).toString().partition("#")
+        if self._pictures is None or not PICTURE_NAME.fullmatch(picture):
+            return QImage()
+        return self._pictures.draw(picture, PictureWidth(width), self.devicePixelRatioF())
+
+    def _show_loaded_picture(self, name: str) -> None:
+        document = self.document()
+        kind = QTextDocument.ResourceType.ImageResource.value
+        for width in PictureWidth:
+            url = QUrl(format_resource_name(name, width))
+            document.addResource(kind, url, self.loadResource(kind, url))
+        with QSignalBlocker(self):  # the text itself has not changed
+            document.markContentsDirty(0, document.characterCount())
 
     def event(self, event: QEvent) -> bool:
         """Claim the bold and italic shortcuts, and Tab in tables and lists."""
@@ -254,6 +443,10 @@ class RichTextEdit(SpellCheckedEdit):
         elif not self._handle_structure_key(event):
             if event.text():
                 self._leave_link()
+            cursor = self.textCursor()
+            if event.text() and event.text().isprintable() and leave_picture_line(cursor):
+                self.setTextCursor(cursor)
+                self.setCurrentCharFormat(get_char_format())
             super().keyPressEvent(event)
 
     def _handle_structure_key(self, event: QKeyEvent) -> bool:
@@ -344,6 +537,20 @@ class RichTextEdit(SpellCheckedEdit):
         cursor.insertBlock(get_block_format(), get_char_format())
         self.setTextCursor(cursor)
         return True
+
+
+def _select_link(cursor: QTextCursor, link: str) -> QTextCursor:
+    """Return a cursor that selects the whole link at a cursor, whatever the styles within it."""
+    block = cursor.block()
+    for href, group in groupby(block.textFormats(), key=lambda span: span.format.anchorHref()):
+        spans = list(group)
+        start = block.position() + spans[0].start
+        end = block.position() + spans[-1].start + spans[-1].length
+        if href == link and start <= cursor.position() <= end:
+            cursor.setPosition(start)
+            cursor.setPosition(end, QTextCursor.MoveMode.KeepAnchor)
+            break
+    return cursor
 
 
 def _is_ctrl_shortcut(event: QKeyEvent, keys: tuple[Qt.Key, ...]) -> bool:

@@ -3,25 +3,48 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from textwrap import shorten
 
 from PySide6.QtCore import QMimeData
 from PySide6.QtGui import (
     QTextCursor,
 )
 
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_list
 from secretariat.core.rich_text import (
     BULLET,
     LINE_BREAK,
     MarkdownLine,
     MarkdownPart,
     MarkdownRun,
+    get_picture,
 )
+from secretariat.formats.pasted_rich_text import PastedContent
 from secretariat.ui.widgets.rich_text_blocks import (
     RichTextWriter,
     get_block_format,
     get_char_format,
     remove_list_item,
 )
+
+_MAX_NAMED_LOSSES = 4
+_MAX_QUOTE_LENGTH = 40
+
+
+def describe_losses(content: PastedContent) -> str:
+    """Return the sentence that names what a paste left out, or an empty string."""
+    quotes = [shorten(text, _MAX_QUOTE_LENGTH, placeholder="…") for text in content.struck_texts]
+    struck = [_("the struck text “{text}”", text=quote) for quote in quotes]
+    names = [*_abridge(struck), *_abridge(content.left_out)]
+    return _("Not pasted: {names}.", names=format_list(names)) if names else ""
+
+
+def _abridge(names: Sequence[str]) -> list[str]:
+    if len(names) <= _MAX_NAMED_LOSSES:
+        return list(names)
+    shown = names[: _MAX_NAMED_LOSSES - 1]
+    return [*shown, _("{count} others", count=len(names) - len(shown))]
 
 
 def _as_paragraph(part: MarkdownPart) -> MarkdownLine:
@@ -36,13 +59,22 @@ def _as_paragraph(part: MarkdownPart) -> MarkdownLine:
 
 
 def _is_plain_paragraph(part: MarkdownPart) -> bool:
-    """Return whether a part is neither a heading, a list item nor a table."""
-    return part == _as_paragraph(part)
+    """Return whether a part is neither a heading, a list item, a table nor a picture."""
+    return part == _as_paragraph(part) and not get_picture(part)
 
 
 def insert_pasted_parts(cursor: QTextCursor, parts: Sequence[MarkdownPart], source: QMimeData) -> None:
     """Insert the parts read from ``source``, within the cursor's paragraph or as paragraphs of their own."""
-    is_single_line = len(parts) == 1 and isinstance(parts[0], MarkdownLine)
+    pictures = [part for part in parts if get_picture(part)]
+    if pictures and (table := cursor.currentTable()) is not None:
+        _insert_inline(cursor, [part for part in parts if not get_picture(part)])
+        cursor.setPosition(table.lastPosition() + 1)
+        _insert_paragraphs(cursor, pictures)
+        return
+
+    if parts and not get_picture(parts[0]):
+        leave_picture_line(cursor)
+    is_single_line = len(parts) == 1 and isinstance(parts[0], MarkdownLine) and not pictures
     joins_text = is_single_line and bool(cursor.block().text())
     if joins_text and not source.hasHtml() and not _is_plain_paragraph(parts[0]):
         # Within a paragraph, a leading « - » or « 1. » stays as it was copied.
@@ -52,6 +84,18 @@ def insert_pasted_parts(cursor: QTextCursor, parts: Sequence[MarkdownPart], sour
         _insert_inline(cursor, parts)
     elif parts:
         _insert_paragraphs(cursor, parts)
+
+
+def leave_picture_line(cursor: QTextCursor) -> bool:
+    """If the cursor is beside a picture, start a paragraph on that side of it. Return whether it did."""
+    ranges = cursor.block().textFormats()
+    if cursor.hasSelection() or len(ranges) != 1 or not ranges[0].format.isImageFormat():
+        return False
+    is_before = cursor.atBlockStart()
+    cursor.insertBlock(get_block_format(), get_char_format())
+    if is_before:
+        cursor.movePosition(QTextCursor.MoveOperation.PreviousCharacter)
+    return True
 
 
 def _insert_inline(cursor: QTextCursor, parts: Sequence[MarkdownPart]) -> None:

@@ -29,6 +29,8 @@ class RichTextToolbar(QWidget):
             (_("Bullets"), RichTextEdit.toggle_list),
             (_("Numbering"), lambda target: target.toggle_list(number=1)),
             (_("Table"), RichTextEdit.insert_table),
+            (_("Link"), RichTextEdit.edit_link),
+            (_("Picture"), RichTextEdit.choose_picture),
         ):
             button = QToolButton(self)
             button.setText(text)
@@ -40,5 +42,5 @@ class RichTextToolbar(QWidget):
 
     def _apply(self, action: Callable[[RichTextEdit], None]) -> None:
         if self.editor.is_in_free_text():
-            action(self.editor)
             self.editor.setFocus()
+            action(self.editor)

@@ -24,6 +24,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
+from secretariat.ui.spell_checker import SpellChecker
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -106,15 +107,16 @@ class ReportChapterEditor(QWidget):
         self.delete_button = icon_button("trash", _("Delete the chapter"), on=self._delete)
 
         self.text = with_accessible_name(RichTextEdit(), _("Chapter text"))
+        self.text.use_context(self._context)
+        self.text.use_spell_checker(SpellChecker(self.text, self._context))
         self.text.setMinimumHeight(90)
         self.text.edited.connect(self._on_edited)
         self.title.returnPressed.connect(self.text.setFocus)
 
-        self.photo_button = button(_("Add a photo…"), "link", icon="plus", compact=True, on=self._add_photo)
         toolbar = RichTextToolbar(self.text)
         for tool in toolbar.findChildren(QToolButton):
             tool.setFocusPolicy(Qt.FocusPolicy.TabFocus)
-        self._tools = wrap_layout(row((toolbar, 1), self.photo_button))
+        self._tools = toolbar
 
         self.keep_button = button(_("Keep my text"), compact=True, on=lambda: self._end_conflict(keeps_mine=True))
         discard_button = button(_("Use their text"), compact=True, on=lambda: self._end_conflict(keeps_mine=False))
@@ -406,9 +408,3 @@ class ReportChapterEditor(QWidget):
     def _delete(self) -> None:
         forget_draft = partial(self._context.drafts.discard, self._get_draft_name(self._key))
         self._run(self._context.opened.annual_report.delete_chapter, self._key, on_done=lambda _nothing: forget_draft())
-
-    @needs(Permission.COMMON)
-    def _add_photo(self) -> None:
-        file = self._context.ask_open(self, _("Add a photo"), ((_("Photo"), "*.jpg *.jpeg *.png"),))
-        if file is not None:
-            self._run(self._context.opened.annual_report.add_photo, self._key, file)

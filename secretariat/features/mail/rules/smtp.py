@@ -11,7 +11,6 @@ DEFAULT_PORT = 465
 SMTP_PACE_S = 1.0
 MICROSOFT_MAX_BYTES = 2 * 1024 * 1024
 """Largest e-mail for Graph, which takes requests of 4 MB in which attachments are encoded in base64 twice."""
-TOO_LARGE_FOR_MICROSOFT = N_("Microsoft refuses e-mails of more than 2 MB. Remove an attachment, or make it lighter.")
 _RETRY_DELAYS = (timedelta(minutes=15), timedelta(hours=1), timedelta(hours=4), *[timedelta(days=1)] * 5)
 
 

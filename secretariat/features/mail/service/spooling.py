@@ -15,6 +15,7 @@ from secretariat.db.attachment_chunk_deduplication import BlobPacker, store_blob
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.mail.commands import QueueMailing
+from secretariat.features.mail.email_weight import EmailWeight
 from secretariat.features.mail.message_spool import MessageSpool
 from secretariat.features.mail.models import Message, MessageFile
 from secretariat.features.mail.queries.contents import (
@@ -25,7 +26,6 @@ from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules.message_states import (
     MessageState,
 )
-from secretariat.features.mail.rules.smtp import MICROSOFT_MAX_BYTES, TOO_LARGE_FOR_MICROSOFT
 from secretariat.features.mail.service.outbox_service_base import (
     build_message_columns,
 )
@@ -56,8 +56,9 @@ def spool_messages(command: QueueMailing, progress: Progress | None, *, by_micro
     reply = ""
     can_send = False
     for message in command.messages:
-        if by_microsoft and message.channel is Channel.EMAIL and _measure_email(message) > MICROSOFT_MAX_BYTES:
-            raise UserError(TOO_LARGE_FOR_MICROSOFT)
+        is_by_microsoft = by_microsoft and message.channel is Channel.EMAIL
+        if is_by_microsoft and (refusal := EmailWeight.from_message(message).find_refusal(by_microsoft=True)):
+            raise refusal
         reply = _predict_rejection(message)
         can_send = can_send or not reply
 
@@ -79,10 +80,6 @@ def spool_messages(command: QueueMailing, progress: Progress | None, *, by_micro
     return spool
 
 
-def _measure_email(message: OutgoingMessage) -> int:
-    return len(message.text) + len(message.page) + sum(len(file.content) for file in message.all_files)
-
-
 def _predict_rejection(message: OutgoingMessage) -> str:
     """Return a simulated SMTP error for an invalid address or oversized files, else an empty string."""
     if message.channel is not Channel.EMAIL:
@@ -91,7 +88,7 @@ def _predict_rejection(message: OutgoingMessage) -> str:
         check_email(message.address)
     except InvalidIdentifierError:
         return BAD_ADDRESS_REPLY
-    return TOO_LARGE_REPLY if sum(len(file.content) for file in message.all_files) > MAX_ATTACHMENT_SIZE else ""
+    return TOO_LARGE_REPLY if EmailWeight.from_message(message).size > MAX_ATTACHMENT_SIZE else ""
 
 
 def _pack_parts(

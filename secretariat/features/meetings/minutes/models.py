@@ -7,6 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.db.column_types import EnumType, UtcDateTime
 from secretariat.db.model_base import Record
+from secretariat.db.pictures import SHOWS_PICTURES
 from secretariat.features.meetings.minutes.rules.hash_chain import UpgradeFault
 from secretariat.features.meetings.rules.states import MinutesKind
 
@@ -25,7 +26,7 @@ class SignedDocument(Record):
     kind: Mapped[MinutesKind] = mapped_column(EnumType(MinutesKind), default=MinutesKind.MINUTES)
     signed_on: Mapped[date]
     after_seal: Mapped[int] = mapped_column(default=0)
-    content: Mapped[str] = mapped_column(Text)
+    content: Mapped[str] = mapped_column(Text, info=SHOWS_PICTURES)
     previous: Mapped[str] = mapped_column(default="")
     fingerprint: Mapped[str]
     pdf_digest: Mapped[str]
@@ -50,7 +51,7 @@ class Seal(Record):
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
     kind: Mapped[MinutesKind] = mapped_column(EnumType(MinutesKind), default=MinutesKind.MINUTES)
     title: Mapped[str]
-    content: Mapped[str] = mapped_column(Text)
+    content: Mapped[str] = mapped_column(Text, info=SHOWS_PICTURES)
     previous: Mapped[str] = mapped_column(default="")
     fingerprint: Mapped[str]
     pdf_digest: Mapped[str] = mapped_column(default="")

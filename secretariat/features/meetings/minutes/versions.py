@@ -8,7 +8,9 @@ from dataclasses import asdict, replace
 from datetime import date
 from typing import Any
 
-from secretariat.core.i18n import _, document_language
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, document_language
+from secretariat.core.text_pictures import list_picture_names
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_association
@@ -53,7 +55,11 @@ def add_version(
     """Archive the next version of a meeting's minutes, enter it in the minute book and lock the meeting.
 
     Its fingerprint covers the meeting's record and the ``printed`` text, which later copies and extracts quote.
+    Raises ``UserError`` if that text shows a picture that the file does not hold.
     """
+    if set(list_picture_names(printed.document.body)) - printed.document.pictures.keys():
+        raise UserError(N_("A picture of the minutes is no longer in the file. Delete it, or insert it again."))
+
     session = unit.session
     meeting.minutes_state = MinutesState.SEALED
     unit.is_undoable = False

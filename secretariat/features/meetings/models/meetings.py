@@ -11,6 +11,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
 from secretariat.db.column_types import EnumType, Identifier, Json, NormalizedString, UtcDateTime
 from secretariat.db.model_base import ANNOUNCED, DERIVED, Record
+from secretariat.db.pictures import SHOWS_PICTURES
 from secretariat.features.association.rules import BlankProxyPolicy, MeetingKind
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
@@ -223,7 +224,7 @@ class MeetingMinutes(Record):
     __extra__ = (UniqueConstraint("meeting_id"),)
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))
-    body: Mapped[str] = mapped_column(Text, default="")
+    body: Mapped[str] = mapped_column(Text, default="", info=SHOWS_PICTURES)
     chaired_by: Mapped[str] = mapped_column(default="")
     secretary: Mapped[str] = mapped_column(default="")
     scrutineers: Mapped[str] = mapped_column(default="", server_default="")  # their names, as typed

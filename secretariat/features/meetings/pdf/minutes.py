@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from enum import Enum
+
+import msgspec
 
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_date
@@ -57,7 +59,7 @@ class MinutesContent(Struct, frozen=True, kw_only=True):
     """Hold the content of printed minutes.
 
     Attributes:
-        body: Markdown text.
+        body: Markdown text, which shows ``pictures`` by name.
         state: Line under the title, such as « Projet soumis à approbation ».
         facts: (label, text) pairs: date, place, chair, secretary, quorum…
         agenda, attendees: Only in the Word copy of minutes that an earlier version finished, whose PDF is archived.
@@ -67,6 +69,7 @@ class MinutesContent(Struct, frozen=True, kw_only=True):
     letterhead: Letterhead
     title: str
     body: str
+    pictures: Mapping[str, bytes] = msgspec.field(default_factory=dict)
     subtitle: str = ""
     held_on: date | None = None  # for the running head
     state: str = ""
@@ -106,8 +109,8 @@ def _lay_out_minutes(pdf: PdfWriter, minutes: MinutesContent) -> list[Block]:
 
     signatures = build_signature_strips(pdf, minutes.signatories, signing_height=22.0)
     body_text, annexes_text = split_annexes(minutes.body)
-    body = [_keep_results_with_resolutions(block) for block in lay_out_markdown(body_text)]
-    annexes = lay_out_markdown(annexes_text)
+    body = [_keep_results_with_resolutions(block) for block in lay_out_markdown(body_text, pdf, minutes.pictures)]
+    annexes = lay_out_markdown(annexes_text, pdf, minutes.pictures)
 
     # The signatures stay together, on the same page as the last lines of the text.
     if signatures and body:
@@ -142,6 +145,7 @@ def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
         title=minutes.title,
         lines=tuple(text for text in (minutes.subtitle, minutes.state) if text),
         body=(*start, body),
+        images=minutes.pictures,
         signatories=minutes.signatories,
         appendix=tuple(appendix),
         mark=minutes.mark,

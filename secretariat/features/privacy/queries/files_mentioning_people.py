@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator
+from contextlib import suppress
+from itertools import groupby
+from operator import attrgetter
 from typing import Any
 
 import msgspec
@@ -21,7 +24,7 @@ from secretariat.features.closing.models import AccountantExport
 from secretariat.features.committees.models import Signature
 from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.mail.models import Mailing, Message, MessageFile
-from secretariat.features.mail.queries.contents import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
+from secretariat.features.mail.queries.contents import TEXT_MEDIA_TYPE, is_body, is_picture, load_message_content
 from secretariat.features.members.models import MemberPhoto
 from secretariat.features.privacy.queries.rows_mentioning_people import (
     PERSONAL_DATA_SPECS,
@@ -38,7 +41,9 @@ from secretariat.features.privacy.queries.stored_files import (
     load_digests_in_use,
     load_online_statements_with_files,
 )
+from secretariat.features.privacy.queries.text_pictures import SentPicture, load_picture_places, load_sent_pictures
 from secretariat.formats.text_extraction import FileText
+from secretariat.pdf.rich_text_to_email import find_picture_description
 
 TextExtractor = Callable[[bytes, str], FileText]
 """Callable returning the text of (content, file name)."""
@@ -66,6 +71,7 @@ class FileMentions(Struct, kw_only=True):
     enclosures: dict[str, list[int]] = msgspec.field(default_factory=dict)
     messages: set[int] = msgspec.field(default_factory=set)
     removed: set[str] = msgspec.field(default_factory=set)  # digests of attachments that are kept only for undo
+    pictures: set[str] = msgspec.field(default_factory=set)  # digests of those that e-mails show
     unread: list[str] = msgspec.field(default_factory=list)
 
 
@@ -73,6 +79,7 @@ def find_file_mentions(scan: PersonalDataScan, extract_text: TextExtractor, prog
     """Search stored files and sent messages for mentions of the scanned people, skipping their own files."""
     finder = _MentionFinder(scan, extract_text, progress)
     finder.search_files_of_others()
+    finder.search_pictures()
     finder.search_files_kept_for_undo()
     finder.search_sent_messages()
     return finder.mentions
@@ -114,6 +121,35 @@ class _MentionFinder:
             else:
                 self.mentions.documents.append((spec, row))
 
+    def search_pictures(self) -> None:
+        """List the pictures of texts and of others' e-mails, and offer to delete the latter if they bear a name."""
+        places = load_picture_places(self._session)
+        stored_digests = places.keys() & self._names_by_digest
+        self.mentions.unread += sorted(f"{self._names_by_digest[key]} · {places[key]}" for key in stored_digests)
+
+        own_message_ids = self._scan.owners[Message.__tablename__]
+        logo_digests = load_digests_in_use(self._session) - places.keys()
+        for digest, all_parts in load_sent_pictures(self._session).items():
+            if digest in logo_digests or digest not in self._names_by_digest:  # a reduced logo is not stored
+                continue
+            self.mentions.pictures.add(digest)
+            parts = (part for part in all_parts if part.message_id not in own_message_ids)
+            for title, group in groupby(parts, key=attrgetter("mailing_title")):
+                self._search_sent_picture(digest, title, list(group))
+
+    def _search_sent_picture(self, digest: str, mailing_title: str, parts: list[SentPicture]) -> None:
+        name = self._names_by_digest[digest]
+        description = ""
+        with suppress(NotFoundError):
+            page = load_message_content(self._session, self._session.get_one(Message, parts[0].message_id)).page
+            description = find_picture_description(page, load_attachment_content(self._session, digest))
+
+        title = f"{name} · {mailing_title}"
+        if contains_trace(self._scan.traces, [name, description]):
+            self.mentions.enclosures.setdefault(title, []).extend(part.part_id for part in parts)
+        else:
+            self.mentions.unread.append(title)
+
     def search_files_kept_for_undo(self) -> None:
         """Search the stored files to which no row refers any more."""
         own_digests = {
@@ -124,7 +160,7 @@ class _MentionFinder:
         photo_digests = {row["digest"] for row, _deleted_at in deleted_photos.values()}
         unused_digests = self._names_by_digest.keys() - load_digests_in_use(self._session)
 
-        for digest in sorted(unused_digests - own_digests - photo_digests):
+        for digest in sorted(unused_digests - own_digests - photo_digests - self.mentions.pictures):
             if self._search_file(digest):
                 self.mentions.removed.add(digest)
             elif digest in self._unread_digests:
@@ -138,9 +174,8 @@ class _MentionFinder:
         parts = [part for part in all_parts if part.message_id not in own_message_ids]
 
         self._search_bodies([part for part in parts if not part.name and part.media_type == TEXT_MEDIA_TYPE])
-        self._search_attachments(
-            [part for part in parts if part.name or part.media_type not in (TEXT_MEDIA_TYPE, HTML_MEDIA_TYPE)]
-        )
+        others = (part for part in parts if not is_body(part.name, part.media_type))
+        self._search_attachments([part for part in others if not is_picture(part.name, part.media_type)])
 
     def _search_bodies(self, parts: list[_PartRow]) -> None:
         for start in range(0, len(parts), _MESSAGES_PER_STEP):

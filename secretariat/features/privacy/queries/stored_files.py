@@ -24,6 +24,7 @@ from secretariat.features.privacy.queries.rows_mentioning_people import (
     get_data_spec,
     load_rows_by_column,
 )
+from secretariat.features.privacy.queries.text_pictures import load_picture_places
 
 TableRow = tuple[PersonalDataSpec, Values]
 """The declaration of a table, and one of its rows."""
@@ -60,8 +61,8 @@ def is_saved_email(name: str) -> bool:
 
 
 def load_digests_in_use(session: Session) -> set[str]:
-    """Load the attachment digests referenced by any column whose name ends in ``digest``."""
-    digests: set[str] = set()
+    """Load the attachment digests referenced by any column whose name ends in ``digest``, or shown by a text."""
+    digests = set(load_picture_places(session))
     for table in Base.metadata.tables.values():
         # An import remembers the digest of its source only to recognise it.
         if table is ImportMapping.__table__ or "id" not in table.c:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import docx
 import pytest
 from PIL import Image
-from PySide6.QtWidgets import QMenu
+from PySide6.QtWidgets import QMenu, QToolButton
 
 from secretariat.core.locale_formatting import NOTHING
 from secretariat.core.routes import YearReportRoute
@@ -261,7 +262,21 @@ def test_a_chapter_just_typed_is_in_the_word_file_with_its_photo(
     user.press("Return")
     user.type("Oui")
 
-    user.click(page.editor.photo_button)
+    (picture_button,) = (tool for tool in page.editor.findChildren(QToolButton) if tool.text() == "Image")
+    user.click(picture_button)
+    user.type("Le cap")
+    user.press("Return")
+    user.type("Bien")
+    page.editor.save_pending()
+    settle(demo_window)
+
+    service = get_app(demo_window).annual_report
+    year = service.reporting_year()
+    (chapter,) = (chapter for chapter in service.chapters(service.report(year)) if chapter.title == "Cap")
+    assert re.fullmatch(r'Oui\n\n!\[Le cap\]\(picture:\w+ "medium"\)\n\nBien', chapter.text)
+
+    service.add_photo(year, chapter.key, tmp_path / "photo.png")
+    settle(demo_window)
     (line,) = page.editor.photo_lines.values()
     user.click(line.caption)
     user.type("Vue")
@@ -271,7 +286,7 @@ def test_a_chapter_just_typed_is_in_the_word_file_with_its_photo(
     export(page, "Le rapport, pour Word")
     settle(demo_window)
     paragraphs = [paragraph.text for paragraph in docx.Document(str(tmp_path / "rapport.docx")).paragraphs]
-    assert paragraphs[paragraphs.index("Cap") :][:4] == ["Cap", "Oui !", "", "Vue"]
+    assert paragraphs[paragraphs.index("Cap") :][:6] == ["Cap", "Oui", "", "Bien !", "", "Vue"]
     assert not [name for name in demo_window.context.drafts.names() if name.startswith("report:")]
 
 

@@ -26,6 +26,7 @@ from secretariat.features.association.rows import SignerQuestion
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.common_message import can_use_bcc
 from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
+from secretariat.features.mail.email_weight import EmailWeight
 from secretariat.features.mail.family_letters import group_addressees
 from secretariat.features.mail.mail_merge import queue_mailing, send_test_email
 from secretariat.features.mail.routes import MailingRoute
@@ -318,9 +319,9 @@ class BaseComposerPage(Page):
             return self.validation.fault
 
         keys = self.enclosure_keys()
-        size = sum(len(file.content) for file in self.correspondence.attached_files if file.name in keys)
-        if size and any(map(self.recipients.gets_email, self.recipients.selected())):
-            return self.senders.check_email_size(size)
+        files = tuple(file for file in self.correspondence.attached_files if file.name in keys)
+        if files and any(map(self.recipients.gets_email, self.recipients.selected())):
+            return str(EmailWeight(files=files).find_refusal(by_microsoft=self.senders.uses_microsoft) or "")
         return ""
 
     def refresh_preview(self) -> None:
@@ -345,6 +346,7 @@ class BaseComposerPage(Page):
         """Build the request to preview a recipient's message with the selected channels and enclosures."""
         by_email = self.recipients.gets_email(reader)
         return MailPreviewRequest(
+            by_microsoft=self.senders.uses_microsoft,
             text=text.with_enclosures(self.enclosure_keys()),
             addressee=self.recipients.build_addressee(reader),
             group=self.recipients.list_sharing(reader, by_email=by_email),

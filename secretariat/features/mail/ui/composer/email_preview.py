@@ -60,11 +60,11 @@ class MailAttachmentTile(QPushButton):
             pages = _("{pages}, personalised", pages=pages)
 
         labels = column(
-            ElidedLabel(attachment.label, "medium"), ElidedLabel(pages or attachment.name, "small"), spacing=0
+            ElidedLabel(attachment.label, "medium"), ElidedLabel(pages or attachment.file.name, "small"), spacing=0
         )
         self.setLayout(row(ThemedIcon("file"), labels, spacing=10, margins=(12, 5, 12, 5)))
         self.setAccessibleName(f"{attachment.label}, {pages}")
-        self.setToolTip(attachment.name)
+        self.setToolTip(attachment.file.name)
 
     def sizeHint(self) -> QSize:
         """Return the size of the contents, capped at the maximum tile width."""
@@ -102,6 +102,8 @@ class EmailPreview(ScrollColumn):
         self._from = ElidedLabel("", "small")
         self._reader = ElidedLabel("", "strong")
         self._to = ElidedLabel("", "small")
+        self.weight = label("", "small")
+        self.weight.setToolTip(_("Size of the e-mail, with its pictures and attachments"))
         self._files = FlowLayout(spacing=8)
         self._files_box = wrap_layout(self._files)
         self.text = EmailBodyView()
@@ -112,7 +114,7 @@ class EmailPreview(ScrollColumn):
         self.card = CardPanel(margins=(24, 16, 24, 24), spacing=12)
         self.card.add(
             row((self.subject, 1), (self.edit, Qt.AlignmentFlag.AlignTop)),
-            row(self._avatar, (addresses, 1), spacing=12),
+            row(self._avatar, (addresses, 1), self.weight, spacing=12),
             self._files_box,
             divider_line(),
             self.text,

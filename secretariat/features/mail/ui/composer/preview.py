@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import partial
 
 from PySide6.QtCore import QTimer, Signal
@@ -13,16 +12,18 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QFrame, QPushButton, QWidget
 
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_file_size
 from secretariat.core.routes import PreviousPageRoute
 from secretariat.features.mail.correspondence import ObstacleSource
+from secretariat.features.mail.email_weight import EmailWeight
 from secretariat.features.mail.family_letters import address_together
 from secretariat.features.mail.ui.composer.email_preview import EmailPreview
 from secretariat.features.mail.ui.composer.rendering import (
     AttachmentPreview,
     MailPreviewRequest,
     RenderedMailPreview,
-    build_attachment_previews,
     render_mail_preview,
+    weigh_preview,
 )
 from secretariat.features.mail.ui.composer.variant_selector import TextVariantSelector
 from secretariat.ui import theme
@@ -227,7 +228,7 @@ class MailPreviewPane(QFrame):
             self._switch_view(_MAIL)
             act(
                 self._context,
-                lambda _p: build_attachment_previews(replace(preview.request, group=preview.group)),
+                lambda _p: weigh_preview(preview),
                 on_done=partial(self._on_attachments_built, preview.request),
                 owner=self,
                 lane="files",
@@ -241,9 +242,15 @@ class MailPreviewPane(QFrame):
             self.set_empty_state(_("No preview"), "")
             self._switch_view(_EMPTY)
 
-    def _on_attachments_built(self, request: MailPreviewRequest, files: Sequence[AttachmentPreview]) -> None:
+    def _on_attachments_built(
+        self, request: MailPreviewRequest, built: tuple[Sequence[AttachmentPreview], EmailWeight]
+    ) -> None:
+        files, weight = built
         if request is self._request:
             self.mail.show_files(files)
+            self.mail.weight.setText(format_file_size(weight.size))
+            if refusal := weight.find_refusal(by_microsoft=request.by_microsoft):
+                self.fault.set_result("bad", str(refusal))
 
     # Pages
 

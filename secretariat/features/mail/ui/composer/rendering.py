@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import io
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 from secretariat.core.errors import UserError
 from secretariat.core.structs import Struct
 from secretariat.features.mail.common_message import find_bcc_addressee
 from secretariat.features.mail.correspondence import Correspondence
-from secretariat.features.mail.rows import Addressee, Enclosure
+from secretariat.features.mail.email_weight import EmailWeight
+from secretariat.features.mail.mail_merge import build_email
+from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
 from secretariat.pdf.enclosures import count_pdf_pages, sanitize_pdf
 from secretariat.pdf.letter_content import (
     Letter,
@@ -29,6 +32,7 @@ class MailPreviewRequest(Struct, frozen=True, kw_only=True):
     by_email: bool
     keys: Collection[str]
     prefers_bcc: bool = False
+    by_microsoft: bool = False
     fits_whole_page: bool = False  # however small the page becomes
 
 
@@ -48,7 +52,7 @@ class AttachmentPreview(Struct, frozen=True, kw_only=True):
     label: str
     owner: str  # the person whose paper it is, or empty
     is_personal: bool
-    name: str
+    file: MailAttachment
     pages: bytes
     page_count: int
 
@@ -87,6 +91,14 @@ def find_longer_letters(
     return tuple(addressee.name for addressee, count in zip(addressees, counts, strict=True) if count > min(counts))
 
 
+def weigh_preview(preview: RenderedMailPreview) -> tuple[tuple[AttachmentPreview, ...], EmailWeight]:
+    """Build the attachments of a previewed e-mail, and weigh it with them."""
+    assert preview.letter is not None
+    attachments = build_attachment_previews(replace(preview.request, group=preview.group))
+    email = replace(build_email(preview.letter), files=tuple(attachment.file for attachment in attachments))
+    return attachments, EmailWeight.from_message(email)
+
+
 def build_attachment_previews(request: MailPreviewRequest) -> tuple[AttachmentPreview, ...]:
     """Build the previews of the files attached to one recipient's e-mail, in order."""
     previews = []
@@ -119,7 +131,7 @@ def _build_enclosure_previews(request: MailPreviewRequest, enclosure: Enclosure)
                 label=enclosure.label,
                 owner=owner,
                 is_personal=enclosure.is_personal and not group[0].is_in_bcc,
-                name=file.name,
+                file=file,
                 pages=pages,
                 page_count=count_pdf_pages(pages) if pages else 0,
             )

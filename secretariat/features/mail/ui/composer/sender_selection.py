@@ -9,10 +9,6 @@ from secretariat.core.structs import Struct
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.account_storage import DRAFTS
 from secretariat.features.mail.accounts import MailAccount
-from secretariat.features.mail.rules.smtp import (
-    MICROSOFT_MAX_BYTES,
-    TOO_LARGE_FOR_MICROSOFT,
-)
 from secretariat.features.mail.ui.send_summary_text import format_sending_duration
 from secretariat.ui.context import UiContext
 
@@ -81,12 +77,11 @@ class SenderSettings:
         key = self.current_key()
         return next((saved for saved in self._storage.list_confirmed() if saved.address == key), None)
 
-    def check_email_size(self, size: int) -> str:
-        """Return why the chosen account cannot send an e-mail of this many bytes, or an empty string."""
-        if size <= MICROSOFT_MAX_BYTES:
-            return ""
-        microsoft_addresses = [saved.address for saved in self._storage.list_confirmed() if saved.uses_microsoft]
-        return _(TOO_LARGE_FOR_MICROSOFT) if self.current_key() in microsoft_addresses else ""
+    @property
+    def uses_microsoft(self) -> bool:
+        """Return whether the chosen account sends through Microsoft, which takes only light e-mails."""
+        account = self._find_current_account()
+        return account is not None and account.uses_microsoft
 
     def format_sending_time(self, emails: int, now: datetime) -> str:
         """Describe how long sending this many e-mails takes with the chosen account; empty for drafts."""

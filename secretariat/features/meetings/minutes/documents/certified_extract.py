@@ -148,6 +148,7 @@ def build_certified_extract(
         subtitle=capitalise_first(format_long_date(minutes.held_on)),
         held_on=minutes.held_on,
         facts=source.facts,
+        pictures=source.pictures,
         body="\n\n".join(filter(None, blocks)),
         signatories=signatories,
     )

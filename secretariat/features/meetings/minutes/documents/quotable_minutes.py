@@ -62,6 +62,9 @@ class QuotableMinutes(Struct, frozen=True, kw_only=True):
         """Return the resolutions that have these numbers, and the elections if asked, in the order of the minutes."""
         return [vote for vote in self.votes if vote.number in numbers or (with_elections and vote.is_election)]
 
+    def with_pictures(self, pictures: Mapping[str, bytes]) -> QuotableMinutes:
+        return replace(self, document=replace(self.document, pictures=pictures))
+
     def to_json(self) -> dict[str, Any]:
         """Return the text as plain values, without pictures or embedded files. The keys are a file format."""
         document = self.document

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_change, load_row_changes
+from secretariat.db.pictures import list_picture_digests
 from secretariat.features.meetings.minutes.models import Seal, SignedDocument
 from secretariat.features.meetings.minutes.queries.record_to_seal import load_record_to_seal
 from secretariat.features.meetings.minutes.rules.hash_chain import ChainLink, compute_chain_fingerprint
@@ -71,7 +72,8 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
         stated = {"signed_on": document.signed_on.isoformat(), "after_seal": document.after_seal}
         link = build_link(document, numbers.get(document.pdf_digest), stated)
         link = replace(link, has_annexes=all(hash_attachment(digest) == digest for digest in _list_annexes(document)))
-        signed.append(link)
+        pictures = list_picture_digests(document.content)
+        signed.append(replace(link, has_pictures=all(hash_attachment(digest) == digest for digest in pictures)))
     return tuple(seals), tuple(signed)
 
 

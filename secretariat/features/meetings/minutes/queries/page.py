@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _, document_language
 from secretariat.core.locale_formatting import format_long_date, format_time, join_details
 from secretariat.core.text_normalization import capitalise_first
+from secretariat.db.pictures import load_pictures
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_logo
 from secretariat.features.association.rules import ASSEMBLIES
@@ -151,4 +152,5 @@ def load_quotable_page(session: Session, meeting: Meeting, page: MinutesPage) ->
     """Lay a page out under the letterhead, with the passages that extracts quote."""
     letterhead = build_letterhead(load_minutes_association(session, meeting.id), load_logo(session))
     of_meeting = format_of_meeting(meeting.kind, load_committee_name(session, meeting), meeting.title)
-    return build_quotable_minutes(page, letterhead, meeting.reference, of_meeting)
+    minutes = build_quotable_minutes(page, letterhead, meeting.reference, of_meeting)
+    return minutes.with_pictures(load_pictures(session, minutes.document.body))

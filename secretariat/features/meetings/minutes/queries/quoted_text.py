@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.attachments import load_attachment_content
+from secretariat.db.pictures import load_pictures
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
 from secretariat.features.meetings.minutes.models import SignedDocument
 from secretariat.features.meetings.minutes.queries.last_version import find_last_content, find_last_document
@@ -46,7 +47,8 @@ def load_quoted_text(session: Session, meeting: Meeting, today: date) -> Quotabl
     digest = document.logo_digest if isinstance(document, SignedDocument) else None
     logo = load_attachment_content(session, digest) if digest else None
     typed_text = content.record["minutes"]["text"] if content.draft is None else content.draft
-    return QuotableMinutes.from_json(content.printed, logo, typed_text)
+    minutes = QuotableMinutes.from_json(content.printed, logo, typed_text)
+    return minutes.with_pictures(load_pictures(session, minutes.document.body))
 
 
 def load_draft_text(session: Session, meeting: Meeting, today: date) -> QuotableMinutes:

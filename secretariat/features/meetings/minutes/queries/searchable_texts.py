@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.core.text_pictures import strip_pictures
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.models.meetings import MeetingAgendaItem, MeetingMinutes
 from secretariat.features.meetings.models.voting import Resolution
@@ -22,4 +23,4 @@ def iter_meeting_texts(session: Session) -> Iterator[tuple[int, str]]:
         select(Resolution.meeting_id, Resolution.title, Resolution.own_text),
     ):
         for meeting_id, *parts in session.execute(query):
-            yield meeting_id, strip_blocks("\n".join(filter(None, parts)))
+            yield meeting_id, strip_pictures(strip_blocks("\n".join(filter(None, parts))))

@@ -79,6 +79,7 @@ class ChainLink(Struct, frozen=True, kw_only=True):
     is_marked: bool
     record: Mapping[str, Any] | None = None
     has_annexes: bool = True
+    has_pictures: bool = True
     sealed_at: datetime | None = None
     upgrade_fault: UpgradeFault | None = None
 
@@ -209,6 +210,8 @@ def _find_flaw(link: ChainLink, previous: str, previous_pdf: str) -> str | None:
         return N_("{paper}: the archived PDF was changed.")
     if not link.has_annexes:
         return _ANNEX_CHANGED
+    if not link.has_pictures:
+        return N_("{paper}: a picture was changed or deleted.")
 
     if link.record is None:
         return None

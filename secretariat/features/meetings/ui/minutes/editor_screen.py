@@ -106,6 +106,7 @@ class MinutesView(Panel):
         self._reload_timer = make_debounce_timer(self, _RELOAD_PAUSE_MS, self._query.refresh)
 
         self.text = MinutesTextEdit()
+        self.text.use_context(context)
         self.text.use_spell_checker(SpellChecker(self.text, context))
         self.passages = PassageActions(context, self.text, self._when_started)
         self.workflow = MinutesWorkflow(context, self, self._when_saved)

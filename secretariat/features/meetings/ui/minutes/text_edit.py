@@ -63,7 +63,6 @@ class MinutesTextEdit(NotesEdit):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.setAccessibleName(_("Text of the minutes"))
-        self.setAcceptDrops(False)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.viewport().setMouseTracking(True)
 
@@ -90,6 +89,7 @@ class MinutesTextEdit(NotesEdit):
     def reset(self) -> None:
         """Clear the editor and make it read-only until other minutes are loaded."""
         self._passages = None
+        self.text_number += 1
         self._awaited_key = ""
         self._set_locked(True)
         self._render("", None)
