@@ -19,7 +19,7 @@ class PictureWidth(TextChoices):
     """The width of a picture in its text."""
 
     SMALL = "small", N_("Small")
-    MEDIUM = "medium", N_("Medium")
+    MEDIUM = "medium", N_("Medium width")
     FULL = "full", N_("Full width")
 
 

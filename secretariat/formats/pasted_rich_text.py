@@ -302,7 +302,7 @@ class _PastedHtmlReader(HTMLParser):
         elif description and not any(character.isascii() or character.isalnum() for character in description):
             self.handle_data(description)  # an emoji
         elif self._open[-1].is_struck:
-            self.struck_texts[-1] += f" {description or _('Picture')} "
+            self.struck_texts[-1] += " " + (description or _("Picture")) + " "
         elif address and pixels > _MAX_SPACER_WIDTH:
             self._runs.append(MarkdownRun(description, image=address, width=width))
 

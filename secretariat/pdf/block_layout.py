@@ -145,7 +145,7 @@ def keep_last_lines_with_next(blocks: Sequence[Block], count: int = 4) -> list[B
         for index in reversed(range(len(strips))):
             if remaining and not strips[index].is_gap:
                 strips[index] = strips[index]._replace(keeps_with_next=True)
-                remaining -= 1
+                remaining = 0 if strips[index].pictures else remaining - 1  # a picture fills enough of the page
         kept.insert(0, replace(block, strips=tuple(strips)))
     return kept
 

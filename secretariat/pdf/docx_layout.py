@@ -288,7 +288,8 @@ class DocxLayout:
     def _add_figure(self, content: bytes, run: MarkdownRun) -> None:
         caption = "" if run.width else run.text
         paragraph = self.file.add_paragraph(style="Body Text")
-        paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
+        if not run.width:
+            paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
         paragraph.paragraph_format.keep_with_next = bool(caption)
         width, height = fit_printed_picture(run, measure_picture(content))
         _add_picture(paragraph, content, width, height, run.text)

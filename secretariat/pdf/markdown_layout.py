@@ -142,7 +142,8 @@ class _MarkdownLayout:
         name, width_px, height_px = image
         width, height = fit_printed_picture(run, (width_px, height_px))
         caption = "" if run.width else run.text
-        picture = PlacedPicture(name, MARGIN + (TEXT_WIDTH - width) / 2, 0.0, width, height, run.text or _("Photo"))
+        left = MARGIN if run.width else MARGIN + (TEXT_WIDTH - width) / 2
+        picture = PlacedPicture(name, left, 0.0, width, height, run.text or _("Photo"))
         self._strips.append(Strip(height + 1.0, pictures=(picture,), keeps_with_next=bool(caption)))
 
         for rank, line in enumerate(break_lines(caption, 8.5, TEXT_WIDTH) if caption else ()):

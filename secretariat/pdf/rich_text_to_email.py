@@ -173,7 +173,7 @@ def _render_html_picture(picture: MarkdownRun, content: bytes | None) -> str:
         f'<img src="cid:{compute_content_id(content)}" alt="{escape(picture.text)}" width="{width:.0f}" '
         f'style="width:100%;max-width:{width:.0f}px;height:auto;border:0">'
     )
-    return f'<p align="center" style="{PARAGRAPH_STYLE}">{image}</p>'
+    return f'<p style="{PARAGRAPH_STYLE}">{image}</p>'
 
 
 def find_picture_description(page: str, picture: bytes) -> str:

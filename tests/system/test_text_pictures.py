@@ -21,18 +21,19 @@ from secretariat.core.errors import UserError
 from secretariat.core.rich_text import parse_markdown
 from secretariat.db.attachments import attachment
 from secretariat.features.annual_report.commands import SaveReportChapter
-from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.mail.email_weight import EmailWeight
+from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.mail.sender import MailSender
 from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules.members import State
+from secretariat.features.members.rules.members import Channel, State
 from secretariat.pdf.rich_text_to_email import render_parts_html
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, mail_server
 from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.full_export import export
 from tests.helpers.services.holding import write_notes
 from tests.helpers.services.mail_sample import account, build_email, queue_messages
@@ -45,7 +46,7 @@ pytestmark = pytest.mark.gate
 def anne(app: Application) -> int:
     create_club(app)
     president = add_person(app, "Anne Royer", civility="Mme", email="anne@example.org")
-    app.committees.name_officers(NameOfficers(officers=((MandateFunction.PRESIDENT, president),)))
+    enter_officers(app, ((MandateFunction.PRESIDENT, president),))
     return president
 
 
@@ -156,6 +157,21 @@ def test_a_draft_carries_its_pictures(app: Application, anne: int, tmp_path: Pat
 
     draft = message_from_bytes(file.read_bytes(), policy=policy.default)
     assert list_inline_pictures(draft) == [load_picture(app, markdown)]
+
+
+def test_a_message_shows_its_picture_in_the_email_and_in_the_letter(
+    app: Application, anne: int, tmp_path: Path
+) -> None:
+    markdown = add_picture(app, make_picture())
+    text = app.member_letters.build_letters([anne], "letter")
+    text = text.with_pictures(app.pictures.load(markdown)).with_body(markdown)
+    letters = tmp_path / "lettres.pdf"
+
+    mailing = queue_mailing(app, text, {anne: (Channel.EMAIL, Channel.PAPER)}, enclosures=(), letters_to=letters)
+
+    (file,) = app.draft_files.write(mailing, tmp_path / "drafts")
+    assert list_inline_pictures(message_from_bytes(file.read_bytes())) == [load_picture(app, markdown)]
+    assert [image.image.size for page in PdfReader(letters).pages for image in page.images] == [(300, 200)]
 
 
 def test_the_heaviest_picture_or_file_of_a_refused_email_is_named(app: Application, anne: int) -> None:

@@ -66,7 +66,7 @@ def _add_mailing(archive: ExportArchive, folder: ArchivePath, mailing: Mailing, 
         for picture in content.pictures:
             if picture not in added_pictures:
                 added_pictures.add(picture)
-                archive.add_file((*folder, f"{_('Picture')}.{get_picture_extension(picture)}"), picture)
+                archive.add_file((*folder, _("Picture") + f".{get_picture_extension(picture)}"), picture)
 
         # An attachment that everybody received is added once. A card stays out, since its signed code opens check-in.
         for file in content.files:

@@ -169,9 +169,6 @@ class EmailBodyView(QTextBrowser):
         ratio = self.devicePixelRatioF()
         scaled = image.scaledToWidth(max(1, int(width * ratio)), Qt.TransformationMode.SmoothTransformation)
         scaled.setDevicePixelRatio(ratio)
-        centred = QTextBlockFormat()
-        centred.setAlignment(Qt.AlignmentFlag.AlignHCenter)
-        cursor.mergeBlockFormat(centred)
         cursor.insertImage(scaled, f"{picture.image}/{picture.width}")
 
     def _insert_list(self, cursor: QTextCursor, part: LetterList) -> None:

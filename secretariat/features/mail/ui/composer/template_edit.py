@@ -90,6 +90,7 @@ class TemplateTextEdit(RichTextEdit):
     def set_markdown(self, text: str) -> None:
         """Load a template and clear the undo history."""
         self._loaded_sources.clear()
+        self.text_number += 1
         with QSignalBlocker(self):
             self.replace_markdown(text)
         self.document().clearUndoRedoStacks()

@@ -128,6 +128,7 @@ class ComposerTextEditor(QFrame):
 
         checker = SpellChecker(self, context)
         self.subject.use_spell_checker(checker)
+        self.body_editor.use_context(context)
         self.body_editor.use_spell_checker(checker)
         self.body_editor.editor_added.connect(lambda editor: editor.use_spell_checker(checker))
 
