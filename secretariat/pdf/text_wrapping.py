@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache, partial
 from itertools import groupby
+from operator import attrgetter
 from typing import NamedTuple
 
 from secretariat.core.rich_text import LINE_BREAK, Runs, format_printed_address, get_shown_text, join_run_texts
@@ -45,7 +46,7 @@ def break_runs(runs: Runs, size: float, width_mm: float) -> tuple[TextLine, ...]
 def to_spans(runs: Runs) -> TextLine:
     """Return runs as (face, text) spans, with the address after each link."""
     spans: list[TextSpan] = []
-    for link, group in groupby(runs, key=lambda run: run.link):
+    for link, group in groupby(runs, key=attrgetter("link")):
         linked = tuple(group)
         spans += [(_FACES[run.is_bold, run.is_italic], get_shown_text(run).replace(LINE_BREAK, "\n")) for run in linked]
         if link:

@@ -189,23 +189,39 @@ def _build_parts(pieces: Sequence[tuple[_Slot, str]]) -> Iterator[MarkdownPart]:
     elif part is not None:
         lines: list[list[tuple[_Slot, str]]] = [[]]
         for slot, text in pieces:
-            first, *others = _EMPTY_LINES.split(text) if "\n" in text and part.number is None else (text,)
-            lines[-1].append((slot, first))
-            lines += ([(slot, other)] for other in others)
+            if "\n" in text and part.number is None:
+                first, *others = _EMPTY_LINES.split(text)
+                lines[-1].append((slot, first))
+                lines += ([(slot, other)] for other in others)
+            else:
+                lines[-1].append((slot, text))
         yield from (part._replace(runs=runs) for runs in map(_join_pieces, lines) if runs)
 
 
 def _join_pieces(pieces: Iterable[tuple[_Slot, str]]) -> Runs:
-    """Return the runs of a line or a cell, with French typography."""
-    runs = []
-    for style, group in groupby(pieces, key=lambda piece: piece[0].style):
-        text = "".join([text for _slot, text in group])
-        if "\n" in text:
-            text = _NEWLINE.sub(" ", text)
-        if _LIST_BREAK in text:
-            text = _LIST_BREAKS.sub(LINE_BREAK, text)
-        runs.append(style._replace(text=drop_repeated_association(add_non_breaking_spaces(text))))
-    return normalize_runs(runs)
+    """Return the runs of a line or a cell."""
+    styles: list[MarkdownRun] = []
+    texts: list[str] = []
+    for slot, text in pieces:
+        if styles and slot.style == styles[-1]:
+            texts[-1] += text
+        elif text or slot.style.image:
+            styles.append(slot.style)
+            texts.append(text)
+
+    runs = tuple(map(_build_run, styles, texts))
+    has_outer_space = runs and (runs[0].text[:1].isspace() or runs[-1].text[-1:].isspace())
+    return normalize_runs(runs) if has_outer_space else runs
+
+
+@lru_cache(maxsize=256)
+def _build_run(style: MarkdownRun, text: str) -> MarkdownRun:
+    """Return a run with French typography. Most are the same for all recipients."""
+    if "\n" in text:
+        text = _NEWLINE.sub(" ", text)
+    if _LIST_BREAK in text:
+        text = _LIST_BREAKS.sub(LINE_BREAK, text)
+    return MarkdownRun(drop_repeated_association(add_non_breaking_spaces(text)), *style[1:])
 
 
 def _split_at_placeholders(kind: TemplateType, text: str) -> list[tuple[Placeholder | None, str]]:
@@ -266,6 +282,7 @@ environment = ImmutableSandboxedEnvironment(
     undefined=StrictUndefined, autoescape=False, trim_blocks=False, finalize=_prepare_value
 )
 
+environment.globals.clear()  # letters need none, and they would be copied for each recipient
 environment.filters |= {word: partial(prefix_with_elision, word) for word in ("de", "le", "que")}
 
 
