@@ -19,6 +19,7 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
 from secretariat.core.structs import Struct
+from secretariat.core.text_pictures import list_picture_names
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
 from secretariat.features.mail.account_verification import send_test
 from secretariat.features.mail.ballot_links import hide_typed_links, list_text_links, may_hold_ballot_link
@@ -291,6 +292,11 @@ def _assign_to_second_parent(email: OutgoingMessage, children: Sequence[Addresse
     )
 
 
+def _load_pictures(app: Application, text: Correspondence) -> Correspondence:
+    """Return a correspondence with all the pictures of its text, which may have been added since it was loaded."""
+    return text.with_pictures(app.pictures.load(text.body)) if list_picture_names(text.body) else text
+
+
 def _compute_digest(files: Sequence[MailAttachment]) -> str:
     """Return the SHA-256 of the first file, the recipient's own document; empty without files."""
     return sha256(files[0].content).hexdigest() if files else ""
@@ -319,7 +325,7 @@ def queue_mailing(
         held_s: Seconds to wait before sending.
     """
     progress = progress or Progress()
-    text = text.with_enclosures(enclosures)
+    text = _load_pictures(app, text).with_enclosures(enclosures)
     mail_merge = MailMerge(
         text=text, channels_by_party=channels_by_party, enclosures=enclosures, prefers_bcc=prefers_bcc and not sender
     )
@@ -358,7 +364,7 @@ def send_test_email(
     if account is None:
         raise UserError(N_("Choose an address to send from first."))
 
-    text = text.with_enclosures(enclosures)
+    text = _load_pictures(app, text).with_enclosures(enclosures)
     email, *others = MailMerge(text=text, channels_by_party={}, enclosures=enclosures).build_emails(
         [replace(recipient, channel=Channel.EMAIL) for recipient in group]
     )

@@ -38,6 +38,7 @@ from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.rich_text_blocks import (
+    PASSAGE_PROPERTY,
     RichTextWriter,
     format_resource_name,
     get_block_format,
@@ -466,7 +467,8 @@ class RichTextEdit(SpellCheckedEdit):
         if link and not cursor.hasSelection():
             is_last = cursor.atBlockEnd() or not cursor.movePosition(QTextCursor.MoveOperation.NextCharacter)
             if is_last or cursor.charFormat().anchorHref() != link:
-                self.setCurrentCharFormat(get_char_format(heading=cursor.blockFormat().headingLevel()))
+                plain = MarkdownRun("", passage=self.currentCharFormat().stringProperty(PASSAGE_PROPERTY))
+                self.setCurrentCharFormat(get_char_format(plain, heading=cursor.blockFormat().headingLevel()))
 
     def _handle_tab(self, event: QKeyEvent) -> bool:
         """Move between cells or nest a list item. Return False to let the key move the focus."""

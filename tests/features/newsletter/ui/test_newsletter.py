@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from io import BytesIO
 from pathlib import Path
 
 import pytest
+from pypdf import PdfReader
+from PySide6.QtGui import QGuiApplication, QImage
 from PySide6.QtWidgets import QCheckBox
 
 from secretariat import bootstrap
@@ -12,7 +15,9 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.newsletter.routes import NewsletterRoute
+from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.ui import NewsletterPage
+from secretariat.pdf.letter_to_email import render_letter_html
 from secretariat.shell.ui.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
@@ -88,6 +93,29 @@ def test_an_empty_newsletter_does_not_preview_the_previous_message(
     composer = write(window, user, page)
     assert not composer.message.mail.isVisible()
     assert not composer.message.pages.isVisible()
+
+
+def test_a_pasted_picture_is_previewed_printed_and_kept_with_the_template(
+    window: MainWindow, user: SimulatedUser, home: Path
+) -> None:
+    composer = write(window, user, open_page(window, user, home, is_club=True))
+    composer.editing.open()
+    user.wait(400)
+    picture = QImage(90, 60, QImage.Format.Format_RGB32)
+    picture.fill("red")
+    QGuiApplication.clipboard().setImage(picture)
+    user.press("End", "Ctrl+V")
+    user.wait(600)
+    composer.editing.editor.save_template_box.setChecked(True)
+    composer.editing.editor.accept()
+    user.wait(600)
+    assert "\ufffc" in composer.message.mail.text.toPlainText()
+
+    for letters in (composer.correspondence, window.context.opened.service(NewsletterService).build_letters()):
+        assert "<img" in render_letter_html(letters.build_email_letter(letters.addressees[:1]))
+        pages = BytesIO()
+        letters.write_pages(pages, letters.addressees[:1], ())
+        assert [image.image.size for image in PdfReader(pages).pages[0].images] == [(90, 60)]
 
 
 def test_news_typed_in_the_composer_goes_to_all_and_the_preview_tells_who_gets_the_tender(

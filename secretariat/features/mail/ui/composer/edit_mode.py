@@ -97,7 +97,7 @@ class ComposerEditMode(QObject):
         self._changed: tuple[str, datetime] | None = None  # author and time of the last change
         self.is_email_only = False  # the previewed recipient gets no PDF or paper letter
         self._overrides: dict[str, tuple[str, str]] = {}  # (subject, body) accepted for this mailing, by kind
-        self._pictures: Mapping[str, bytes] = {}
+        self._pictures: dict[str, bytes | None] = {}  # None while one is read, or if it is no longer stored
 
     @property
     def editor(self) -> ComposerTextEditor:
@@ -146,6 +146,7 @@ class ComposerEditMode(QObject):
             self._revert_text()
             self._show_recipients()
         self._overrides.clear()
+        self._pictures.clear()
 
     def to_draft(self) -> list[str]:
         """Return the [subject, body] accepted for this mailing, or an empty list."""
@@ -467,8 +468,22 @@ class ComposerEditMode(QObject):
             return replace(text, subject=subject, body=body, obstacle=str(error), remedy=ObstacleSource.TEXT)
 
     def _with_pictures(self, text: Correspondence, body: str) -> Correspondence:
-        """Give a correspondence the pictures of a body, which are read again only when there is a new one."""
+        """Give a correspondence the pictures of a body. New ones are read in the background, and follow."""
         names = list_picture_names(body)
+        if not names:
+            return text
         if not self._pictures.keys() >= set(names):
-            self._pictures = self._context.opened.pictures.load(body)
-        return text.with_pictures({name: self._pictures[name] for name in names if name in self._pictures})
+            self._pictures |= {name: None for name in names if name not in self._pictures}
+            app = self._context.opened
+            act(self._context, lambda _p: app.pictures.load(body), on_done=self._on_pictures_read, owner=self._page)
+        return text.with_pictures({name: picture for name in names if (picture := self._pictures[name])})
+
+    def _on_pictures_read(self, pictures: Mapping[str, bytes]) -> None:
+        self._pictures |= pictures
+        text = self._composer.correspondence
+        if text is None or not any(name in text.body for name in pictures):
+            return
+        self._composer.correspondence = self._with_pictures(text, text.body)
+        self._composer.refresh_preview()
+        if not self.is_open:
+            self._composer.start_validation()

@@ -43,12 +43,12 @@ from secretariat.ui.widgets.rich_text_blocks import (
     get_block_format,
     get_char_format,
     get_field_source,
+    insert_run,
     iter_spans,
     read_runs,
     remove_list_item,
 )
 from secretariat.ui.widgets.rich_text_edit import ENTER, RichTextEdit
-from secretariat.ui.widgets.rich_text_paste import insert_pasted_parts
 
 _TEMPLATE_MIME_TYPE = "application/x-secretariat-letter"
 
@@ -70,7 +70,7 @@ def set_case_path(cursor: QTextCursor, path: CasePath) -> None:
 
 def insert_runs(cursor: QTextCursor, runs: Runs) -> None:
     for run in runs:
-        cursor.insertText(run.text, get_char_format(run, heading=cursor.blockFormat().headingLevel()))
+        insert_run(cursor, run, heading=cursor.blockFormat().headingLevel())
 
 
 def read_parts(document: QTextDocument) -> list[MarkdownPart]:
@@ -205,24 +205,18 @@ class TemplateTextEdit(RichTextEdit):
 
         cursor.beginEditBlock()
         if source.hasFormat(_TEMPLATE_MIME_TYPE):
-            self._paste_template(cursor, source)
+            self._insert_parts(self._read_copied_parts(source), source)
         else:
             super().insertFromMimeData(source)
         end = self.textCursor().position()
-        if path and (is_within or self.document().findBlock(start).contains(end)):
-            self.enclose(start, end, path)
+        first = self.document().findBlock(start)
+        if path and (is_within or first.contains(end) or start > first.position()):
+            self.enclose(start, end if is_within else min(end, first.position() + first.length() - 1), path)
         cursor.endEditBlock()
         self.ensureCursorVisible()
 
-    def _paste_template(self, cursor: QTextCursor, source: QMimeData) -> None:
-        parts = read_template(bytes(source.data(_TEMPLATE_MIME_TYPE).data()).decode(), self.values)
-        cursor.removeSelectedText()
-        if source.text().startswith(" "):
-            cursor.insertText(" ")
-        insert_pasted_parts(cursor, parts, source)
-        if source.text().endswith(" ") and source.text().strip():
-            cursor.insertText(" ")
-        self.setTextCursor(cursor)
+    def _read_copied_parts(self, source: QMimeData) -> list[MarkdownPart]:
+        return read_template(bytes(source.data(_TEMPLATE_MIME_TYPE).data()).decode(), self.values)
 
     def iter_paths(self, start: int, end: int) -> Iterator[tuple[int, int, CasePath]]:
         """Yield (start, end, enclosing passages) for each stretch of text in a range."""
@@ -311,7 +305,7 @@ class PhraseEdit(TemplateTextEdit):
     def insertFromMimeData(self, source: QMimeData) -> None:
         """Paste text on one line; fields that were copied in a template stay fields."""
         if source.hasFormat(_TEMPLATE_MIME_TYPE):
-            parts = read_template(bytes(source.data(_TEMPLATE_MIME_TYPE).data()).decode(), self.values)
+            parts = self._read_copied_parts(source)
         else:
             parts = read_pasted_text(source.text())
         runs = [run for run in flatten_parts(parts) if not run.image]
