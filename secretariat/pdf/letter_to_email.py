@@ -163,7 +163,7 @@ def _reduce_logo(logo: bytes | None) -> bytes | None:
 @lru_cache(maxsize=4)
 def _render_head(head: Letterhead, accent: str) -> str:
     """Render the association's logo and name, above a rule in its colour."""
-    style = f"padding:0 0 10px;border-bottom:3px solid {accent};font-family:Arial,sans-serif"
+    style = f"padding:0 0 10px;border-bottom:3px solid {accent};font-family:Arial,Helvetica,sans-serif"
     cells = f'<td style="{style};font-size:17px;line-height:1.25"><b>{escape(head.name)}</b></td>'
     if logo := _reduce_logo(head.logo):
         pixels_across, pixels_down = measure_picture(logo)

@@ -31,7 +31,7 @@ from secretariat.pdf.image_sanitizing import measure_picture
 
 PAGE_WIDTH = 600
 PARAGRAPH_STYLE = "margin:0 0 12px"
-CELL_STYLE = "vertical-align:top;font-family:Arial,sans-serif"  # Outlook's tables inherit no font
+CELL_STYLE = "vertical-align:top;font-family:Arial,Helvetica,sans-serif"  # Outlook's tables inherit no font
 _WRAP_WIDTH = 72
 _MAX_TABLE_WIDTH = 78
 _HEADING_SIZES = {1: 22, 2: 18, 3: 16}
