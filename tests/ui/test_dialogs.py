@@ -366,9 +366,11 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     ),
     OnlineVoteDialog: on_meeting(lambda page, _detail: page.context.go_to(OnlineVotingRoute())),
     SecondMeetingDialog: on_meeting(open_second_meeting_dialog),
-    ApproveDialog: on_meeting(lambda page, detail: ApproveDialog(page.context, page, detail, (), print).open()),
+    ApproveDialog: on_meeting(lambda page, detail: ApproveDialog(page.context, page, detail, ())),
     FinishDialog: on_meeting(
-        lambda page, detail: FinishDialog(page.context, page, detail, (), print, "", ("3. Budget",)).open()
+        lambda page, detail: FinishDialog(
+            page.context, page, detail, page.app.minutes.page(detail.id), "", ("3. Budget",)
+        )
     ),
     MailAccountDialog: on_mail(lambda page, _row: open_account_dialog(page, page.context)),
     MarkSentDialog: on_mail(

@@ -49,6 +49,11 @@ def test_the_quorum_and_the_opening_add_the_absent_online_voters(
     remarks = {row.number.lstrip("0"): row.stay for row in sample.app.meetings.attendance_sheet(sample.meeting).rows}
     assert {number for number, remark in remarks.items() if remark == f"A voté {way}"} == {"1", "5", "6"}
 
+    sample.app.meetings.set_attendees_listed(sample.meeting, True)
+    names = [entry.name for entry in sample.app.meetings.roll(sample.meeting).entries if int(entry.number) in (5, 6)]
+    (line,) = (line for line in read_minutes(sample.app, sample.meeting).splitlines() if f"**Vote {way}** (2)" in line)
+    assert [name in line for name in names] == [True, True]
+
 
 def test_a_quorum_that_needs_the_online_voters_is_never_called_missed(sample: EvotingSample) -> None:
     sample.import_votes(HEADERS, "5;Pour;Pour", "6;Pour;Pour", "7;Pour;Pour")

@@ -73,7 +73,6 @@ from secretariat.features.meetings.ui.document_title_editor import DocumentTitle
 from secretariat.features.meetings.ui.meeting_forms import MeetingForm
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.ui.minutes.step_dialog import MinutesStepDialog
 from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeetingDialog
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
@@ -512,14 +511,8 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (FactDialog, lambda window: choose_for_voted_item(window, _("Resolution and voting rule…"))),
     ],
     "meetings, minutes": [
-        (
-            MinutesStepDialog,
-            minutes("CA-04", lambda course: course.finish()),
-        ),
-        (
-            MinutesStepDialog,
-            minutes("CA-04", lambda course: course.approve()),
-        ),
+        (FactDialog, minutes("CA-04", lambda course: course.finish())),
+        (FactDialog, minutes("CA-04", lambda course: course.approve())),
     ],
     "meetings, fact": [(FactDialog, a_fact)],
     "meetings, totals": [(FactDialog, open_attendance_totals)],

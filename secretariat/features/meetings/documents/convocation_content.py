@@ -22,6 +22,7 @@ from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
     build_neutral_values,
     format_gender_ending,
+    format_place_and_date,
 )
 from secretariat.features.mail.text.template_engine import compile_template
 from secretariat.features.mail.text.template_types import may_use_field
@@ -111,7 +112,7 @@ class ConvocationBuilder:
             letterhead=build_letterhead(draft.association, draft.logo),
             title=title,
             subtitle=self._format_subtitle(),
-            place_and_date=_("{city}, {date}", city=draft.association.city, date=format_date(draft.issued_on)),
+            place_and_date=format_place_and_date(draft.association.city, draft.issued_on),
             case_line=_("Handled by {name}", name=draft.actor) if draft.actor else "",
             agenda=_build_agenda(meeting),
             online_vote=() if self._is_parent_copy else build_online_vote_parts(meeting),
@@ -155,7 +156,6 @@ class ConvocationBuilder:
         return replace(
             content,
             subtitle=content.subtitle if keeps_subtitle else "",
-            place_and_date=content.place_and_date if draft.association.city else format_date(draft.issued_on),
             case_line="",
             has_reply_page=False,
         )

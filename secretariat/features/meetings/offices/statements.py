@@ -25,6 +25,7 @@ from secretariat.features.meetings.offices.text import (
     format_winner,
     needs_neutral_office,
 )
+from secretariat.features.meetings.queries.person_names import load_stored_names
 from secretariat.features.meetings.rules.committee_names import (
     format_committee,
     format_elected_to,
@@ -147,11 +148,11 @@ def load_departures(session: Session, election: Election) -> str:
                 board_member_ids.add(mandate.person_id)
 
     sentences = []
-    if names := _load_names(session, leaving_ids - board_member_ids):
+    if names := _load_names(session, election, leaving_ids - board_member_ids):
         sentences.append(
             ngettext("{names} leaves office.", "{names} leave office.", len(names), names=format_list(names))
         )
-    if names := _load_names(session, leaving_ids & board_member_ids):
+    if names := _load_names(session, election, leaving_ids & board_member_ids):
         sentences.append(
             ngettext(
                 "{names} leaves the executive committee.",
@@ -163,9 +164,10 @@ def load_departures(session: Session, election: Election) -> str:
     return " ".join(sentences)
 
 
-def _load_names(session: Session, person_ids: set[int]) -> list[str]:
+def _load_names(session: Session, election: Election, person_ids: set[int]) -> list[str]:
+    names = load_stored_names(session, election.meeting_id, person_ids)
     people = session.scalars(select(Party).where(Party.id.in_(person_ids)).order_by(Party.sort_key))
-    return [build_formatted_name(person.name, person.civility).text for person in people]
+    return [build_formatted_name(names.get(person.id, person.name), person.civility).text for person in people]
 
 
 def _load_winners(
@@ -180,9 +182,11 @@ def _load_winners(
     civilities = {row.id: session.get_one(Party, row.person_id).civility for row in winners}
     is_neutral = any(needs_neutral_office(civilities[row.id], row.offices, row.title) for row in winners)
 
+    names = load_stored_names(session, election.meeting_id)
     named = []
     for row in winners:
+        name = names.get(row.person_id or 0, row.name)
         civility = civilities[row.id]
-        text = format_winner(row.name, civility, row.organisation, row.offices, row.title, is_neutral=is_neutral)
+        text = format_winner(name, civility, row.organisation, row.offices, row.title, is_neutral=is_neutral)
         named.append((row, text))
     return named

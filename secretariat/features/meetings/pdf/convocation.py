@@ -29,14 +29,10 @@ def write_convocations(
 
     The other arguments are those of ``write_series``.
     """
-
-    def make_writer(pdf: PdfWriter) -> Callable[[ConvocationRecipient], int]:
-        return _ConvocationWriter(pdf, convocation).write
-
     return write_series(
         target,
         recipients,
-        make_writer,
+        lambda pdf: _ConvocationWriter(pdf, convocation).write,
         title=convocation.title,
         author=convocation.letterhead.name,
         progress=progress,
@@ -47,11 +43,12 @@ def write_convocations(
 
 def build_convocation_pdfs(convocation: Convocation, recipients: Iterable[ConvocationRecipient]) -> list[bytes]:
     """Return each recipient's convocation as a separate PDF, for e-mail attachments."""
-
-    def make_writer(pdf: PdfWriter) -> Callable[[ConvocationRecipient], int]:
-        return _ConvocationWriter(pdf, convocation).write
-
-    return build_series_pdfs(recipients, make_writer, title=convocation.title, author=convocation.letterhead.name)
+    return build_series_pdfs(
+        recipients,
+        lambda pdf: _ConvocationWriter(pdf, convocation).write,
+        title=convocation.title,
+        author=convocation.letterhead.name,
+    )
 
 
 def build_convocation_letter(convocation: Convocation, recipient: ConvocationRecipient) -> Letter:

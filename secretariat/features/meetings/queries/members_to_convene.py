@@ -14,7 +14,8 @@ from secretariat.features.committees.models import Committee
 from secretariat.features.committees.queries.committee_readers import load_departure_reasons
 from secretariat.features.committees.queries.mandates import load_mandate_rows, select_seats
 from secretariat.features.committees.rows import MandateRow
-from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.rules import GOVERNING_KINDS, CommitteeKind, MandateFunction
+from secretariat.features.committees.terms import select_in_office
 from secretariat.features.dues.queries.dues_status import load_unrenewed_ids
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import SENT_STATES
@@ -47,6 +48,21 @@ def load_meeting_mandates(session: Session, meeting: Meeting) -> list[MandateRow
         committee, _ignore_own_election(session, meeting, mandates), day, before_renewal=before_renewal
     )
     return voters or select_seats(committee, mandates, day)
+
+
+def load_opening_offices(session: Session, meeting: Meeting) -> list[MandateRow]:
+    """Load the mandates of the association's officers as a meeting opens, before its elections and any later ones."""
+    day = meeting.held_on
+    mandates = _ignore_own_election(session, meeting, load_mandate_rows(session, day))
+    offices = [
+        row for row in mandates if row.committee_kind in GOVERNING_KINDS and row.function is not MandateFunction.MEMBER
+    ]
+    if meeting.kind in ASSEMBLIES or _precedes_renewal(session, meeting):
+        offices = [row for row in offices if row.starts_on < day]
+
+    # An office that ends on the day stands unless somebody took it over earlier that day.
+    by_function = ([row for row in offices if row.function is function] for function in MandateFunction)
+    return [row for holders in by_function for row in select_in_office(holders, day)]
 
 
 def _ignore_own_election(

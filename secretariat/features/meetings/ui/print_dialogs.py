@@ -39,12 +39,7 @@ class MeetingPrintActions:
 
     def print_decisions(self, detail: MeetingDetail) -> None:
         """Open a print preview of the meeting's list of decisions."""
-        app = self._app
-        self._preview(
-            detail,
-            _("List of decisions"),
-            lambda target, progress: app.minutes.print_decisions(detail.id, target, progress),
-        )
+        self._preview(detail, _("List of decisions"), partial(self._app.minutes.print_decisions, detail.id))
 
     def print_voting_papers(self, detail: MeetingDetail) -> None:
         """Open a print preview of one voting paper per voter for each resolution still to be voted on."""
@@ -100,10 +95,7 @@ class MeetingPrintActions:
             menu.popup(self._owner.mapToGlobal(self._owner.rect().center()))
 
     def _print_ballots(self, detail: MeetingDetail, election: ElectionRow) -> None:
-        app = self._app
-        self._preview(
-            detail, _("Ballots"), lambda target, progress: app.minutes.print_ballots(election.id, target, progress)
-        )
+        self._preview(detail, _("Ballots"), partial(self._app.minutes.print_ballots, election.id))
 
     def _preview(self, detail: MeetingDetail, title: str, work: PdfWriteFunction) -> None:
         name = f"{title} {detail.reference}"

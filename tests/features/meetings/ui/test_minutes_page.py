@@ -604,7 +604,7 @@ def test_finishing_offers_to_remove_the_headings_without_text(
     settle(club)
     finish = dialog(FinishDialog)
     assert "2. Budget, 5. Cotisations" in visible_text(finish)
-    removes_headings = finish.form.fields["removes_headings"].control
+    removes_headings = finish.form.fields["removes_empty_headings"].control
     assert removes_headings.isChecked()
     assert_no_cut_text(finish)
     removes_headings.setChecked(is_ticked)

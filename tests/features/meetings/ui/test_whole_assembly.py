@@ -111,7 +111,8 @@ FACTS = (
     "par 126 voix pour et une abstention.",
     "Septième résolution. L’assemblée générale adopte le budget prévisionnel tel qu’il lui a été"
     " présenté. Le quorum est atteint : 124 présents ou représentés sur 180,",
-    "Après le vote « Affectation du résultat », Abeille Formation (M. Karim Delmas-Aubert) quitte la séance.",
+    "Après le vote « Affectation du résultat », Abeille Formation (M. Karim Delmas-Aubert) quitte la séance ;",
+    "ne sont plus comptés.",
     "Résolution adoptée par 76 voix pour, 40 contre et 8 abstentions.",
     "Huitième résolution.",
     "Résolution rejetée : 32 voix pour, 90 contre et 2 abstentions.",

@@ -58,15 +58,21 @@ def list_optional_paragraphs(minutes: QuotableMinutes) -> list[ExtractPassage]:
     carried = (minutes.opening, minutes.attendance, minutes.rules, *list_preamble(minutes))
     quoted = {part for text in (*carried, *(vote.text for vote in minutes.votes)) for part in split_paragraphs(text)}
 
-    passages = []
+    body = minutes.document.body
+    passages: list[ExtractPassage] = []
     heading = ""
     end = 0
-    for part in split_paragraphs(minutes.document.body):
-        end = minutes.document.body.find(part, end) + len(part)
+    follows_introduction = False
+    for part in split_paragraphs(body):
+        start = body.find(part, end)
+        end = start + len(part)
         heading = parse_heading(part) or heading
         is_decision = len(read_decisions(part)) == len(part.splitlines())
-        if not (parse_heading(part) or part in quoted or is_decision or has_signing_line(part)):
-            passages.append(ExtractPassage(end - len(part), heading, part))
+        is_optional = not (parse_heading(part) or part in quoted or is_decision or has_signing_line(part))
+        if is_optional:
+            start = passages.pop().position if follows_introduction else start
+            passages.append(ExtractPassage(start, heading, body[start:end]))
+        follows_introduction = is_optional and part.endswith(":")
     return passages
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 from datetime import date
 from functools import cached_property
 
@@ -16,14 +17,14 @@ from secretariat.features.meetings.minutes.queries.participant_names import Part
 from secretariat.features.meetings.minutes.rules.meeting_facts import AttendanceFact, MovementFact, QuorumFact
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.queries.attendance_at_vote import load_attendance_at_vote
+from secretariat.features.meetings.queries.attendance_list import load_attendance_list
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
-from secretariat.features.meetings.queries.quorum import load_meeting_quorum
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
-from secretariat.features.meetings.rules.presence import PresenceSnapshot, QuorumCount
 from secretariat.features.meetings.rules.proxies import WAIVABLE_DEFECTS
 from secretariat.features.meetings.rules.states import ATTENDING_STATUSES, AttendanceStatus
 from secretariat.features.meetings.rules.stays import ParticipationMode
+from secretariat.features.meetings.rules.vote_enums import VoteChannel
 from secretariat.features.meetings.rules.vote_keys import OPENING_KEY
 from secretariat.features.meetings.text.name_formatting import FormattedName
 
@@ -37,18 +38,8 @@ class MeetingAttendance:
         self.statutes = load_meeting_statutes(session, meeting)
         self._roll = load_roll_detail(session, meeting, self.statutes, today)
         self._rows = load_attendance_records(session, meeting.id)
-        self._snapshots: dict[str | None, PresenceSnapshot] = {}
+        self._list = load_attendance_list(session, meeting, meeting.held_on, statutes=self.statutes, roll=self._roll)
         self.names = ParticipantNames(session, meeting, self._roll.entries, self._rows)
-
-    def load_snapshot(self, key: str | None) -> PresenceSnapshot:
-        """Load the attendance at a vote, or at the opening for None."""
-        if key not in self._snapshots:
-            self._snapshots[key] = load_attendance_at_vote(self._session, self._meeting, key)
-        return self._snapshots[key]
-
-    @cached_property
-    def _opening_quorum(self) -> QuorumCount:
-        return load_meeting_quorum(self._session, self._meeting, self._roll, self._meeting.held_on)
 
     @cached_property
     def present_people(self) -> list[str]:
@@ -76,7 +67,10 @@ class MeetingAttendance:
 
     def build_quorum(self, key: str | None, statutes: Statutes) -> QuorumFact | None:
         """Build the quorum of a vote or of the opening, under its rules; None if no member attends."""
-        count = self._opening_quorum if key is None else self.load_snapshot(key).quorum
+        if key is None:
+            count = self._list.count_opening_quorum()
+        else:
+            count = load_attendance_at_vote(self._session, self._meeting, key).quorum
         if not (count.room or count.remote or count.represented):
             return None
         return QuorumFact(
@@ -100,7 +94,7 @@ class MeetingAttendance:
         )
 
     def build_opening_fact(self) -> AttendanceFact:
-        opening = self.load_snapshot(None)
+        opening = self._list.at_vote(None)
         names = self.names
         entries = self._roll.entries
         member_ids = {entry.party_id for entry in entries if entry.may_vote} | self._roll.non_voter_ids
@@ -117,6 +111,18 @@ class MeetingAttendance:
                 rows = [row for row in rows if row.party_id in member_ids]
             return tuple(self._format_row(row, member_ids) for row in rows)
 
+        voters = {party_id: voter for poll in self._list.online_voters for party_id, voter in poll.items()}
+
+        def list_absent_voters(*, by_post: bool) -> tuple[tuple[FormattedName, FormattedName | None], ...]:
+            return tuple(
+                (
+                    names.format_member(party_id),
+                    None if voter.caster_id == party_id else names.format_member(voter.caster_id),
+                )
+                for party_id in names.sort_ids(voters.keys() - opening.present.keys() - opening.represented.keys())
+                if ((voter := voters[party_id]).channel is VoteChannel.POSTAL) is by_post
+            )
+
         guests = [row for row in self._rows if row.party_id not in member_ids and row.presence in ATTENDING_STATUSES]
         roll_ids = {entry.party_id for entry in entries}
         excused = [row for row in self._rows if row.presence is AttendanceStatus.EXCUSED]
@@ -124,7 +130,7 @@ class MeetingAttendance:
             room=list_present(ParticipationMode.ROOM),
             remote=list_present(ParticipationMode.REMOTE),
             represented=tuple(
-                (names.format_party(giver), self._format_holder(giver, represented[giver]))
+                (names.format_member(giver), self._format_holder(giver, represented[giver]))
                 for giver in names.sort_ids(represented)
             ),
             excused=list_marked(AttendanceStatus.EXCUSED),
@@ -134,13 +140,13 @@ class MeetingAttendance:
             child_count=len(child_ids & present.keys()),
             non_voter_count=len(self._roll.non_voter_ids & {*present, *represented}),
             overruled_proxies=tuple(
-                (names.format_party(proxy.giver_id), _(WAIVABLE_DEFECTS[proxy.waived]))
+                (names.format_member(proxy.giver_id), _(WAIVABLE_DEFECTS[proxy.waived]))
                 for proxy in opening.evaluated_proxies
                 if proxy.waived is not None and proxy.counts
             ),
             totals=opening.totals,
-            online_count=self._opening_quorum.online_count,
-            postal_count=self._opening_quorum.postal_count,
+            online=list_absent_voters(by_post=False),
+            postal=list_absent_voters(by_post=True),
         )
 
     def _format_holder(self, giver_id: int, holder_id: int) -> FormattedName:
@@ -153,25 +159,47 @@ class MeetingAttendance:
         """Name a party as the roll does if she is among ``roll_ids``, else as her line was typed."""
         if row.party_id is not None and row.party_id in roll_ids:
             return self.names.format_party(row.party_id)
-        return FormattedName(text=row.name, office=", ".join(filter(None, (row.title, row.organisation))))
+        name = self.names.format_typed_name(row.name) or FormattedName(text="")
+        return replace(name, office=", ".join(filter(None, (row.title, row.organisation))))
 
     def list_movements(self, titles: Mapping[str, str]) -> tuple[MovementFact, ...]:
-        """List the arrivals and departures. ``titles`` gives the title of each vote by key, in order."""
+        """List who and which proxies arrive and leave. ``titles`` gives the title of each vote by key, in order."""
+        names = self.names
         rows = {row.party_id: row for row in self._rows if row.party_id and row.presence in ATTENDING_STATUSES}
-        guests = [row for row in self._rows if row.party_id is None]
+        guests = [(row, replace(self._format_row(row, ()), office="")) for row in self._rows if row.party_id is None]
+        has_handovers = any(proxy.handovers for proxy in self._list.proxies)
+        before = self._list.at_vote(None)
+
         movements = []
         for key, next_key in zip((OPENING_KEY, *titles), (*titles, None), strict=True):
             arrived_ids = [party_id for party_id, row in rows.items() if row.arrived_after == key]
-            left_ids = self.names.sort_ids(party_id for party_id, row in rows.items() if row.left_after == key)
-            holders = self.load_snapshot(next_key).all_represented if left_ids and next_key else {}
+            left_ids = names.sort_ids(party_id for party_id, row in rows.items() if row.left_after == key)
+            # After the last vote, no proxy matters.
+            after = self._list.at_vote(next_key) if next_key and (arrived_ids or left_ids or has_handovers) else before
+            holders = after.all_represented
 
-            left = []
-            for party_id in left_ids:
-                holder = self.names.format_holder(holders[party_id]) if party_id in holders else None
-                left.append((self.names.format_party(party_id), holder))
-            left += [(FormattedName(text=row.name), None) for row in guests if row.left_after == key]
-            arrived = self.names.format_parties(arrived_ids)
-            arrived += tuple(FormattedName(text=row.name) for row in guests if row.arrived_after == key)
-            if arrived or left:
-                movements.append(MovementFact(after=titles.get(key, ""), arrived=arrived, left=tuple(left)))
+            givers: dict[int | None, list[FormattedName]] = {}
+            for giver_id in names.sort_ids({*before.all_represented, *holders} - {*after.all_present, *left_ids}):
+                if holders.get(giver_id) != before.all_represented.get(giver_id):
+                    givers.setdefault(holders.get(giver_id), []).append(names.format_member(giver_id))
+            before = after
+
+            left = [
+                (names.format_party(party_id), names.format_holder(holders[party_id]) if party_id in holders else None)
+                for party_id in left_ids
+            ]
+            movement = MovementFact(
+                after=titles.get(key, ""),
+                arrived=(
+                    *names.format_parties(arrived_ids),
+                    *(name for row, name in guests if row.arrived_after == key),
+                ),
+                left=(*left, *((name, None) for row, name in guests if row.left_after == key)),
+                proxies=tuple(
+                    (tuple(members), names.format_holder(holder_id) if holder_id else None)
+                    for holder_id, members in givers.items()
+                ),
+            )
+            if movement.arrived or movement.left or movement.proxies:
+                movements.append(movement)
         return tuple(movements)

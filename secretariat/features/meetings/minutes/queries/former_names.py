@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
-from typing import Any
 
 from sqlalchemy.orm import Session
 
@@ -13,8 +13,7 @@ from secretariat.db.change_journal import load_journal_history
 from secretariat.features.association.queries import load_association_detail
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.committees.rows import OfficerRow, OfficersDiff
-from secretariat.features.meetings.minutes.models import SignedDocument
-from secretariat.features.meetings.minutes.queries.last_version import find_last_content, find_last_document
+from secretariat.features.meetings.minutes.queries.last_version import find_last_content
 from secretariat.features.members.models import Party
 
 _HISTORY_LIMIT = 10_000
@@ -39,28 +38,25 @@ def load_association_of_the_day(session: Session, meeting_id: int) -> Associatio
     return replace(current, name=former.name)
 
 
-def restore_officer_names(
-    session: Session, meeting_id: int, change: OfficersDiff, text: str
-) -> tuple[OfficersDiff, list[str]]:
+def restore_officer_names(session: Session, change: OfficersDiff, text: str) -> tuple[OfficersDiff, list[str]]:
     """Name officers as the finished ``text`` does; return them with a notice for each one who was renamed since."""
     notices = []
 
     def restore(officer: OfficerRow) -> OfficerRow:
-        former = _load_former_values(session, meeting_id, officer.person_id)
-        first_name = former.get("first_name", officer.first_name)
-        last_name = former.get("last_name", officer.last_name)
-        former_name = f"{first_name} {last_name}".strip()
         name = f"{officer.first_name} {officer.last_name}".strip()
-        if former_name == name or not is_named_in(former_name, text):
+        if is_named_in(name, text):
+            return officer
+        former = next((row for row in _iter_former_names(session, officer) if is_named_in(" ".join(row), text)), None)
+        if former is None:
             return officer
 
         notice = _(
             "{former} is now named {name}. These documents keep the name given in the minutes.",
-            former=former_name,
+            former=" ".join(former).strip(),
             name=name,
         )
         notices.append(notice)
-        return replace(officer, first_name=first_name, last_name=last_name)
+        return replace(officer, first_name=former[0], last_name=former[1])
 
     restored = replace(
         change,
@@ -72,18 +68,12 @@ def restore_officer_names(
     return restored, notices
 
 
-def _load_former_values(session: Session, meeting_id: int, party_id: int) -> dict[str, Any]:
-    """Load, for the columns of a party that changed since a meeting's last version, the value that they had then."""
-    version = find_last_document(session, meeting_id)
-    if not isinstance(version, SignedDocument):
-        return {}
-    finishing_entries = load_journal_history(session, table=SignedDocument.__tablename__, row_id=version.id, limit=1)
-    if not finishing_entries:
-        return {}
-
-    values = {}
-    history = load_journal_history(session, table=Party.__tablename__, row_id=party_id, limit=_HISTORY_LIMIT)
-    for entry in history:  # newest first
-        if entry.id > finishing_entries[0].id:
-            values.update({name: old for name, (old, _new) in entry.changed.items() if old is not None})
-    return values
+def _iter_former_names(session: Session, officer: OfficerRow) -> Iterator[tuple[str, str]]:
+    """Yield the (first name, last name) pairs that an officer's record has had, newest first."""
+    values = {"first_name": officer.first_name, "last_name": officer.last_name}
+    for entry in load_journal_history(
+        session, table=Party.__tablename__, row_id=officer.person_id, limit=_HISTORY_LIMIT
+    ):
+        if former := {name: old for name, (old, _new) in entry.changed.items() if name in values and old is not None}:
+            values |= former
+            yield values["first_name"], values["last_name"]

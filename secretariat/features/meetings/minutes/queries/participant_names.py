@@ -14,25 +14,23 @@ from secretariat.core.text_normalization import name_key
 from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.committees.queries.mandates import load_mandate_rows
-from secretariat.features.committees.rows import MandateRow
-from secretariat.features.committees.rules import CommitteeKind, MandateFunction, format_offices_title, neutralise_title
-from secretariat.features.committees.terms import select_in_office
+from secretariat.features.committees.rules import format_offices_title, neutralise_title
 from secretariat.features.meetings.models.meetings import Attendance, Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election
+from secretariat.features.meetings.queries.members_to_convene import load_opening_offices
+from secretariat.features.meetings.queries.person_names import load_stored_names
 from secretariat.features.meetings.rules.electoral_roll import RollEntry, find_guardian_note
 from secretariat.features.meetings.rules.states import ATTENDING_STATUSES
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.text.name_formatting import FormattedName, build_formatted_name
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.role_holders import load_role_holders
-from secretariat.features.members.rules.members import PartyKind, infer_gender
+from secretariat.features.members.rules.members import Gender, PartyKind
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 _CIVILITIES = ("mme ", "mme. ", "madame ", "m. ", "mr ", "monsieur ")
 # A roll stores titles in the language that was in use when it was frozen.
 _PLAIN_MEMBER_TITLES = {"Administrateur", "Administratrice", "Membre", "Board member", "Member"}
-_OFFICER_COMMITTEE_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU)
 
 
 class _PartyDetails(NamedTuple):
@@ -58,11 +56,10 @@ class ParticipantNames:
     """Load and format the names of everyone that a meeting's minutes may mention."""
 
     def __init__(
-        self, session: Session, meeting: Meeting, roll: Iterable[RollEntry], attendance: Iterable[Attendance]
+        self, session: Session, meeting: Meeting, roll: Iterable[RollEntry], attendance: Sequence[Attendance]
     ) -> None:
         self._session = session
-        self._held_on = meeting.held_on
-        self._meeting_id = meeting.id
+        self._meeting = meeting
         self._is_assembly = meeting.kind in ASSEMBLIES
         self._electors = {entry.party_id: entry for entry in roll}
         # The list names whoever came for an organisation or a child in place of its representative.
@@ -72,76 +69,72 @@ class ParticipantNames:
             if row.presence in ATTENDING_STATUSES and row.organisation != row.name
         }
         self._parties: dict[int, _PartyDetails] = {}
-        self._load(self._electors)
+        candidates = load_stored_names(session, meeting.id)
+        self._load({*self._electors, *candidates, *(row.party_id for row in attendance if row.party_id)})
 
-        self._civilities: dict[str, str] = {}
+        # A person keeps the name that the meeting stored, under whichever of her names she is typed.
+        self._names = {party_id: elector.name for party_id, elector in self._electors.items()} | candidates
+        self._people: dict[str, FormattedName] = {}
+        for party_id, party in self._parties.items():
+            if party.kind is PartyKind.PERSON:
+                elector = self._electors.get(party_id)
+                for name in (
+                    party.name,
+                    self._names.get(party_id, party.name),
+                    elector.name if elector else party.name,
+                ):
+                    self._people.setdefault(name_key(name), self.format_member(party_id))
         if self._is_assembly:
             for people in load_role_holders(session, meeting.held_on).values():
                 for person in people:
-                    self._civilities.setdefault(name_key(person.name), person.civility)
-        for name, civility, kind in self._parties.values():
-            if kind is PartyKind.PERSON:
-                self._civilities.setdefault(name_key(name), civility)
-
-    @cached_property
-    def mandates(self) -> Sequence[MandateRow]:
-        """Return the committee mandates as of the meeting's date."""
-        return load_mandate_rows(self._session, self._held_on)
+                    self._people.setdefault(name_key(person.name), build_formatted_name(person.name, person.civility))
 
     @cached_property
     def _offices(self) -> dict[str, str]:
-        """Return the offices held at the end of the meeting, such as « trésorière », by name key.
+        """Return the offices held as the meeting opens, such as « trésorière », by the key of the holder's name.
 
         A committee's members keep the title on its roll, which later changes of mandates do not affect.
         """
-        mandates = [row for row in self.mandates if row.committee_kind in _OFFICER_COMMITTEE_KINDS]
-        titles = {}
-        for function in MandateFunction:
-            if function is MandateFunction.MEMBER:
-                continue
-            # An office that ends on the day stands unless somebody takes it over on that day.
-            for row in select_in_office([row for row in mandates if row.function is function], self._held_on):
-                title = neutralise_title(row.title, self._get_party(row.person_id).civility)
-                titles[name_key(row.person)] = title
-                if elector := self._electors.get(row.person_id):  # The roll keeps the name of the day.
-                    titles[name_key(elector.name)] = title
+        titles = {row.person_id: row.title for row in load_opening_offices(self._session, self._meeting)}
+        if not self._is_assembly and not find_record_by(self._session, Election.meeting_id, self._meeting.id):
+            for party_id, elector in self._electors.items():
+                titles[party_id] = "" if elector.college in _PLAIN_MEMBER_TITLES else elector.college
 
-        if not self._is_assembly and not find_record_by(self._session, Election.meeting_id, self._meeting_id):
-            for elector in self._electors.values():
-                if elector.college in _PLAIN_MEMBER_TITLES:
-                    title = ""
-                else:
-                    title = neutralise_title(elector.college, self._get_party(elector.party_id).civility)
-                titles[name_key(elector.name)] = title
+        self._load(titles.keys() - self._parties.keys())
+        offices = {}
+        for party_id, given_title in titles.items():
+            title = neutralise_title(given_title, self._get_party(party_id).civility)
+            offices[name_key(strip_civility(self.format_member(party_id).text))] = title[:1].lower() + title[1:]
+        return offices
 
-        return {key: title[:1].lower() + title[1:] for key, title in titles.items()}
+    def format_signer(self, text: str) -> FormattedName | None:
+        """Format a typed name with the office that this person holds in the association, if any; None if blank."""
+        name = self.format_typed_name(text)
+        return name and self._add_office(name)
 
-    def add_office(self, name: FormattedName | None) -> FormattedName | None:
-        """Return the name with the office that this person holds in the association, if any."""
-        if name is None:
-            return None
+    def _add_office(self, name: FormattedName) -> FormattedName:
         return replace(name, office=self._offices.get(name_key(strip_civility(name.text)), ""))
+
+    def format_member(self, party_id: int) -> FormattedName:
+        """Format a party's own name, without an office and without the person who attends for her."""
+        name, civility, kind = self._get_party(party_id)
+        return build_formatted_name(self._names.get(party_id, name), civility if kind is PartyKind.PERSON else "")
 
     def format_party(self, party_id: int) -> FormattedName:
         """Format a party's name: « Mme Claire Aubert », or « Abeille Data (Mme Claire Aubert) »."""
-        name, civility, kind = self._get_party(party_id)
+        member = self.format_member(party_id)
         elector = self._electors.get(party_id)
-        if elector:
-            name = elector.name
-
         if elector and (note := find_guardian_note(elector.reasons)):
-            child = build_formatted_name(name, civility)
-            is_guardian = self.get_person(party_id) in (name, elector.representative)
+            is_guardian = self.get_person(party_id) in (elector.name, elector.representative)
             adult = format_reasons((note,)) if is_guardian else self.format_holder(party_id).text
-            return FormattedName(text=f"{child.text} ({adult})", gender=child.gender)
+            return replace(member, text=f"{member.text} ({adult})")
 
-        if kind is PartyKind.PERSON or not self._is_assembly:
-            office = "" if self._is_assembly else self._offices.get(name_key(name), "")
-            return replace(build_formatted_name(name, civility), office=office)
-
-        person = self._persons.get(party_id) or (elector.representative if elector else "")
-        comer = self.format_typed_name(person)
-        return FormattedName(text=f"{name} ({comer.text})" if comer else name)
+        if not self._is_assembly:
+            return self._add_office(member)
+        if self._get_party(party_id).kind is PartyKind.PERSON:
+            return member
+        comer = self.format_typed_name(self._persons.get(party_id) or (elector.representative if elector else ""))
+        return FormattedName(text=f"{member.text} ({comer.text})") if comer else member
 
     def format_holder(self, party_id: int) -> FormattedName:
         """Name who carries the proxies given to a party: for a child, the adult who attends."""
@@ -173,29 +166,27 @@ class ParticipantNames:
 
     def format_typed_name(self, text: str) -> FormattedName | None:
         """Format a hand-typed name, looking up its civility unless it has one; None if it is blank."""
-        text = text.strip()
-        if not text:
+        name = strip_civility(text)
+        if not name:
             return None
-        if _starts_with_civility(text):
-            return FormattedName(text=text, gender=infer_gender(text.split(" ")[0]))
+        person = self._people.get(name_key(name))
+        if _starts_with_civility(text.strip()) and (person is None or person.gender is Gender.NONE):
+            return build_formatted_name(name, text.split()[0])
+        if person is not None:
+            return person
 
-        civility = self._civilities.get(name_key(text))
-        if civility is None:
-            civility = self._session.scalar(
-                select(Party.civility)
-                .where(Party.folded_name == name_key(text), Party.kind == PartyKind.PERSON)
-                .limit(1)
-            )
-        return build_formatted_name(text, civility or "")
+        namesakes = select(Party.civility).where(Party.folded_name == name_key(name), Party.kind == PartyKind.PERSON)
+        return build_formatted_name(name, self._session.scalar(namesakes.limit(1)) or "")
 
     def format_candidate(self, candidate: Candidate) -> FormattedName:
         """Format a candidate's name with the person first, « Mme Claire Aubert (Abeille Data) », and her office."""
         if candidate.person_id is None:
-            civility = self._civilities.get(name_key(candidate.name), "")
+            person = self.format_typed_name(candidate.name) or FormattedName(text="")
+            civility = person.text.removesuffix(candidate.name).strip()
         else:
+            person = self.format_member(candidate.person_id)
             civility = self._get_party(candidate.person_id).civility
 
-        person = build_formatted_name(candidate.name, civility)
         office = candidate.title or (format_offices_title(candidate.offices, civility) if candidate.offices else "")
         office = neutralise_title(office, civility)
         text = f"{person.text} ({candidate.organisation})" if candidate.organisation else person.text

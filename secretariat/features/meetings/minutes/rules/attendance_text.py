@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -28,9 +29,9 @@ def list_attendance_paragraphs(facts: MeetingFacts) -> list[dict[str, str]]:
         return []
 
     overruled = join_sentences(*(_format_overruled_proxy(*proxy) for proxy in attendance.overruled_proxies))
-    online = join_sentences(*list_absent_voter_sentences(attendance.online_count, attendance.postal_count))
+    online = join_sentences(*list_absent_voter_sentences(len(attendance.online), len(attendance.postal)))
     if facts.kind not in ASSEMBLIES:
-        return [{"attendance": _format_names(attendance)}, {"online": online}, {"overruled": overruled}]
+        return [{"attendance": _format_names(attendance)}, {"overruled": overruled}]
 
     sentences = {"attendance": format_attendance_counts(attendance)}
     if attendance.child_count:
@@ -100,7 +101,7 @@ def format_attendance_counts(attendance: AttendanceFact) -> str:
 def _format_names(attendance: AttendanceFact) -> str:
     """List the names under each way of attending. If no member is present, the guests are the people present."""
     has_members = bool(attendance.room or attendance.remote)
-    represented = [replace(giver, office=_format_proxy(holder)) for giver, holder in attendance.represented]
+    represented = _add_holders(attendance.represented)
     groups = (
         (
             attendance.room if has_members else attendance.guests,
@@ -116,22 +117,29 @@ def _format_names(attendance: AttendanceFact) -> str:
 
     paragraphs = []
     for people, feminine, masculine in groups:
-        if not people:
-            continue
         label = feminine if is_all_women(people) else masculine
-        if len(people) == 1:
-            label = re.sub(r"^(\w+)s\b", r"\1", label)
-        names = ", ".join(person.text_with_office for person in people)
-        paragraphs.append(_("**{label}** ({count}): {names}", label=label, count=len(people), names=names))
-    return "\n\n".join(paragraphs)
+        paragraphs.append(_format_group(re.sub(r"^(\w+)s\b", r"\1", label) if len(people) == 1 else label, people))
+    paragraphs.append(_format_group(_("Online vote"), _add_holders(attendance.online)))
+    paragraphs.append(_format_group(_("Postal vote"), _add_holders(attendance.postal)))
+    return "\n\n".join(filter(None, paragraphs))
 
 
-def _format_proxy(holder: FormattedName) -> str:
-    return _("proxy to {name}", name=holder.text) if holder.text else ""
+def _format_group(label: str, people: Sequence[FormattedName]) -> str:
+    names = ", ".join(person.text_with_office for person in people)
+    return _("**{label}** ({count}): {names}", label=label, count=len(people), names=names) if people else ""
+
+
+def _add_holders(proxies: Iterable[tuple[FormattedName, FormattedName | None]]) -> list[FormattedName]:
+    """Return the givers, each with the holder of her proxy in one pair of brackets."""
+    givers = []
+    for giver, holder in proxies:
+        name = re.sub(r" \(([^()]*)\)$", r", \1", holder.text) if holder else ""
+        givers.append(replace(giver, office=name and _("proxy to {name}", name=name)))
+    return givers
 
 
 def format_movement(fact: MovementFact) -> str:
-    """State who came and who left between two votes."""
+    """State who came and who left between two votes, and what became of the proxies."""
     clauses = []
     if fact.arrived:
         clauses.append(
@@ -142,6 +150,24 @@ def format_movement(fact: MovementFact) -> str:
     for name, holder in fact.left:
         if holder is not None:
             clauses.append(_("{name} leaves and gives a proxy to {holder}", name=name.text, holder=holder.text))
+    for givers, holder in fact.proxies:
+        of_givers = format_list([prefix_with_of(giver.text) for giver in givers])
+        if holder is None:
+            clause = ngettext(
+                "the proxy {of_names} no longer counts",
+                "the proxies {of_names} no longer count",
+                len(givers),
+                of_names=of_givers,
+            )
+        else:
+            clause = ngettext(
+                "{holder} now carries the proxy {of_names}",
+                "{holder} now carries the proxies {of_names}",
+                len(givers),
+                holder=holder.text,
+                of_names=of_givers,
+            )
+        clauses.append(clause)
 
     if fact.after:
         return _("After the vote “{title}”, {events}.", title=fact.after, events=join_clauses(clauses))

@@ -56,8 +56,9 @@ class AttendanceFact(Struct, frozen=True, kw_only=True):
     non_voter_count: int = 0  # Those present or represented who count for the quorum without voting.
     overruled_proxies: tuple[tuple[FormattedName, str], ...] = ()  # (giver, defect), counted despite the defect
     totals: AttendanceTotals | None = None  # Instead of the names of those present and represented.
-    online_count: int = 0  # Members who voted online, and are neither present nor represented.
-    postal_count: int = 0
+    # (member, holder who cast her votes or None), for those who voted so without being present or represented
+    online: tuple[tuple[FormattedName, FormattedName | None], ...] = ()
+    postal: tuple[tuple[FormattedName, FormattedName | None], ...] = ()
 
     @property
     def is_recorded(self) -> bool:
@@ -70,6 +71,7 @@ class MovementFact(Struct, frozen=True, kw_only=True):
     after: str
     arrived: tuple[FormattedName, ...]
     left: tuple[tuple[FormattedName, FormattedName | None], ...]  # each with the holder of her proxy
+    proxies: tuple[tuple[tuple[FormattedName, ...], FormattedName | None], ...]  # (givers, new holder or None)
 
 
 class CollegeFact(Struct, frozen=True, kw_only=True):

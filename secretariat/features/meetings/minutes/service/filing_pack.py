@@ -258,7 +258,7 @@ def _build_officers_part(
     """Print the list of officers, under the names that the finished minutes give them."""
     day = meeting.held_on
     text = find_finished_text(session, meeting.id) or ""
-    change, renaming_notices = restore_officer_names(session, meeting.id, declaration.officers_change, text)
+    change, renaming_notices = restore_officer_names(session, declaration.officers_change, text)
     notices = [
         *build_remaining_bureau_notices(session, day),
         *build_vacant_office_notices(session, day),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from datetime import time
 
 from PySide6.QtWidgets import QWidget
@@ -12,7 +12,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.ui.minutes.step_dialog import MinutesStepDialog
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog, build_fact_draft_name
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
@@ -31,30 +31,16 @@ def find_later_meetings(detail: MeetingDetail, meetings: Sequence[MeetingRow]) -
     return tuple(sorted(later, key=lambda meeting: meeting.sort_key))
 
 
-class ApproveDialog(MinutesStepDialog):
-    """Ask which later meeting approved the minutes, and on which date.
+class ApproveDialog(FactDialog):
+    """A dialog, opened at once, that asks which later meeting approved the minutes, and on which date.
 
     The committee's next meeting is preselected once its date is reached.
     """
 
     def __init__(
-        self,
-        context: UiContext,
-        parent: QWidget,
-        detail: MeetingDetail,
-        meetings: Sequence[MeetingRow],
-        on_done: Callable[[object], object],
+        self, context: UiContext, parent: QWidget, detail: MeetingDetail, meetings: Sequence[MeetingRow]
     ) -> None:
-        super().__init__(
-            context,
-            parent,
-            _("Minutes approved"),
-            detail,
-            _("Mark as approved"),
-            lambda app, values: app.minute_book.approve(detail.id, values["in_meeting_id"], values["on"]),
-            on_done,
-        )
-
+        super().__init__(context, parent, _("Minutes approved"), detail.title, height=340, verb=_("Mark as approved"))
         later = find_later_meetings(detail, meetings)
         self._meeting_dates = {meeting.id: meeting.held_on for meeting in later}
         self.meeting = ComboField(
@@ -70,7 +56,13 @@ class ApproveDialog(MinutesStepDialog):
         self.meeting.set_value(next((meeting.id for meeting in later if meeting.held_on <= detail.today), None))
         self._fill_date()
         self.meeting.currentIndexChanged.connect(self._fill_date)
-        self.meeting.setFocus()
+        self.open_with(
+            build_fact_draft_name(detail.id, "approval"),
+            {},
+            dict,
+            lambda values: context.opened.minute_book.approve(detail.id, **values),
+            "in_meeting_id",
+        )
 
     def _fill_date(self, _index: int = 0) -> None:
         self.on.set_value(self._meeting_dates.get(self.meeting.value()))

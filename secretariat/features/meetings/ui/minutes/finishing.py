@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from functools import partial
 
 from PySide6.QtCore import QObject, Signal
@@ -13,7 +13,7 @@ from secretariat.core.roles import Permission
 from secretariat.features.meetings.minutes.book_rows import SignedDocumentRow
 from secretariat.features.meetings.minutes.rows import MinutesPage
 from secretariat.features.meetings.routes import SendMinutesRoute
-from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
+from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.minutes_text import list_empty_headings
 from secretariat.features.meetings.rules.states import MinutesKind
 from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
@@ -82,7 +82,7 @@ class MinutesWorkflow(QObject):
     def approve(self) -> None:
         """Ask which later meeting approved the minutes."""
         if self.detail is not None:
-            ask = partial(self._ask_approval, self.detail)
+            ask = partial(ApproveDialog, self._context, self._view, self.detail)
             act(self._context, lambda _p: self._app.meetings.meetings(), on_done=ask, owner=self._view)
 
     def show_pdf(self) -> None:
@@ -140,14 +140,11 @@ class MinutesWorkflow(QObject):
                 )
                 return
 
-            dialog = FinishDialog(self._context, self._view, detail, page, on_finished, place, empty_headings)
+            dialog = FinishDialog(self._context, self._view, detail, page, place, empty_headings)
+            dialog.saved.connect(on_finished)
             dialog.issue_chosen.connect(self.issue_chosen)
-            dialog.open()
 
         act(self._context, lambda _p: app.minute_book.signing_place(detail.id, kind), on_done=ask, owner=self._view)
-
-    def _ask_approval(self, detail: MeetingDetail, meetings: Sequence[MeetingRow]) -> None:
-        ApproveDialog(self._context, self._view, detail, meetings, lambda _done: None).open()
 
     def _on_finished(self, kind: MinutesKind, document: SignedDocumentRow) -> None:
         if kind is MinutesKind.SHORT:

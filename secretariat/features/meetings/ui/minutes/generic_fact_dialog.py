@@ -38,6 +38,7 @@ class FactDialog(ModalDialog):
         height: int = 300,
         width: int = 600,
         form: FormWidget | None = None,
+        verb: str = "",
     ) -> None:
         super().__init__(parent, title, subtitle, size=QSize(width, context.theme.px(height)))
         self._context = context
@@ -49,10 +50,11 @@ class FactDialog(ModalDialog):
         self.error_strip = ResultStrip("bad", "")
         fields = Panel("surface", margins=(0,))
         fields.add(self.form, None)
-        self.body.addLayout(column((ScrollColumn(fields), 1), self.error_strip))
+        self.fields_area = ScrollColumn(fields)
+        self.body.addLayout(column((self.fields_area, 1), self.error_strip))
         self.body.setContentsMargins(26, 4, 26, 8)
 
-        self.submit_button = self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
+        self.submit_button = self.add_form_buttons(verb or _("Save"), on=self.submit, is_default=True)
         self.form.submitted.connect(self.submit)
 
     def add_secondary_action(self, text: str, call: Callable[[], object]) -> None:

@@ -31,6 +31,7 @@ from secretariat.features.meetings.queries.vote_order import get_vote_key
 from secretariat.features.meetings.rules.agenda_titles import find_election_item
 from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
+from secretariat.features.meetings.voting.candidate_names import settle_candidate_name
 from secretariat.features.meetings.voting.commands import RecordElection, StatedCandidate
 from secretariat.features.meetings.voting.errors import VoteStateError
 from secretariat.features.meetings.voting.mandate_sync import reapply_elections, set_term, take_back_seat
@@ -217,7 +218,8 @@ def _build_election(unit: WriteUnit, meeting: Meeting, committee: Committee, com
         titles = {item.id: item.title for item in load_agenda_records(unit.session, meeting.id)}
         item_id = find_election_item(titles, taken_ids, elects_bureau=committee.kind is CommitteeKind.BUREAU)
 
-    if item_id is not None and (item_id not in taken_ids or command.agenda_item_id):
+    has_own_item = committee.kind is CommitteeKind.BUREAU and item_id not in taken_ids
+    if item_id is not None and (has_own_item or command.agenda_item_id):
         title = unit.get(MeetingAgendaItem, item_id).title
 
     return Election(
@@ -275,12 +277,11 @@ def _get_or_add_person(unit: WriteUnit, typed: StatedCandidate) -> Party:
 def _set_person(unit: WriteUnit, record: Candidate, person: Party, typed: StatedCandidate) -> None:
     record.person_id = person.id
     member_id = typed.organisation_id or person.id
-    if not (record.name and person.is_archived):  # The minutes keep the name of someone erased since.
-        record.name = person.name
+    meeting = unit.get(Meeting, unit.get(Election, record.election_id).meeting_id)
+    record.name = settle_candidate_name(unit, meeting, person)
     record.born_on = record.born_on or person.born_on
 
-    held_on = unit.get(Meeting, unit.get(Election, record.election_id).meeting_id).held_on
-    record.joined_on = load_active_join_dates(unit.session, [member_id], held_on).get(member_id)
+    record.joined_on = load_active_join_dates(unit.session, [member_id], meeting.held_on).get(member_id)
     record.organisation_id = typed.organisation_id
     record.organisation = unit.get(Party, typed.organisation_id).name if typed.organisation_id else ""
 
