@@ -41,6 +41,17 @@ def test_those_present_have_the_titles_that_they_held_at_the_opening(app: Applic
     assert read_minutes(app, meeting_id).splitlines()[0] == attendance
 
 
+def test_the_minutes_say_who_leaves_an_office_for_another(app: Application, assembly: PaperAssembly) -> None:
+    meeting_id = write_notes(app, date(2026, 4, 1))
+    president = StatedCandidate(person=assembly.people[2], offices=(MandateFunction.PRESIDENT,))
+    treasurer = StatedCandidate(person=assembly.people[1], offices=(MandateFunction.TREASURER,))
+    app.voting.record_election(
+        RecordElection(meeting_id=meeting_id, committee_id=CommitteeKind.BUREAU, candidates=(president, treasurer))
+    )
+
+    assert "Anne Bubert quitte sa fonction de présidence." in read_minutes(app, meeting_id)
+
+
 @pytest.mark.parametrize(("is_typo", "name", "other"), [(False, "Noel", "Dupuis"), (True, "Dupuis", "Noel")])
 def test_corrected_minutes_give_one_name_to_somebody_who_was_renamed(
     app: Application, assembly: PaperAssembly, is_typo: bool, name: str, other: str

@@ -14,7 +14,13 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.board_rules import Seat
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.queries.mandates import find_committee_by_kind, load_mandate_rows
-from secretariat.features.committees.rules import PROTOCOL_ORDER, CommitteeKind, MandateFunction
+from secretariat.features.committees.rules import (
+    PROTOCOL_ORDER,
+    CommitteeKind,
+    MandateFunction,
+    format_offices_title,
+    neutralise_title,
+)
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election
 from secretariat.features.meetings.offices.text import (
@@ -31,7 +37,7 @@ from secretariat.features.meetings.rules.committee_names import (
     format_elected_to,
     is_feminine_committee,
 )
-from secretariat.features.meetings.text.name_formatting import build_formatted_name
+from secretariat.features.meetings.text.name_formatting import build_formatted_name, prefix_with_of
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
@@ -132,16 +138,13 @@ def load_remarks(session: Session, election: Election) -> str:
 
 
 def load_departures(session: Session, election: Election) -> str:
-    """State who leaves office at an election, and who only leaves the bureau; empty if nobody does."""
+    """State who leaves at an election, who only leaves the bureau, and who only an office; empty if nobody does."""
     outcomes = election_queries.load_seat_outcomes(election)
     board_member_ids = {
         row.person_id for row in outcomes if row.former.seat & Seat.BUREAU and row.line.seat is Seat.BOARD
     }
     leaving_ids = election_queries.load_leaving_ids(session, election) | board_member_ids
-    if not leaving_ids:
-        return ""
-
-    if session.get_one(Committee, election.committee_id).kind is CommitteeKind.BUREAU:
+    if leaving_ids and session.get_one(Committee, election.committee_id).kind is CommitteeKind.BUREAU:
         day = session.get_one(Meeting, election.meeting_id).held_on
         for mandate in load_mandate_rows(session, day):
             if mandate.committee_kind is CommitteeKind.BOARD and mandate.is_in_office_after(day):
@@ -161,6 +164,13 @@ def load_departures(session: Session, election: Election) -> str:
                 names=format_list(names),
             )
         )
+    for outcome in outcomes:
+        offices = [office for office in outcome.lost_offices if office is not MandateFunction.MEMBER]
+        if offices and outcome.person_id not in leaving_ids:
+            civility = session.get_one(Party, outcome.person_id).civility
+            of_office = prefix_with_of(neutralise_title(format_offices_title(offices, civility), civility).lower())
+            (name,) = _load_names(session, election, {outcome.person_id})
+            sentences.append(_("{name} leaves the office {of_office}.", name=name, of_office=of_office))
     return " ".join(sentences)
 
 
