@@ -46,7 +46,13 @@ from tests.helpers.services.holding import (
 )
 from tests.helpers.services.meetings_sample import list_convocations
 from tests.helpers.ui.mail_page import confirm_all_sent
-from tests.helpers.ui.minutes_editor_steps import click_passage, name_officers, submit_fact_dialog, write_below
+from tests.helpers.ui.minutes_editor_steps import (
+    click_passage,
+    confirm_board,
+    name_officers,
+    submit_fact_dialog,
+    write_below,
+)
 from tests.helpers.ui.signing_steps import record_as_approved, sign_minutes
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import home, settle
@@ -291,6 +297,8 @@ class Secretary:
             for key, value in values.items():
                 set_control_value(dialog.form.fields[key].control, value)
             dialog.form.submitted.emit()
+            self.settle()
+            confirm_board(self.settle)
         self.settle()
 
 
