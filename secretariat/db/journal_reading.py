@@ -37,6 +37,18 @@ def load_deleted_rows(session: Session, table: Table) -> dict[int, tuple[Values,
     return {row_id: entry for row_id, entry in deleted.items() if row_id not in existing_ids}
 
 
+def load_creation_times(session: Session, table: Table) -> dict[int, datetime]:
+    """Load by id when each row of a table was first inserted. A row that a migration wrote is left out."""
+    change = journal_change.c
+    query = (
+        select(change.first_id, change.last_id, journal_entry.c.at)
+        .join(journal_entry, journal_entry.c.id == change.entry_id)
+        .where(change.table_name == table.name, change.operation.in_(("insert", "block")), change.before.is_(None))
+        .order_by(change.id.desc())  # an undo may insert a row again
+    )
+    return {row_id: at for first_id, last_id, at in session.execute(query) for row_id in range(first_id, last_id + 1)}
+
+
 def unpack_block_rows(snapshot: Values) -> list[dict[str, Any]]:
     """Convert the journal snapshot of a bulk change into one dict per row."""
     return [dict(zip(snapshot["columns"], row, strict=True)) for row in snapshot["rows"]]

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
-from datetime import UTC, date, datetime, time
+from datetime import UTC, date, datetime
 from pathlib import Path
-from typing import Any
 
 import pytest
 from python_calamine import CalamineWorkbook
@@ -25,9 +24,7 @@ from secretariat.features.annual_report.models import ReportVersion
 from secretariat.features.annual_report.mutations import ReportFrozenError
 from secretariat.features.annual_report.rows import AnnualReport
 from secretariat.features.annual_report.rules import ReportCard
-from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
-from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, EventFields
 from secretariat.features.events.rules.events import EventKind, EventState, RegistrationState
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.rules.agenda_titles import parse_report_year
@@ -37,21 +34,25 @@ from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.members import Purpose, State
 from secretariat.features.tasks.models import Note
 from secretariat.features.tasks.rules.tasks import NoteKind
-from tests.helpers.backdating import on_day
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.holding import record_vote, tick
 from tests.helpers.services.meetings_sample import build_assembly
 from tests.helpers.services.privacy_sample import find_person
+from tests.helpers.services.report_sample import (
+    LONG_AGO,
+    PRESENT,
+    START_OF_2025,
+    add_event,
+    build_attendee,
+    create_with_members,
+)
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.statutes import record_usual_statutes
 
 pytestmark = [pytest.mark.release, pytest.mark.both_databases]  # scenarios across features
 
-LONG_AGO = date(2020, 3, 1)
-START_OF_2025 = datetime(2025, 1, 1, tzinfo=UTC)
 TODAY = date(2027, 6, 1)
-PRESENT = RegistrationState.PRESENT
 
 
 @pytest.fixture(autouse=True)
@@ -60,44 +61,6 @@ def _french() -> Iterator[None]:
     set_language("fr")
     yield
     set_language(former)
-
-
-def create_with_members(
-    app: Application, *members: dict[str, Any], entered_on: date = LONG_AGO, **settings: Any
-) -> list[int]:
-    app.association.create_association(
-        CreateAssociation(
-            name="Arvenne Numérique",
-            street="8, place des Ateliers",
-            postcode="79000",
-            city="Niort",
-            departements=("16", "17", "79", "86"),
-            **settings,
-        )
-    )
-    category = app.members.save_category(SaveCategory(name="Entreprises"))
-    usual = {"category_id": category, "joined_on": LONG_AGO, "street": "1, rue Haute", "postcode": "79000", "city": "X"}
-    with on_day(app, entered_on):
-        return app.members.add_members_in_bulk(
-            [NewMemberData(**{"name": f"Firme {rank}", **usual, **overrides}) for rank, overrides in enumerate(members)]
-        )
-
-
-def build_attendee(
-    name: str, firm: int | None = None, state: RegistrationState = PRESENT, **more: Any
-) -> BulkRegistration:
-    return BulkRegistration(name=name, organisation_id=firm, state=state, registered_at=START_OF_2025, **more)
-
-
-def add_event(
-    app: Application,
-    on: date,
-    people: Sequence[BulkRegistration],
-    kind: EventKind = EventKind.WEBINAR,
-    state: EventState = EventState.OPEN,
-) -> int:
-    details = EventFields(title=f"Le {on}", kind=kind, starts_on=on, starts=time(9), ends_on=on, ends=time(10))
-    return app.events.add_events_in_bulk([BulkEvent(details=details, state=state, registrations=tuple(people))])[0]
 
 
 def figure_text(report: AnnualReport, key: str) -> str:

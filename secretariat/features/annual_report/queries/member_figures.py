@@ -27,7 +27,8 @@ from secretariat.features.dues.queries.balance_sql import is_due_active
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.rules.settlement import DuesStatus, DuesStatusResult
 from secretariat.features.ledger.rules.periods import AccountingPeriod
-from secretariat.features.members.models import Category, CompetenceDomain, Headcount, PartyDomain
+from secretariat.features.members.models import Category, CompetenceDomain, Headcount
+from secretariat.features.members.queries.former_domains import load_domain_holders
 
 _TREND_YEARS = 6
 
@@ -70,7 +71,7 @@ def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[Co
         yield build_count_figure(
             f"category:{category_id}", (lines[id_] for id_ in ids), name=category_names[category_id]
         )
-    yield from _count_domains(context, lines)
+    yield from _count_domains(context, span.last_on, lines)
 
 
 def _count_up_to_date(context: ReportContext, day: date, lines: dict[int, FigureSourceLine]) -> Iterator[CountedFigure]:
@@ -170,17 +171,14 @@ def _load_headcounts(context: ReportContext, day: date) -> dict[int, int]:
     return {party_id: max(count, minimum) for party_id, count in rows}
 
 
-def _count_domains(context: ReportContext, lines: dict[int, FigureSourceLine]) -> Iterator[CountedFigure]:
-    query = select(CompetenceDomain.id, CompetenceDomain.name, PartyDomain.party_id).join(PartyDomain)
-    result = context.session.execute(query.order_by(CompetenceDomain.folded_name))
-    tags = [row for row in result if row.party_id in lines]
+def _count_domains(context: ReportContext, day: date, lines: dict[int, FigureSourceLine]) -> Iterator[CountedFigure]:
+    holders = load_domain_holders(context.session, day)
+    tagged_ids: set[int] = set()
+    for domain_id, name in context.session.execute(select(CompetenceDomain.id, CompetenceDomain.name)):
+        if party_ids := [id_ for id_ in lines if id_ in holders.get(domain_id, ())]:
+            tagged_ids.update(party_ids)
+            yield build_count_figure(f"domain:{domain_id}", (lines[id_] for id_ in party_ids), name=name)
 
-    ranks = {party_id: rank for rank, party_id in enumerate(lines)}
-    for (domain_id, name), rows in group_by_key(tags, lambda row: (row.id, row.name)).items():
-        rows.sort(key=lambda row: ranks[row.party_id])
-        yield build_count_figure(f"domain:{domain_id}", (lines[row.party_id] for row in rows), name=name)
-
-    tagged_ids = {row.party_id for row in tags}
     others = [line for id_, line in lines.items() if id_ not in tagged_ids]
     if tagged_ids and others:
         yield build_count_figure(f"domain:{UNKNOWN}", others, name=_("Field not specified"))

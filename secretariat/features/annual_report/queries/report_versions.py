@@ -75,10 +75,14 @@ def is_frozen_full_year(version: ReportVersion) -> bool:
     return version.last_on == AccountingPeriod.from_months(version.first_on, 12).last_on
 
 
-def find_official_version(session: Session, year: int) -> ReportVersion | None:
-    """Return a year's last approved full-year version, else the last frozen one, or None."""
+def _find_official_version(session: Session, year: int, as_of: datetime | None) -> ReportVersion | None:
+    """Return a year's last approved full-year version, else the last frozen one; by an instant, if one is given."""
     frozen = [version for version in load_report_versions(session, year) if is_frozen_full_year(version)]
-    chosen = [version for version in frozen if version.approved_on is not None] or frozen
+    last_day = date.max
+    if as_of is not None:
+        frozen = [version for version in frozen if version.frozen_at and version.frozen_at <= as_of]
+        last_day = to_association_date(session, as_of)
+    chosen = [version for version in frozen if version.approved_on and version.approved_on <= last_day] or frozen
     return chosen[-1] if chosen else None
 
 
@@ -293,7 +297,7 @@ def _build_report(
         has_provinces=association.territory is Territory.CALEDONIE,
         member_kind=association.member_kind,
         figures=figures,
-        restated=_find_restated_figures(session, _shift_years_back(span, year - compared_year), figures),
+        restated=_find_restated_figures(session, _shift_years_back(span, year - compared_year), figures, version),
         persons=frozenset(persons),
     )
     if version is None:
@@ -311,10 +315,10 @@ def _build_report(
 
 
 def _find_restated_figures(
-    session: Session, compared: AccountingPeriod, figures: tuple[IndicatorFigure, ...]
+    session: Session, compared: AccountingPeriod, figures: tuple[IndicatorFigure, ...], shown: ReportVersion | None
 ) -> tuple[IndicatorFigure, ...]:
-    """Return the main figures that the compared year's frozen report gives differently from today's count."""
-    version = find_official_version(session, compared.first_on.year)
+    """Return the main figures that the compared year's frozen report gives differently from the version shown."""
+    version = _find_official_version(session, compared.first_on.year, shown.frozen_at if shown else None)
     if version is None or (version.first_on, version.last_on) != tuple(compared):
         return ()
 

@@ -36,7 +36,7 @@ def load_former_places(session: Session, day: date) -> dict[int, FormerPlace]:
 
     places = {}
     query = select(Party.id, Party.street, Party.postcode, Party.city, Party.departement)
-    for chunk in chunk_ids({party_id for party_id, values in updates if "city" in values}):
+    for chunk in chunk_ids({party_id for party_id, values in updates if values.keys() & {"city", "departement"}}):
         for party_id, street, postcode, city, departement in session.execute(query.where(Party.id.in_(chunk))):
             places[party_id] = FormerPlace(street, postcode, city, departement)
 
@@ -103,8 +103,8 @@ def _load_end_of_day(session: Session, day: date) -> datetime:
 
 
 def _is_move(before: FormerPlace, after: FormerPlace) -> bool:
-    """Return whether the town changed together with the street or, where there was none, with the postcode."""
-    if before.city in ("", after.city):
+    """Return whether the town or département changed with the street or, where there was none, with the postcode."""
+    if before.city in ("", after.city) and before.departement in ("", after.departement):
         return False
     if before.street:
         return before.street != after.street

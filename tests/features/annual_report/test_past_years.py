@@ -1,0 +1,71 @@
+"""Test that the report of a past year counts the members as they were then."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.annual_report.rules import ReportCard
+from secretariat.features.members.commands import EditMember, SetHeadcount
+from tests.helpers.backdating import on_day
+from tests.helpers.services.report_sample import create_with_members
+
+pytestmark = pytest.mark.both_databases
+
+
+def edit(app: Application, party_id: int, **fields: Any) -> None:
+    app.members.edit_member(EditMember(party_id=party_id, version=app.members.member(party_id).version, **fields))
+
+
+def count(app: Application, year: int, card: ReportCard) -> dict[str, int]:
+    figures = app.annual_report.report(year).get_card_figures(card)
+    return {figure.name: figure.value for figure in figures if figure.value}
+
+
+@pytest.mark.parametrize("city", ["Niort", ""])
+def test_a_firm_that_moved_since_counts_in_its_former_departement(app: Application, city: str) -> None:
+    (firm,) = create_with_members(app, {"city": city})
+
+    edit(app, firm, street="2, rue Neuve", postcode="86000", city="Poitiers")
+
+    assert count(app, 2026, ReportCard.PLACES) == {"Deux-Sèvres": 1}
+    assert count(app, 2027, ReportCard.PLACES) == {"Vienne": 1}
+
+
+def test_a_firm_that_changed_its_fields_since_counts_in_the_former_ones(app: Application) -> None:
+    firm, _other = create_with_members(app, {"domains": ("Audit", "Conseil")}, {"domains": ("Audit",)})
+
+    edit(app, firm, domains=("Conseil", "Robotique"))
+
+    assert count(app, 2026, ReportCard.DOMAINS) == {"Audit": 2, "Conseil": 1}
+    assert count(app, 2027, ReportCard.DOMAINS) == {"Audit": 1, "Conseil": 1, "Robotique": 1}
+
+    app.undo()
+    assert count(app, 2026, ReportCard.DOMAINS) == count(app, 2027, ReportCard.DOMAINS) == {"Audit": 2, "Conseil": 1}
+
+
+def test_the_fields_that_are_first_filled_in_hold_for_earlier_years(app: Application) -> None:
+    (firm,) = create_with_members(app, {})
+    with on_day(app, date(2027, 2, 1)):
+        edit(app, firm, domains=("Robotique",))
+        edit(app, firm, domains=("Audit",))
+
+    edit(app, firm, domains=("Conseil",))
+
+    assert count(app, 2026, ReportCard.DOMAINS) == {"Audit": 1}
+
+
+def test_a_frozen_report_ignores_a_later_version_of_the_year_before(app: Application, clock: FixedClock) -> None:
+    (firm,) = create_with_members(app, {"headcount": 12, "headcount_on": date(2024, 1, 1)})
+    app.annual_report.freeze(2026)
+    frozen = app.annual_report.report(2026)
+
+    clock.instant += timedelta(days=1)
+    app.members.set_headcount(SetHeadcount(party_id=firm, count=20, counted_on=date(2025, 1, 1)))
+    app.annual_report.freeze(2025)
+
+    assert app.annual_report.report(2026) == frozen
