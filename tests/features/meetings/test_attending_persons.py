@@ -6,18 +6,23 @@ from datetime import UTC, date, datetime, time
 from runpy import run_path
 
 import pytest
-from sqlalchemy import text, update
+from sqlalchemy import select, text, update
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.questions import answering
 from secretariat.db.migrate import get_migrations_folder
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import RecordPresence, RecordStay, SaveMeeting
 from secretariat.features.meetings.models.meetings import RollLine
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules.proxies import ProxyStatus
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.rules.vote_keys import build_vote_key
+from secretariat.features.meetings.voting.commands import RecordElection, StatedCandidate
+from secretariat.features.members.commands import EditMember
+from secretariat.features.members.models import Party
 from tests.helpers.club import create_club
 from tests.helpers.families import Families, add_families, add_person
 from tests.helpers.meetings import read_rendered_minutes
@@ -189,3 +194,22 @@ def test_the_upgrade_counts_by_person_only_in_meetings_that_have_not_begun(
 
     tick(app, club.id, [family.hugo, family.lea])
     assert list_standings(app, club.id) == [COUNTS, COUNTS, standing]
+
+
+@pytest.mark.parametrize(("is_typo", "name"), [(False, "Claire Aubert"), (True, "Claire Dupuis")])
+def test_a_representative_who_was_renamed_before_her_candidacy_was_typed_has_one_name(
+    app: Application, network: MeetingSample, is_typo: bool, name: str
+) -> None:
+    tick(app, network.meeting_id, [network.members["Abeille"]])
+    with app.store.read() as unit:
+        claire = unit.session.scalars(select(Party.id).filter_by(name="Claire Aubert")).one()
+    app.members.edit_member(EditMember(party_id=claire, version=None, last_name="Dupuis"))
+
+    candidates = (StatedCandidate(person=claire),)
+    with answering(lambda question: is_typo and "Dupuis" in question.text):
+        app.voting.record_election(
+            RecordElection(meeting_id=network.meeting_id, committee_id=CommitteeKind.BOARD, candidates=candidates)
+        )
+
+    minutes = read_with_names(app, network.meeting_id)
+    assert minutes.count("Claire") == minutes.count(name) >= 2

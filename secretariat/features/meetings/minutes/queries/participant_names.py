@@ -85,6 +85,9 @@ class ParticipantNames:
                 ):
                     self._people.setdefault(name_key(name), self.format_member(party_id))
         if self._is_assembly:
+            for elector in self._electors.values():
+                if elector.person_id in candidates and elector.person_id != elector.party_id:
+                    self._people.setdefault(name_key(elector.representative), self.format_member(elector.person_id))
             for people in load_role_holders(session, meeting.held_on).values():
                 for person in people:
                     self._people.setdefault(name_key(person.name), build_formatted_name(person.name, person.civility))
