@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+from base64 import b64encode
+from collections.abc import Iterable
 from functools import lru_cache
 from hashlib import sha256
 
@@ -47,6 +49,14 @@ def strip_pictures(markdown: str) -> str:
 def compute_content_id(picture: bytes) -> str:
     """Return the ``Content-ID`` of a picture in an e-mail, without its angle brackets."""
     return f"{sha256(picture).hexdigest()[:16]}@secretariat"
+
+
+def embed_pictures(page: str, pictures: Iterable[bytes]) -> str:
+    """Return the HTML of an e-mail with its pictures written into it, so that it can be pasted elsewhere."""
+    for picture in pictures:
+        address = f"data:image/{get_picture_extension(picture)};base64,{b64encode(picture).decode()}"
+        page = page.replace(f'"cid:{compute_content_id(picture)}"', f'"{address}"')
+    return page
 
 
 def get_picture_extension(content: bytes) -> str:

@@ -43,9 +43,10 @@ def qapp_args() -> list[str]:
 
 
 @pytest.fixture(scope="session")
-def app_theme(qapp: QApplication) -> Theme:
-    """Return the light theme."""
-    return _apply_light_theme()
+def app_theme(qapp: QApplication) -> Iterator[Theme]:
+    """Yield the light theme."""
+    yield _apply_light_theme()
+    qapp.clipboard().clear()  # the offscreen platform would free its data after Python has ended, and crash
 
 
 @cache  # each folder of window tests has its own copy of the session fixtures

@@ -7,15 +7,16 @@ from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
-from PySide6.QtCore import Qt, QUrl
+from PySide6.QtCore import QMimeData, Qt, QUrl
 from PySide6.QtGui import QGuiApplication
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
+from secretariat.core.text_pictures import embed_pictures
 from secretariat.features.mail.outbox_email import list_batch_addresses
-from secretariat.features.mail.rows import EmailDraft
+from secretariat.features.mail.rows import EmailDraft, OutgoingMessage
 from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.ui.mark_sent_dialog import open_mark_sent_dialog
 from secretariat.features.mail.ui.outdated_mailing import show_refusal
@@ -145,13 +146,16 @@ class DraftsSection(SidePanelSection):
 
     @needs(Permission.COMMON)
     def _copy_text(self) -> None:
-        def copy(text: str) -> None:
+        def copy(message: OutgoingMessage) -> None:
+            data = QMimeData()
             # In a stored e-mail, a line that ends with a space continues on the next one.
-            QGuiApplication.clipboard().setText(text.replace(" \n", " "))
+            data.setText(message.text.replace(" \n", " "))
+            if message.page:
+                data.setHtml(embed_pictures(message.page, message.pictures))
+            QGuiApplication.clipboard().setMimeData(data)
             self._context.notify(_("Text copied. Paste it into your e-mail."))
 
-        outbox = self._context.opened.outbox
-        self._use_chosen(lambda draft: outbox.draft_content(draft).text, copy)
+        self._use_chosen(self._context.opened.outbox.draft_content, copy)
 
     @needs(Permission.COMMON)
     def _open_files(self) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from base64 import b64encode
 from dataclasses import replace
 from datetime import timedelta
 from email import message_from_bytes, policy
@@ -12,6 +13,7 @@ from PySide6.QtCore import QUrl
 from PySide6.QtGui import QDesktopServices, QGuiApplication
 
 from secretariat.application import Application
+from secretariat.core.text_pictures import compute_content_id
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.routes import MailingRoute, WriteToMembersRoute
@@ -24,6 +26,7 @@ from secretariat.shell.ui.main_window import MainWindow
 from secretariat.ui.dialogs.action_question import ActionQuestionDialog
 from tests.helpers.services.mail_sample import build_email, queue_messages
 from tests.helpers.services.signers import add_signer
+from tests.helpers.text_pictures import make_picture
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.mail_page import EMAIL, MailPageDriver, members, write_to
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -96,6 +99,18 @@ def test_a_batch_can_be_copied_with_its_text_and_attachments(driver: MailPageDri
 
     driver.user.click(section.files_button)
     assert [file.name for file in opened[0].iterdir()] == ["Plan.txt"]
+
+
+def test_the_copied_text_keeps_its_formatting_and_its_pictures(driver: MailPageDriver) -> None:
+    picture = make_picture()
+    page = f'<h2>Salon</h2><img src="cid:{compute_content_id(picture)}" alt="Stand">'
+    message = replace(build_email(*members(driver.app, 1)[0]), page=page, pictures=(picture,))
+    section = driver.open(MailingRoute(queue_messages(driver.app, message, sender=""))).panel.drafts
+
+    driver.user.click(section.text_button)
+
+    address = f"data:image/png;base64,{b64encode(picture).decode()}"
+    assert QGuiApplication.clipboard().mimeData().html() == f'<h2>Salon</h2><img src="{address}" alt="Stand">'
 
 
 def test_each_batch_is_confirmed_with_its_own_date(driver: MailPageDriver) -> None:
