@@ -118,6 +118,25 @@ def test_a_pasted_picture_is_previewed_printed_and_kept_with_the_template(
         assert [image.image.size for image in PdfReader(pages).pages[0].images] == [(90, 60)]
 
 
+def test_news_that_was_typed_but_not_applied_is_shown_when_the_file_is_opened_again(
+    window: MainWindow, user: SimulatedUser, home: Path
+) -> None:
+    composer = write(window, user, open_page(window, user, home, is_club=True))
+    composer.editing.open()
+    user.wait(400)
+    user.type("Salon ")
+    user.wait(600)
+
+    window.close_association()
+    open_on_blank_page(window, str(home / "asso.secretariat"))
+    window.go_to(NewsletterRoute())
+    user.wait()
+    composer = write(window, user, window.current_page())
+
+    assert composer.editing.is_open
+    assert composer.editing.editor.body_editor.toPlainText().startswith("Salon ")
+
+
 def test_news_typed_in_the_composer_goes_to_all_and_the_preview_tells_who_gets_the_tender(
     window: MainWindow, user: SimulatedUser, page: NewsletterPage
 ) -> None:

@@ -312,8 +312,7 @@ class MailComposerPage(BaseComposerPage):
         else:
             self.list.table.setFocus()
 
-        typed_text_key = build_typed_text_key(self.draft_name())
-        has_typed_text = can_add_recipients(self.route) and self.context.drafts.get(typed_text_key)
+        has_typed_text = self.context.drafts.get(build_typed_text_key(self.draft_name()))
         if starts_with_text or has_typed_text or self.is_template_mode:
             self.editing.open()
         elif text.remedy is ObstacleSource.SENDER:
