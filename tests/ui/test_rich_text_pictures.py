@@ -231,3 +231,27 @@ def test_a_link_without_a_selection_shows_its_address_and_a_wrong_one_is_refused
 
     type_link(editor, "exemple.fr/a")
     assert editor.markdown() == "[exemple.fr/a](https://exemple.fr/a)"
+
+
+def test_undoing_a_paste_brings_the_cursor_back_to_its_empty_line(editor: RichTextEdit) -> None:
+    editor.set_markdown("Avant\n\nAprès")
+    QTest.keyClick(editor, Qt.Key.Key_End)
+    QTest.keyClick(editor, Qt.Key.Key_Return)
+    paste(editor, html="<h2>Salon</h2><p>Un</p><ul><li>Deux</li></ul>")
+
+    editor.undo()
+    QTest.keyClicks(editor, "Ici")
+
+    assert outline(editor.markdown()) == ["Avant", "Ici", "Après"]
+
+
+def test_the_cursor_stays_in_view_when_pasted_pictures_appear(editor: RichTextEdit, settle: Settle) -> None:
+    editor.activateWindow()
+    editor.setFocus()
+    poster = b64encode(make_picture((400, 600))).decode()
+    paste(editor, html=f'<p><img src="data:image/png;base64,{poster}" width=600></p><p>Fin</p>')
+    settle()
+    settle()
+
+    assert editor.verticalScrollBar().maximum() > 0
+    assert editor.viewport().rect().contains(editor.cursorRect())

@@ -70,6 +70,7 @@ from secretariat.ui.widgets.spell_checked_edit import SpellCheckedEdit
 _TYPED_STYLE = re.compile(r"[-*•]|1\.|#{1,3}")
 _BOLD = (Qt.Key.Key_G, Qt.Key.Key_B)
 _ITALIC = (Qt.Key.Key_I,)
+_REDO = (Qt.Key.Key_Y,)  # the window's shortcut, which Qt gives to a text only on some systems
 _TABS = (Qt.Key.Key_Tab, Qt.Key.Key_Backtab)
 ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _SPACES = (" ", "\u00a0")
@@ -414,17 +415,22 @@ class RichTextEdit(SpellCheckedEdit):
 
     def _show_loaded_picture(self, name: str) -> None:
         document = self.document()
+        was_cursor_visible = self.viewport().rect().intersects(self.cursorRect())
         kind = QTextDocument.ResourceType.ImageResource.value
         for width in PictureWidth:
             url = QUrl(format_resource_name(name, width))
             document.addResource(kind, url, self.loadResource(kind, url))
         with QSignalBlocker(self):  # the text itself has not changed
             document.markContentsDirty(0, document.characterCount())
+        if was_cursor_visible and self.hasFocus():  # the picture may be taller than its placeholder
+            self.ensureCursorVisible()
 
     def event(self, event: QEvent) -> bool:
-        """Claim the bold and italic shortcuts, and Tab in tables and lists."""
+        """Claim the bold, italic and redo shortcuts, and Tab in tables and lists."""
         if isinstance(event, QKeyEvent) and not self.isReadOnly():
-            if event.type() == QEvent.Type.ShortcutOverride and _is_ctrl_shortcut(event, (*_BOLD, *_ITALIC)):
+            redo_keys = _REDO if self.document().isRedoAvailable() else ()
+            claimed_keys = (*_BOLD, *_ITALIC, *redo_keys)
+            if event.type() == QEvent.Type.ShortcutOverride and _is_ctrl_shortcut(event, claimed_keys):
                 event.accept()
                 return True
             if event.type() == QEvent.Type.KeyPress and event.key() in _TABS and self._handle_tab(event):
@@ -432,7 +438,7 @@ class RichTextEdit(SpellCheckedEdit):
         return super().event(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Handle the bold, italic and list keys, and leave Escape to the parent."""
+        """Handle the bold, italic, redo and list keys, and leave Escape to the parent."""
         if event.key() == Qt.Key.Key_Escape:
             event.ignore()
         elif self.isReadOnly():
@@ -441,6 +447,8 @@ class RichTextEdit(SpellCheckedEdit):
             self.toggle_bold()
         elif _is_ctrl_shortcut(event, _ITALIC):
             self.toggle_italic()
+        elif _is_ctrl_shortcut(event, _REDO):
+            self.redo()
         elif not self._handle_structure_key(event):
             if event.text():
                 self._leave_link()

@@ -118,6 +118,9 @@ def _insert_paragraphs(cursor: QTextCursor, parts: Sequence[MarkdownPart]) -> No
 
     is_plain = not cursor.blockFormat().headingLevel() and _is_plain_paragraph(parts[0])
     if not cursor.block().text():
+        # Qt's undo ends in the next paragraph if the edit began with a format, and here if it began with text.
+        cursor.insertText(" ")
+        cursor.deletePreviousChar()
         remove_list_item(cursor)
     elif not is_plain and isinstance(parts[0], MarkdownLine):
         cursor.insertBlock(get_block_format(), get_char_format())
