@@ -62,11 +62,17 @@ class FacturXParty(Struct, frozen=True, kw_only=True):
         french = re.fullmatch(r"FR\w\w(?P<siren>\d{9})", self.vat_number)
         return self.siret[:9] or (french["siren"] if french else "")
 
+    @property
+    def electronic_address(self) -> str:
+        """Return the SIREN, or else the e-mail address. Without either, an invoice breaks the rule BR-FR-12."""
+        return self.siren or self.email
+
 
 class FacturXInvoice(Struct, frozen=True, kw_only=True):
-    """Hold an invoice, or a credit note that ``cancels`` one (number, date), with amounts of equal sign.
+    """Hold an invoice, or a credit note that ``credits`` some or all of one (number, date).
 
-    ``lines`` exclude tax, ``rate`` is a percentage, and ``paid_on`` is the date of the last payment.
+    Both have amounts of the same sign. ``lines`` exclude tax, ``rate`` is a percentage, and ``paid_on`` is the date
+    of the last payment.
     """
 
     number: str
@@ -83,7 +89,7 @@ class FacturXInvoice(Struct, frozen=True, kw_only=True):
     held: Decimal = Decimal(0)  # the part of what is left that cheques kept for later cover
     iban: str = ""
     order_reference: str = ""
-    cancels: tuple[str, date] | None = None
+    credits: tuple[str, date] | None = None
 
     @property
     def net(self) -> Decimal:
@@ -110,7 +116,7 @@ def build_facturx_xml(bill: FacturXInvoice) -> bytes:
     document = _group(
         "rsm:ExchangedDocument",
         _text("ID", bill.number),
-        _text("TypeCode", _CREDIT_NOTE if bill.cancels else _INVOICE),
+        _text("TypeCode", _CREDIT_NOTE if bill.credits else _INVOICE),
         _day("IssueDateTime", bill.issued_on),
         *_build_notes(bill),
     )
@@ -180,7 +186,7 @@ def _build_trade_party(name: str, trader: FacturXParty) -> _OptionalElement:
     siren = trader.siren
     first, second = (trader.street, trader.locality) if trader.street else (trader.locality, "")
     scheme = _SIREN_ADDRESS_SCHEME if siren else _EMAIL_SCHEME
-    electronic_address = _text("URIID", siren or trader.email, schemeID=scheme)
+    electronic_address = _text("URIID", trader.electronic_address, schemeID=scheme)
 
     return _group(
         name,
@@ -211,8 +217,8 @@ def _build_settlement(bill: FacturXInvoice) -> _OptionalElement:
     due_on = bill.paid_on if bill.paid_on and not bill.left else bill.due_on
 
     earlier: list[_OptionalElement] = []
-    if bill.cancels:
-        number, day = bill.cancels
+    if bill.credits:
+        number, day = bill.credits
         earlier = [_text("IssuerAssignedID", number), _day("FormattedIssueDateTime", day, "qdt")]
 
     return _group(

@@ -16,7 +16,7 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.service.account_statements import AccountStatementService
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.gifts.service import GiftsService
-from secretariat.features.invoices.commands import CreditInvoice
+from secretariat.features.invoices.commands import CreditInvoice, LowerInvoice
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS
@@ -76,6 +76,7 @@ EXPECTED_READERS = {
     "account_statement": CONVENED | FORMER | FUTURE,
     "invoice": CONVENED | FORMER,
     "credit_note": CONVENED | FORMER,
+    "partial_credit_note": CONVENED | FORMER,
     "tax_receipt": CONVENED | FORMER,
     "registration": CONVENED | FORMER,
     "event_reminder": CONVENED | FORMER,
@@ -107,7 +108,10 @@ class Year:
         invoices.settle(app, siret="73282932000074")
         app.dues.call_dues(dues_sample.build_dues_call(dues_sample.save_scale(app)))
 
-        credits = [CreditInvoice(id=id_, reason="Erreur") for id_ in invoices.issue(app, *party_ids)]
+        first_ids = invoices.issue(app, *party_ids)
+        parts = [LowerInvoice(id=id_, amount=Decimal(1), reason="Erreur") for id_ in first_ids]
+        self.partial_note_ids = [app.service(InvoicesService).lower_invoice(part) for part in parts]
+        credits = [CreditInvoice(id=id_, reason="Erreur") for id_ in first_ids]
         self.credit_note_ids = [app.service(InvoicesService).credit_invoice(credit) for credit in credits]
         self.invoice_ids = invoices.issue(app, *party_ids)
 
@@ -220,6 +224,7 @@ def prepare_every_kind(year: Year) -> list[Correspondence]:
         dues.prepare_certificates(2027),
         app.service(InvoicesService).prepare_invoices(year.invoice_ids),
         app.service(InvoicesService).prepare_invoices(year.credit_note_ids),
+        app.service(InvoicesService).prepare_invoices(year.partial_note_ids),
         app.service(GiftsService).prepare_receipts(year.tax_receipt_ids),
         app.event_letters.prepare_mailing(app.events.create_event(draft("Fête", COMING_DAY)), "invitation"),
         app.meetings.convocation_letters(year.add_meeting(MeetingKind.BOARD)),

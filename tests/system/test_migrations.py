@@ -135,6 +135,7 @@ FROZEN = {
     "0113_mailing_sources.py": "0d515a29794c8f46",
     "0114_attending_persons.py": "bffd557b02520c37",
     "0115_markdown_templates.py": "412fce05c578669a",
+    "0116_enrolment_sheet_text.py": "e4cf750f9d4e5461",
 }
 
 

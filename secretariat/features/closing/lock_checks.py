@@ -105,7 +105,7 @@ class _FactExtractor:
         yield _Fact(row.ended_on, row.id)
 
     def iter_invoice_facts(self, row: _RowValues) -> Iterator[_Fact]:
-        yield _Fact(row.issued_on, (row.number, row.cancels_id, row.net, row.tax))
+        yield _Fact(row.issued_on, (row.number, row.cancels_id, row.lowers_id, row.net, row.tax))
 
     def iter_invoice_item_facts(self, row: _RowValues) -> Iterator[_Fact]:
         issued_on = self._session.scalar(select(Invoice.issued_on).where(Invoice.id == row.invoice_id))

@@ -388,11 +388,12 @@ class TicketLedger:
             receivable.party_id = party_id
 
     def _release_invoice(self, receivable: TicketReceivable, owed: Decimal) -> None:
-        """Cancel the invoice of a place that is no longer owed, and refuse any other change to an invoiced one."""
+        """Take off its invoice a place that is no longer owed, and refuse any other change to an invoiced one."""
         if owed:
             check_not_invoiced(self._unit, receivable)
         else:
-            credit_active_invoice(self._unit, receivable, _("Place cancelled"))
+            amount, _paid = load_amount_and_paid(self._session, receivable.id)
+            credit_active_invoice(self._unit, receivable, _("Place cancelled"), decrease=amount)
 
     def _adjust_to_price(self, receivable: TicketReceivable, former: Decimal, owed: Decimal, on: date) -> None:
         """Follow a new price or state. That ends a waiver, and a kept amount stays only as far as it is overpaid."""

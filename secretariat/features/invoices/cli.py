@@ -1,4 +1,4 @@
-"""Define the invoice commands: invoices list, issue, credit, print."""
+"""Define the invoice commands: invoices list, issue, credit, lower, print."""
 
 from __future__ import annotations
 
@@ -12,8 +12,9 @@ from secretariat.cli.console import ConsoleProgress, echo_error, echo_json_rows,
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.money import get_currency, parse_amount
 from secretariat.features.dues.cli.dues import find_due_by_reference
-from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, LowerInvoice
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.hookspecs.cli import Subparsers
 
@@ -46,10 +47,17 @@ def add_commands(commands: Subparsers) -> None:
     credit_parser.add_argument("--reason", required=True, metavar="TEXT")
     credit_parser.add_argument("--cancel-debt", action="store_true", help=_("the amount is no longer owed"))
 
+    lower_parser = add_command(
+        invoices, "lower", lower_invoice, _("lower an invoice by a partial credit note"), has_json=True
+    )
+    lower_parser.add_argument("--reason", required=True, metavar="TEXT")
+    lower_parser.add_argument("--amount", metavar=_("AMOUNT"), help=_("Tax included, if any."))
+    lower_parser.add_argument("--place", metavar="BIL-…", help=_("the place to credit, in full without an amount"))
+
     print_parser = add_command(
         invoices, "print", print_invoice, _("write an invoice or a credit note as a PDF"), has_json=True
     )
-    for parser in (credit_parser, print_parser):
+    for parser in (credit_parser, lower_parser, print_parser):
         parser.add_argument("number", metavar="FAC-…")
     print_parser.add_argument("target", metavar="TARGET.pdf")
     print_parser.add_argument(
@@ -101,6 +109,24 @@ def credit_invoice(context: CommandContext, arguments: Namespace) -> None:
     _echo_invoices(context.app, (_get_service(context.app).credit_invoice(command),), arguments)
 
 
+def lower_invoice(context: CommandContext, arguments: Namespace) -> None:
+    """Lower an invoice by a sum or by one of its places."""
+    app = context.app
+    service = _get_service(app)
+    place = service.find_debt(arguments.place) if arguments.place else None
+    if arguments.place and place is None:
+        raise NotFoundError(N_("This place is not on the invoice {number}."), number=arguments.number)
+
+    currency = get_currency(app.association.detail().currency)
+    command = LowerInvoice(
+        id=_find_invoice(app, arguments.number).id,
+        reason=arguments.reason,
+        amount=parse_amount(arguments.amount, currency) if arguments.amount else None,
+        receivable_id=place.id if place else None,
+    )
+    _echo_invoices(app, (service.lower_invoice(command),), arguments)
+
+
 def print_invoice(context: CommandContext, arguments: Namespace) -> None:
     """Write an invoice or a credit note as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
@@ -124,7 +150,8 @@ def _echo_invoices(app: Application, ids: Sequence[int], arguments: Namespace) -
     if arguments.json:
         echo_json_rows(
             rows,
-            "number issued_on due_on name taxation net tax total order=order_reference cancels cancelled_by reason",
+            "number issued_on due_on name taxation net tax total order=order_reference cancels cancelled_by reason "
+            "lowers",
         )
         return
 
@@ -135,8 +162,8 @@ def _echo_invoices(app: Application, ids: Sequence[int], arguments: Namespace) -
                 row.number,
                 format_short_date(row.issued_on),
                 row.name,
-                format_money(-row.total if row.cancels else row.total, book.currency),
-                row.cancels,
+                format_money(-row.total if row.is_credit_note else row.total, book.currency),
+                row.credited_invoice,
             )
             for row in rows
         ],

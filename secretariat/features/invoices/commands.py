@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
+
 from secretariat.core.countries import parse_country_code
 from secretariat.core.email_validation import check_email
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_validation import FieldValidator
+from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import check_siret
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.structs import Struct, set_frozen_field
@@ -67,3 +71,25 @@ class CreditInvoice(Struct, frozen=True, kw_only=True):
         check.collapse_spaces("reason")
         check.require("reason", REASON_REQUIRED)
         check.finish()
+
+
+class LowerInvoice(Struct, frozen=True, kw_only=True):
+    """A request for a partial credit note of ``amount``, tax included, on one place or else on the whole invoice.
+
+    Without an amount, it credits all of the place ``receivable_id``.
+    """
+
+    id: int
+    reason: str
+    amount: Decimal | None = None
+    receivable_id: int | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_spaces("reason")
+        check.require("reason", REASON_REQUIRED)
+        check.finish()
+
+        is_whole_place = self.amount is None and self.receivable_id is not None
+        if not is_whole_place and (self.amount or 0) <= 0:
+            raise ValidationError({"amount": UserError(N_("Enter the amount of the credit note, above zero."))})

@@ -55,26 +55,29 @@ class InvoiceLetters(LetterCorrespondence):
         invoice = self.invoices[addressee.party_id]
         debt = self.debts[addressee.party_id]
 
-        is_covered = debt.paid < invoice.total <= debt.handed_in
+        is_covered = debt.paid < invoice.remainder <= debt.handed_in
         # A template that the user edited earlier calls the invoice settled as soon as nothing is owed.
         paid = debt.paid if is_covered else debt.handed_in
-        cancelled_invoice = ""
-        if invoice.cancelled_issue_on:
-            cancelled_invoice = _(
-                "{number} of {date}", number=invoice.cancels, date=format_date(invoice.cancelled_issue_on)
+        credited_invoice = ""
+        if invoice.credited_issue_on:
+            credited_invoice = _(
+                "{number} of {date}",
+                number=invoice.cancels or invoice.lowers,
+                date=format_date(invoice.credited_issue_on),
             )
 
         return {
             "invoice": invoice.number,
             "invoice_total": self._format_money(invoice.total),
             "received": self._format_money(paid) if paid else "",
-            "owed": self._format_money(invoice.total - paid) if invoice.total > paid else "",
+            "owed": self._format_money(invoice.remainder - paid) if invoice.remainder > paid else "",
             "pay_by": format_date(invoice.due_on) if invoice.due_on > invoice.issued_on else "",
             "for_dues": debt.is_due,
             "still_owed": self._format_money(debt.unpaid) if debt.unpaid > 0 else "",
             "cheques_held": is_covered,
             "in_euros": self.stationery.association.currency == "EUR",
-            "cancelled_invoice": cancelled_invoice,
+            "cancelled_invoice": credited_invoice,
+            "lowered_invoice": credited_invoice,
             "credit_reason": invoice.reason.rstrip(". "),
         }
 
@@ -109,9 +112,9 @@ class InvoiceLetters(LetterCorrespondence):
         return files
 
     def build_factur_x(self, addressee: Addressee) -> bytes:
-        """Return the Factur-X XML of the invoice; empty if no VAT is charged or it is cancelled.
+        """Return the Factur-X XML of the invoice; empty if it has no VAT, is cancelled, or would fail BR-FR-12.
 
-        The amount received reflects current payments, as on the printed page.
+        The amount received reflects current payments and partial credit notes, as on the printed page.
         """
         invoice = self.invoices[addressee.party_id]
         debt = self.debts[addressee.party_id]
@@ -119,7 +122,9 @@ class InvoiceLetters(LetterCorrespondence):
             return b""
 
         seller, buyer = (FacturXParty(**values) for values in invoice.traders)
-        cancelled_issue_on = invoice.cancelled_issue_on  # set for a credit note
+        if not buyer.electronic_address:
+            return b""
+
         bill = FacturXInvoice(
             number=invoice.number,
             issued_on=invoice.issued_on,
@@ -133,12 +138,13 @@ class InvoiceLetters(LetterCorrespondence):
             order_reference=invoice.order_reference,
         )
 
-        if cancelled_issue_on is not None:
-            return build_facturx_xml(replace(bill, cancels=(invoice.cancels, cancelled_issue_on)))
+        if invoice.credited_issue_on is not None:
+            credited = (invoice.cancels or invoice.lowers, invoice.credited_issue_on)
+            return build_facturx_xml(replace(bill, credits=credited))
+
+        paid = debt.paid + invoice.total - invoice.remainder
         return build_facturx_xml(
-            replace(
-                bill, paid=debt.paid, held=debt.held, paid_on=debt.last_paid_on, iban=self.stationery.association.iban
-            )
+            replace(bill, paid=paid, held=debt.held, paid_on=debt.last_paid_on, iban=self.stationery.association.iban)
         )
 
     @document_language()
@@ -160,10 +166,12 @@ class InvoiceLetters(LetterCorrespondence):
         """Build the parties block, the amounts table or, if money is owed, the payment instructions."""
         invoice = self.invoices[addressee.party_id]
         debt = self.debts[addressee.party_id]
-        if placeholder == PAYMENT_INSTRUCTIONS and invoice.total > debt.handed_in:
+        if placeholder == PAYMENT_INSTRUCTIONS and invoice.remainder > debt.handed_in:
             # A bank cuts a long label, which would then name only some of the places.
             reference = invoice.number if len(invoice.receivable_ids) > 1 else f"{invoice.number} {debt.reference}"
-            return build_payment_instructions(self.stationery.association, invoice.total - debt.handed_in, reference)
+            return build_payment_instructions(
+                self.stationery.association, invoice.remainder - debt.handed_in, reference
+            )
         if placeholder == PARTIES:
             return self._build_parties_block(invoice)
         if placeholder == INVOICE_LINES:
@@ -171,7 +179,7 @@ class InvoiceLetters(LetterCorrespondence):
         return None
 
     def _build_parties_block(self, invoice: InvoiceRow) -> PaymentInstructions:
-        title = N_("Credit note {number} of {date}") if invoice.cancels else N_("Invoice {number} of {date}")
+        title = N_("Credit note {number} of {date}") if invoice.is_credit_note else N_("Invoice {number} of {date}")
         heading = _(title, number=invoice.number, date=format_date(invoice.issued_on))
 
         lines = list(invoice.parties)
@@ -180,12 +188,14 @@ class InvoiceLetters(LetterCorrespondence):
         for number, note in invoice.replaces:
             text = _("{number}, cancelled by the credit note {note}", number=number, note=note)
             lines.append((pgettext("invoice", "Replaces"), text))
-        if not invoice.cancels:
+        for credit in invoice.lowered_by:
+            lines.append((_("Credit note to deduct"), f"{credit.number}, {self._format_money(credit.total)}"))
+        if not invoice.is_credit_note:
             lines.append((_("Due date"), format_date(invoice.due_on)))
         return PaymentInstructions(title=heading, lines=tuple(lines))
 
     def _build_amounts_table(self, invoice: InvoiceRow) -> LetterTable:
-        sign = -1 if invoice.cancels else 1
+        sign = -1 if invoice.is_credit_note else 1
         is_taxed = bool(invoice.taxation.rate)
 
         rows = [(text, "1", self._format_money(sign * amount)) for text, amount in invoice.lines]

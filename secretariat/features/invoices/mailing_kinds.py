@@ -12,7 +12,7 @@ from secretariat.features.dues.queries.stale_letters import has_cancelled_invoic
 from secretariat.features.dues.service.mailing_follow_up import on_calls_sent
 from secretariat.features.invoices import FEATURE
 from secretariat.features.invoices.service import InvoicesService
-from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE
+from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE, PARTIAL_CREDIT_NOTE, get_template
 from secretariat.features.mail.composer_hookspecs import LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS
@@ -24,9 +24,9 @@ if TYPE_CHECKING:
 
 
 def _iter_samples(app: Application, _template: TemplateType) -> Iterator[Correspondence]:
-    """Yield the letters of the latest invoice and of the latest credit note, where there is one."""
+    """Yield the letters of the latest invoice and of the latest credit note of each kind, where there is one."""
     service = app.service(InvoicesService)
-    latest = {bool(row.cancels): row.id for row in service.invoices().rows}
+    latest = {get_template(row).name: row.id for row in service.invoices().rows}
     yield from (service.prepare_invoices([invoice_id]) for invoice_id in latest.values())
 
 
@@ -38,5 +38,6 @@ KINDS = (
         on_sent=on_calls_sent,
     ),
     _declare(template=DUES_CREDIT_NOTE),
+    _declare(template=PARTIAL_CREDIT_NOTE),
 )
 MAILING_KINDS.add(FEATURE, KINDS, order=21)

@@ -36,8 +36,9 @@ from secretariat.features.members.rules.members import PartyKind
 
 def load_invoice_book(session: Session) -> InvoiceBook:
     """Load all invoices and credit notes, with the tax territory and the currency."""
-    unnumbered = select(Party.id).where(Party.siret == "", Party.vat_number == "")
-    unaddressed = session.scalars(unnumbered.where((Party.kind != PartyKind.PERSON) | (Party.email == "")))
+    unnumbered = select(Party.id).where(Party.siret == "", ~Party.vat_number.startswith("FR"))
+    unaddressed = session.scalars(unnumbered.where(Party.kind != PartyKind.PERSON, Party.vat_number == "")).all()
+    without_factur_x = session.scalars(unnumbered.where(Party.email == "")).all()
     rows = load_invoice_rows(session)
 
     # Reading the dues makes the screens load this book again after each payment, so it is avoided without invoices.
@@ -45,6 +46,7 @@ def load_invoice_book(session: Session) -> InvoiceBook:
 
     return InvoiceBook(
         unaddressed=frozenset(unaddressed),
+        without_factur_x=frozenset(without_factur_x),
         rows=rows,
         due_ids=frozenset(due_ids),
         currency=load_currency(session).code,

@@ -15,8 +15,8 @@ from secretariat.features.members.rules.members import PartyKind
 class InvoiceBook(Struct, frozen=True, kw_only=True):
     """Hold all invoices and credit notes, in the order of their issue.
 
-    The Factur-X of the ``unaddressed`` parties would lack its buyer's electronic address (BR-FR-12): organisations
-    with neither SIRET nor VAT number, persons without e-mail either.
+    No platform can deliver an invoice to the ``unaddressed`` parties, which are organisations with neither SIRET nor
+    VAT number. The parties ``without_factur_x`` have neither SIREN nor e-mail, so their invoices embed no data.
     """
 
     rows: tuple[InvoiceRow, ...]
@@ -24,6 +24,7 @@ class InvoiceBook(Struct, frozen=True, kw_only=True):
     seller: AssociationDetail
     initial_dues_taxation: Taxation | None
     unaddressed: frozenset[int] = frozenset()
+    without_factur_x: frozenset[int] = frozenset()
     due_ids: frozenset[int] = frozenset()  # the invoiced receivables that are dues
 
     def find_last_taxation(self, *, is_for_dues: bool) -> Taxation | None:
@@ -89,4 +90,4 @@ class ListedInvoice(Struct, frozen=True, kw_only=True):
     @property
     def signed_total(self) -> Decimal:
         """Return the total with tax, negative for a credit note."""
-        return -self.invoice.total if self.invoice.cancels else self.invoice.total
+        return -self.invoice.total if self.invoice.is_credit_note else self.invoice.total

@@ -8,7 +8,7 @@ from decimal import Decimal
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.core.money import Currency, round_half_up
+from secretariat.core.money import Currency
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.rules.settlement import compute_vat
 from secretariat.features.invoices.rows import InvoicedDebt
@@ -71,9 +71,6 @@ def compute_net_amounts(
         return tuple(amounts)
 
     # Take the tax out of the total and of every line but the first, which gets what is left.
-    def remove_tax(amount: Decimal) -> Decimal:
-        return round_half_up(amount * 100 / (100 + taxation.rate), currency)
-
-    total = remove_tax(sum(amounts, added_tax))
-    others = [remove_tax(amount) for amount in amounts[1:]]
+    total = taxation.remove_tax(sum(amounts, added_tax), currency)
+    others = [taxation.remove_tax(amount, currency) for amount in amounts[1:]]
     return (total - sum(others, ZERO), *others)

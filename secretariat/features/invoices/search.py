@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date, datetime
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
@@ -21,13 +21,14 @@ from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry, SearchEntr
 @SEARCH_SOURCES.implement(FEATURE, order=81)
 def iter_invoice_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry per invoice or credit note, found by its number, its amount, or its kind and a name."""
-    query = select(
-        Invoice.id, Invoice.number, Invoice.cancels_id, Invoice.net, Invoice.tax, Invoice.issued_on, Party.name
-    ).join(Party, Party.id == Invoice.party_id)
+    credited = func.coalesce(Invoice.cancels_id, Invoice.lowers_id)
+    query = select(Invoice.id, Invoice.number, credited, Invoice.net, Invoice.tax, Invoice.issued_on, Party.name).join(
+        Party, Party.id == Invoice.party_id
+    )
 
     currency = load_currency(session)
-    for id_, number, cancels_id, net, tax, day, name in session.execute(query):
-        title = _("Credit note {number}", number=number) if cancels_id else _("Invoice {number}", number=number)
+    for id_, number, credited_id, net, tax, day, name in session.execute(query):
+        title = _("Credit note {number}", number=number) if credited_id else _("Invoice {number}", number=number)
         amount = format_money(abs(net + tax), currency)
         yield SearchEntry(
             SearchGroup.PAYMENTS,
@@ -38,5 +39,5 @@ def iter_invoice_entries(session: Session, _now: datetime, _today: date) -> Iter
             day=day,
             codes=(number,),
             about=name,
-            kind=_("Credit note") if cancels_id else _("Invoice"),
+            kind=_("Credit note") if credited_id else _("Invoice"),
         )

@@ -1,10 +1,9 @@
-"""Issue invoices for debts: numbered without gaps, immutable, cancelled only by a credit note (COT-6, COT-7)."""
+"""Issue invoices for debts: numbered without gaps, immutable, changed only by a credit note (COT-6, COT-7)."""
 
 from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
-from datetime import date
 from pathlib import Path
 
 from sqlalchemy import select
@@ -14,7 +13,6 @@ from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.progress import Progress
 from secretariat.core.untrusted_files import write_untrusted_file
-from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.look import load_kept_letterhead
 from secretariat.features.association.queries import (
@@ -24,7 +22,8 @@ from secretariat.features.association.queries import (
 from secretariat.features.association.sender_completion import save_sender_details
 from secretariat.features.dues import queries
 from secretariat.features.dues.models import Campaign, Due
-from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, LowerInvoice
+from secretariat.features.invoices.crediting import end_debt, load_active_invoice, lower_invoice
 from secretariat.features.invoices.documents import CREDIT_NOTES_KEY, InvoiceLetters
 from secretariat.features.invoices.issuing import check_seller, issue_invoice, save_debtor
 from secretariat.features.invoices.queries import (
@@ -39,25 +38,17 @@ from secretariat.features.invoices.rows import InvoicedDebt, ListedInvoice
 from secretariat.features.invoices.rules import (
     group_by_invoice,
 )
-from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE
+from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, get_template
 from secretariat.features.ledger.invoicing import (
     INVOICES_COUNTER,
-    InvoiceImmutableError,
     issue_credit_note,
 )
 from secretariat.features.ledger.models import (
     Invoice,
     Receivable,
-    ReceivableAdjustment,
-    Split,
-    TicketReceivable,
 )
-from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
-from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.reallocations import reallocate
 from secretariat.features.ledger.rows.invoices import InvoiceRow
-from secretariat.features.ledger.rules.kinds import AdjustmentKind
 from secretariat.features.mail.addressees import build_addressee, find_already_sent_reason
 from secretariat.features.mail.queries.contents import load_personal_document
 from secretariat.features.mail.queries.messages import load_messages_by_document
@@ -152,26 +143,32 @@ class InvoicesService(LetterServiceBase):
             return (*existing, *(invoice.id for invoice in invoices))
 
     def credit_invoice(self, command: CreditInvoice) -> int:
-        """Cancel an invoice by a full credit note and return the note's id.
+        """Cancel what remains of an invoice by a credit note and return the note's id.
 
         A debt that is still owed can then be changed and invoiced again; any other ends. Raises
         ``InvoiceImmutableError`` for a cancelled invoice or a credit note.
         """
         with self._store.write(N_("Credit note issued")) as unit:
-            invoice = unit.load(Invoice, command.id)
-            (row,) = load_invoice_rows(unit.session, (invoice.id,))
-            if not row.is_active:
-                raise InvoiceImmutableError(
-                    N_("{number} is already cancelled, or is itself a credit note."), number=invoice.number
-                )
-
+            row = load_active_invoice(unit, command.id)
+            invoice = unit.get(Invoice, row.id)
             note = issue_credit_note(unit, invoice, command.reason, is_confirmed=True)
             if not command.is_still_owed:
                 for receivable_id in row.receivable_ids:
-                    _end_debt(unit, unit.get(Receivable, receivable_id), command.reason, note.issued_on)
+                    end_debt(unit, unit.get(Receivable, receivable_id), command.reason, note.issued_on)
 
             unit.label(N_("{number} cancelled by the credit note {note}"), number=invoice.number, note=note.number)
             unit.is_undoable = False  # the credit note is numbered: issue a new invoice instead
+            return note.id
+
+    def lower_invoice(self, command: LowerInvoice) -> int:
+        """Lower an invoice and its debts by a partial credit note, and return the note's id.
+
+        Raises ``InvoiceImmutableError`` as ``credit_invoice`` does, or ``ValidationError`` if nothing would remain.
+        """
+        with self._store.write(N_("Credit note issued")) as unit:
+            note = lower_invoice(unit, load_active_invoice(unit, command.id), command)
+            unit.label(N_("{number} lowered by the credit note {note}"), number=note.lowers, note=note.number)
+            unit.is_undoable = False
             return note.id
 
     @document_language()
@@ -205,10 +202,10 @@ class InvoicesService(LetterServiceBase):
             if not (rows := load_invoice_rows(session, invoice_ids)):
                 raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
 
-            # One mailing holds either invoices or credit notes; the latest document decides.
+            # One mailing holds one kind of document; the latest document decides.
             last = rows[-1]
-            kind = DUES_CREDIT_NOTE if last.cancels else DUES_INVOICE
-            by_party = {row.party_id: row for row in rows if bool(row.cancels) == bool(last.cancels)}
+            kind = get_template(last)
+            by_party = {row.party_id: row for row in rows if get_template(row) is kind}
             readers = load_addressees(session, self._today(unit), DUES_RECIPIENT_ROLES, by_party, with_non_members=True)
             people = sorted(readers.values(), key=lambda person: person.sort_key)
 
@@ -222,12 +219,12 @@ class InvoicesService(LetterServiceBase):
             def to_addressee(reader: MemberAddressee) -> Addressee:
                 row = by_party[reader.party_id]
                 recipient = build_addressee(
-                    reader, format_money(row.total, currency), find_already_sent_reason(previous, reader)
+                    reader, format_money(row.remainder, currency), find_already_sent_reason(previous, reader)
                 )
                 return recipient if row.cancelled_by else replace(recipient, document_number=row.number)
 
             return InvoiceLetters(
-                **self._load_letter_fields(unit, kind, people, with_bank=not last.cancels),
+                **self._load_letter_fields(unit, kind, people, with_bank=not last.is_credit_note),
                 title=f"{_(kind.label)} {last.number}" if len(by_party) == 1 else _("Invoices"),
                 about_table=Campaign.__tablename__ if campaign_id else "",
                 about_id=campaign_id,
@@ -257,7 +254,8 @@ class InvoicesService(LetterServiceBase):
             if invoice.received is not None:
                 paid, last_paid_on = invoice.received
                 at_issue = replace(letters.debts[party_id], paid=paid, held=invoice.held, last_paid_on=last_paid_on)
-                letters = replace(letters, debts={party_id: at_issue})
+                as_issued = replace(invoice, lowered_by=())
+                letters = replace(letters, invoices={party_id: as_issued}, debts={party_id: at_issue})
 
         letters.write_pages(target, letters.addressees, (), progress)
 
@@ -267,28 +265,3 @@ class InvoicesService(LetterServiceBase):
             message = load_messages_by_document(unit.session, (number,), self._today(unit)).get(number)
             document = load_personal_document(unit.session, message.id) if message else None
         return None if document is None else document.content
-
-
-def _end_debt(unit: WriteUnit, receivable: Receivable, reason: str, today: date) -> None:
-    """End a debt with its VAT. What was paid becomes a credit for dues, and is to be refunded otherwise."""
-    if isinstance(receivable, TicketReceivable):  # a place is never cancelled, as it may come to be owed again
-        amount, _paid = load_amount_and_paid(unit.session, receivable.id)
-        unit.add(
-            ReceivableAdjustment(
-                receivable_id=receivable.id,
-                kind=AdjustmentKind.REDUCTION,
-                amount=-amount,
-                reason=reason,
-                noted_on=today,
-            )
-        )
-        unit.touch(receivable)
-        return
-
-    if isinstance(receivable, Due):
-        for allocation in load_allocations(unit.session, Split.receivable_id == receivable.id):
-            reallocate(unit, allocation, {}, today)
-    if receivable.cancelled_on is None:
-        receivable.cancelled_on = today
-        receivable.is_corrected = True
-    receivable.reason = reason

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_shortened_names
@@ -13,15 +13,33 @@ _MAX_NAMES = 3
 
 
 def format_undeliverable_invoice_warning(debts: Iterable[InvoicedDebt], book: InvoiceBook, taxation: Taxation) -> str:
-    """Format a warning naming the members who lack the SIRET or e-mail for an electronic invoice.
+    """Format a warning naming the debtors who lack the SIRET or e-mail for an electronic invoice.
 
     Empty if there are none or if no VAT is charged.
     """
-    names = list(dict.fromkeys(debt.name for debt in debts if debt.party_id in book.unaddressed))
-    if not (taxation.is_vat and names):
+    if not taxation.is_vat:
         return ""
+
+    names = {debt.party_id: debt.name for debt in debts}
+    plain_names = [name for party_id, name in names.items() if party_id in book.without_factur_x]
+    unaddressed_ids = book.unaddressed - book.without_factur_x
+    unaddressed_names = [name for party_id, name in names.items() if party_id in unaddressed_ids]
+
+    warnings = []
+    if plain_names:
+        warnings.append(format_plain_invoice_warning(plain_names))
+    if unaddressed_names:
+        warning = _(
+            "The SIRET is missing: {names}. Without it the invoice can be printed or e-mailed, but no platform can "
+            "deliver it.",
+            names=format_shortened_names(unaddressed_names, _MAX_NAMES),
+        )
+        warnings.append(warning)
+    return " ".join(warnings)
+
+
+def format_plain_invoice_warning(names: Sequence[str]) -> str:
     return _(
-        "The SIRET is missing (for a person, the e-mail): {names}. Without it the invoice can be printed or e-mailed, "
-        "but no platform can deliver it.",
+        "Both the SIRET and the e-mail are missing: {names}. The invoice will be a plain PDF, without Factur-X data.",
         names=format_shortened_names(names, _MAX_NAMES),
     )

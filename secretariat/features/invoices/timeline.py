@@ -19,7 +19,7 @@ from secretariat.features.members_tab.rows import MemberTimelineEntry, MemberTim
 def iter_invoice_timeline_entries(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
     """Yield a member's invoices and credit notes as entries of their activity."""
     for invoice in session.scalars(select(Invoice).where(Invoice.party_id == party_id).order_by(Invoice.id.desc())):
-        title = _("Credit note {number}") if invoice.cancels_id else _("Invoice {number}")
+        title = _("Credit note {number}") if invoice.cancels_id or invoice.lowers_id else _("Invoice {number}")
         yield MemberTimelineEntry(
             f"invoice:{invoice.id}",
             MemberTimelineTopic.MONEY,

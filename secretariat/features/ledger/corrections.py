@@ -95,7 +95,7 @@ def load_first_changeable_date(unit: WriteUnit, receivable: Receivable) -> date:
     """Load the earliest date that a change to a debt may take.
 
     It is normally the day on which the debt arose. An invoice fixes the debt until a credit note cancels it, so the
-    date is then that of the credit note, or today if there is none.
+    date is then that of this credit note, or today while the invoice stands, even lowered.
     """
     today = load_today(unit)
     query = select(Invoice).join(InvoiceItem).where(InvoiceItem.receivable_id == receivable.id)

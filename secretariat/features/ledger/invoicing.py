@@ -1,16 +1,18 @@
-"""Protect invoiced debts, even while invoices are switched off: only a credit note cancels an invoice (COT-7)."""
+"""Protect invoiced debts, even while invoices are switched off: only a credit note changes an invoice (COT-7)."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
+from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Select, select
 
 from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.i18n import N_, _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_money
+from secretariat.core.money import Currency
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import RowChange
@@ -20,7 +22,7 @@ from secretariat.features.association.queries import add_switch_hint, load_assoc
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.rows.invoices import InvoiceRow
+from secretariat.features.ledger.rows.invoices import InvoiceRow, InvoiceShare
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.ledger.rules.numbering import format_serial_number
 
@@ -28,6 +30,7 @@ INVOICES_COUNTER = "dues.credit_invoices"
 
 _UNCONFIRMED_KEY = "invoices_credited_unasked"
 _CONFIRMED_KEY = "invoices_agreed_to_credit"
+_PARTIAL_NOTES_KEY = "partial_credit_notes_issued"
 _MAX_LISTED_INVOICES = 8
 
 
@@ -43,7 +46,7 @@ def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     active_ids = [row.id for row in load_invoice_rows(unit.session, values["ids"]) if row.is_active]
     if not active_ids:
         raise NothingToUndoError(N_("This invoice was already cancelled."))
-    if not _ask_to_credit(unit, active_ids):
+    if not _ask_to_credit(unit, active_ids, {}):
         raise NothingToUndoError(N_("No invoice was cancelled."))
 
     reason = _("Issued by mistake")
@@ -74,30 +77,43 @@ def check_not_invoiced(unit: WriteUnit, receivable: Receivable) -> None:
             raise add_switch_hint(unit.session, "invoices", error)
 
 
-def credit_active_invoice(unit: WriteUnit, receivable: Receivable, reason: str) -> None:
-    """Issue the credit note for the invoice of a debt that ends, if it has one. The action then cannot be undone."""
+def credit_active_invoice(unit: WriteUnit, receivable: Receivable, reason: str, *, decrease: Decimal = ZERO) -> None:
+    """Issue the credit note for the invoice of a debt that changes, if it has one. The action then cannot be undone.
+
+    The note lowers the invoice by a positive ``decrease``, tax included. Without one, it cancels the invoice.
+    """
     for row in load_invoice_rows(unit.session, receivable_ids=(receivable.id,)):
         if row.is_active:
-            issue_credit_note(unit, unit.get(Invoice, row.id), reason)
+            amounts = {receivable.id: decrease} if decrease > 0 else None
+            issue_credit_note(unit, unit.get(Invoice, row.id), reason, amounts)
             unit.is_undoable = False
 
 
 def build_credit_note_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield a notice about the credit notes that an action issued, unless its label names them."""
-    issued = unit.find_changed_rows(Invoice, "cancels_id")
-    numbers = sorted(after["number"] for _before, after in issued.values() if after["cancels_id"])
-    if not numbers or numbers[0] in unit.values.values():
+    issued = unit.find_changed_rows(Invoice, "cancels_id").keys() | unit.find_changed_rows(Invoice, "lowers_id").keys()
+    notes = [row for row in load_invoice_rows(unit.session, issued) if row.is_credit_note]
+    if not notes or notes[0].number in unit.values.values():
         return
 
-    yield ngettext(
-        "The invoice is cancelled by the credit note {numbers}. Send it from “Invoices”.",
-        "The invoices are cancelled by the credit notes {numbers}. Send them from “Invoices”.",
-        len(numbers),
-        numbers=_format_number_range(numbers),
-    )
+    if numbers := [note.number for note in notes if note.lowers]:
+        yield ngettext(
+            "The invoice is lowered by the credit note {numbers}. Send it from “Invoices”.",
+            "The invoices are lowered by the credit notes {numbers}. Send them from “Invoices”.",
+            len(numbers),
+            numbers=_format_number_range(numbers),
+        )
 
-    notes = load_invoice_rows(unit.session, issued.keys())
-    if unit.kind == "do" and (count := _count_remaining_places(unit, notes)):
+    cancellations = [note for note in notes if note.cancels]
+    if cancellations:
+        yield ngettext(
+            "The invoice is cancelled by the credit note {numbers}. Send it from “Invoices”.",
+            "The invoices are cancelled by the credit notes {numbers}. Send them from “Invoices”.",
+            len(cancellations),
+            numbers=_format_number_range([note.number for note in cancellations]),
+        )
+
+    if unit.kind == "do" and (count := _count_remaining_places(unit, cancellations)):
         yield ngettext(
             "{count} other place was on it and needs a new invoice.",
             "{count} other places were on it and need a new invoice.",
@@ -117,34 +133,93 @@ def _count_remaining_places(unit: WriteUnit, notes: Sequence[InvoiceRow]) -> int
     return count
 
 
-def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, *, is_confirmed: bool = False) -> Invoice:
-    """Create the year's next credit note, dated today, which cancels an active invoice in full.
+def issue_credit_note(
+    unit: WriteUnit,
+    invoice: Invoice,
+    reason: str,
+    amounts: Mapping[int, Decimal] | None = None,
+    *,
+    is_confirmed: bool = False,
+) -> Invoice:
+    """Create the year's next credit note, dated today, for an active invoice. The caller changes the debts.
 
-    Unless the user asked for this very note (``is_confirmed``), she is asked before the action is saved.
+    The note lowers the invoice by ``amounts``, tax included, by receivable id. Without them, or if they leave nothing,
+    it cancels what remains. Unless the user asked for this very note (``is_confirmed``), she is asked before the action
+    is saved.
     """
     if not is_confirmed and invoice.id not in unit.session.info.get(_CONFIRMED_KEY, ()):
         unit.session.info.setdefault(_UNCONFIRMED_KEY, []).append(invoice.id)
 
+    # An action gives an invoice one note, so a further change rewrites the one that is not committed yet.
+    note = unit.session.scalar(_select_own_partial_notes(unit).where(Invoice.lowers_id == invoice.id))
+    earlier_amounts = {} if note is None else _take_back_items(unit, note)
+    (row,) = load_invoice_rows(unit.session, (invoice.id,))
+
+    shares = row.shares
+    if amounts is not None:
+        currency = load_currency(unit.session)
+        totals = [amounts.get(id_, ZERO) + earlier_amounts.get(id_, ZERO) for id_ in row.receivable_ids]
+        parts = zip(row.shares, totals, strict=True)
+        shares = tuple(_take_from_share(row, share, total, currency) for share, total in parts if total)
+
+    is_partial = shares != row.shares
+    if is_partial:
+        lines = [(share.text, share.net) for share in shares]
+    else:
+        deductions = [(_("Credit note {number}", number=earlier.number), -earlier.net) for earlier in row.lowered_by]
+        lines = [*row.lines, *deductions]
+
+    note = note or _start_credit_note(unit, invoice, reason)
+    note.cancels_id = None if is_partial else invoice.id
+    note.lowers_id = invoice.id if is_partial else None
+    note.net = sum((share.net for share in shares), ZERO)
+    note.tax = sum((share.tax for share in shares), ZERO)
+    note.particulars = invoice.particulars | {"lines": [[text, str(net)] for text, net in lines]}
+    unit.add(note)
+    unit.session.info.setdefault(_PARTIAL_NOTES_KEY, []).append(note.id)
+
+    for share in shares:
+        unit.add(InvoiceItem(invoice_id=note.id, receivable_id=share.receivable_id, net=share.net, tax=share.tax))
+    return note
+
+
+def _select_own_partial_notes(unit: WriteUnit) -> Select[Any]:
+    """Select the partial credit notes that the running action has issued."""
+    note_ids = unit.session.info.get(_PARTIAL_NOTES_KEY, ())
+    return select(Invoice).where(Invoice.id.in_(note_ids), Invoice.lowers_id.is_not(None))
+
+
+def _take_back_items(unit: WriteUnit, note: Invoice) -> dict[int, Decimal]:
+    """Delete the items of a credit note, and return their totals by receivable id."""
+    totals = {}
+    for item in unit.session.scalars(select(InvoiceItem).filter_by(invoice_id=note.id)).all():
+        totals[item.receivable_id] = item.net + item.tax
+        unit.delete(item)
+    unit.session.flush()
+    return totals
+
+
+def _take_from_share(invoice: InvoiceRow, share: InvoiceShare, total: Decimal, currency: Currency) -> InvoiceShare:
+    """Return the part of a share that has a total. It leaves the net and the tax that a new invoice would have."""
+    if total >= share.total:
+        return share
+    net = share.net - invoice.taxation.remove_tax(share.total - total, currency)
+    net = min(max(net, ZERO), total)  # the share may bear the rounding of a whole invoice
+    return share._replace(net=net, tax=total - net)
+
+
+def _start_credit_note(unit: WriteUnit, invoice: Invoice, reason: str) -> Invoice:
     today = load_today(unit)
     note = Invoice(
         number=take_invoice_number(unit, "AV", today),
         party_id=invoice.party_id,
-        cancels_id=invoice.id,
         issued_on=today,
         due_on=today,
         taxation=invoice.taxation,
-        net=invoice.net,
-        tax=invoice.tax,
         order_reference=collapse_spaces(invoice.order_reference),
         reason=reason,
-        particulars=invoice.particulars,
     )
     note.copy_look(load_association(unit.session))
-    unit.add(note)
-
-    items = select(InvoiceItem).filter_by(invoice_id=invoice.id).order_by(InvoiceItem.id)
-    for item in unit.session.scalars(items).all():
-        unit.add(InvoiceItem(invoice_id=note.id, receivable_id=item.receivable_id, net=item.net, tax=item.tax))
     return note
 
 
@@ -154,52 +229,84 @@ def confirm_credit_notes(unit: WriteUnit) -> None:
     Raises ``OperationCancelledError`` on a refusal, which uses no number.
     """
     invoice_ids = unit.session.info.get(_UNCONFIRMED_KEY)
-    if invoice_ids and not _ask_to_credit(unit, invoice_ids):
+    if not invoice_ids:
+        return
+
+    decreases = {note.lowers_id: note.net + note.tax for note in unit.session.scalars(_select_own_partial_notes(unit))}
+    if not _ask_to_credit(unit, invoice_ids, decreases):
         raise OperationCancelledError
 
 
-def ask_to_credit_first(unit: WriteUnit, receivable_ids: Collection[int]) -> bool:
-    """Ask about the invoices of debts that the user has just chosen to change, and return whether they may change.
+def agree_to_credit(unit: WriteUnit, invoice_ids: Collection[int]) -> None:
+    """Note that the user has agreed to the credit notes of some invoices, so that the action does not ask her."""
+    unit.session.info.setdefault(_CONFIRMED_KEY, []).extend(invoice_ids)
 
-    It suits an action that is saved even if she keeps the invoices. She is not asked about them again.
+
+def ask_to_credit_first(unit: WriteUnit, decreases: Mapping[int, Decimal]) -> bool:
+    """Ask about the invoices of dues that the user has just chosen to change, and return whether they may change.
+
+    ``decreases`` are by due id, and negative for a rise. It suits an action that is saved even if she keeps the
+    invoices. She is not asked about them again.
     """
-    rows = load_invoice_rows(unit.session, receivable_ids=tuple(receivable_ids))
-    invoice_ids = [row.id for row in rows if row.is_active]
-    if not invoice_ids:
+    invoices = [row for row in load_invoice_rows(unit.session, receivable_ids=tuple(decreases)) if row.is_active]
+    if not invoices:
         return True
-    if not _ask_to_credit(unit, invoice_ids, is_saved_anyway=True):
+
+    invoice_ids = [row.id for row in invoices]
+    partial = {row.id: amount for row in invoices if 0 < (amount := decreases[row.receivable_ids[0]]) < row.remainder}
+    if not _ask_to_credit(unit, invoice_ids, partial, is_saved_anyway=True):
         return False
 
-    unit.session.info.setdefault(_CONFIRMED_KEY, []).extend(invoice_ids)
+    agree_to_credit(unit, invoice_ids)
     return True
 
 
 @screen_language()
-def _ask_to_credit(unit: WriteUnit, invoice_ids: Sequence[int], *, is_saved_anyway: bool = False) -> bool:
-    """Name invoices with their sums, and return whether the user agrees to cancel them.
+def _ask_to_credit(
+    unit: WriteUnit, invoice_ids: Sequence[int], decreases: Mapping[int, Decimal], *, is_saved_anyway: bool = False
+) -> bool:
+    """Name invoices with the sums to credit, and return whether the user agrees.
 
-    Neither answer is put forward: a credit note is final, and keeping the invoices thwarts what she has just asked.
+    ``decreases`` gives by id those that are only lowered. Neither answer is put forward: a credit note is final, and
+    keeping the invoices thwarts what she has just asked.
     """
     invoices = load_invoice_rows(unit.session, invoice_ids)
     currency = load_currency(unit.session)
     count = len(invoices)
+    amounts = {invoice.id: decreases.get(invoice.id, invoice.remainder) for invoice in invoices}
 
     lines = []
     for invoice in invoices[:_MAX_LISTED_INVOICES]:
-        parts = [invoice.number, invoice.name, format_money(invoice.total, currency)]
-        if len(invoice.receivable_ids) > 1:
+        amount = format_money(amounts[invoice.id], currency)
+        parts = [invoice.number, invoice.name, amount]
+        if invoice.id in decreases:
+            parts[-1] = _("lowered by {amount}", amount=amount)
+        elif len(invoice.receivable_ids) > 1:
             parts.append(ngettext("{count} place", "{count} places", len(invoice.receivable_ids)))
         lines.append(" · ".join(parts))
     if count > _MAX_LISTED_INVOICES:
         lines.append(ngettext("and {count} more", "and {count} more", count - _MAX_LISTED_INVOICES))
 
-    total = format_money(sum((invoice.total for invoice in invoices), ZERO), currency)
-    consequence = _describe_credit_notes(count, total, is_saved_anyway=is_saved_anyway)
+    total = format_money(sum(amounts.values(), ZERO), currency)
+    if decreases.keys().isdisjoint(amounts):
+        title = ngettext("Cancel the invoice?", "Cancel the {count} invoices?", count)
+        consequence = _describe_credit_notes(count, total, is_saved_anyway=is_saved_anyway)
+        refusal = ngettext("Keep the invoice", "Keep the invoices", count)
+    else:
+        title = ngettext("Issue a partial credit note?", "Issue {count} credit notes?", count)
+        consequence = ngettext(
+            "A credit note of {total} will lower the invoice, for good. The rest of the invoice stands.",
+            "Credit notes of {total} in all will lower or cancel these invoices, for good.",
+            count,
+            total=total,
+        )
+        refusal = _("Keep the amount")
+
     question = ActionQuestion(
-        title=ngettext("Cancel the invoice?", "Cancel the {count} invoices?", count),
+        title=title,
         text="\n".join((*lines, "", consequence)),
         proposed=ngettext("Issue {count} credit note", "Issue {count} credit notes", count),
-        alternative=ngettext("Keep the invoice", "Keep the invoices", count),
+        alternative=refusal,
         has_default=False,
         needs_consent=True,
     )

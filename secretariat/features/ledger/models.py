@@ -222,7 +222,7 @@ class ReceivableAdjustment(Record):
 
 
 class Invoice(LookColumns, Record):
-    """Store an invoice, or a credit note that cancels one; never changed or deleted.
+    """Store an invoice, or a credit note that cancels or lowers one; never changed or deleted.
 
     ``particulars`` is a snapshot of the names, addresses, numbers and lines at the date of issue.
     """
@@ -238,6 +238,7 @@ class Invoice(LookColumns, Record):
     number: Mapped[str]
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
     cancels_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), default=None)
+    lowers_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), index=True, default=None)
     issued_on: Mapped[date]
     due_on: Mapped[date]
     taxation: Mapped[Taxation] = mapped_column(EnumType(Taxation))

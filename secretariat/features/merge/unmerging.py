@@ -12,9 +12,12 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.service.enrolment_merging import repair_dues, repair_enrolments
+from secretariat.features.ledger.invoicing import credit_active_invoice
 from secretariat.features.ledger.models import Receivable, Transaction
 from secretariat.features.ledger.mutations import reassign_to_party
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.members.models import (
     Party,
 )
@@ -54,6 +57,9 @@ def unmerge_records(unit: WriteUnit, merge_id: int) -> tuple[str, str]:
     repair_dues(unit, (merge.kept_id, merge.absorbed_id))
 
     for note in load_invoice_rows(session, revertible.credit_notes):
+        if note.lowers:
+            _cancel_lowered_invoice(unit, note)
+            continue
         notice = _(
             "The invoice {invoice} stays cancelled by the credit note {note}. Issue a new one from “Invoices”.",
             invoice=note.cancels,
@@ -61,3 +67,12 @@ def unmerge_records(unit: WriteUnit, merge_id: int) -> tuple[str, str]:
         )
         unit.notices.append(notice)
     return merge.name, unit.get(Party, merge.kept_id).name
+
+
+def _cancel_lowered_invoice(unit: WriteUnit, note: InvoiceRow) -> None:
+    """Cancel the invoice that a merge lowered, if its due no longer has the amount that remains on it."""
+    (due_id,) = note.receivable_ids
+    amount, _paid = load_amount_and_paid(unit.session, due_id)
+    invoices = load_invoice_rows(unit.session, receivable_ids=(due_id,))
+    if any(invoice.is_active and invoice.remainder != amount for invoice in invoices):
+        credit_active_invoice(unit, unit.get(Receivable, due_id), _("Records separated"))

@@ -526,7 +526,7 @@ def assert_report_adds_up(app: Application, year: int, basis: AccountingBasis, n
         direct = sum(movement.direct for movement in notes.movements if period.contains(movement.on))
         billed = sum(amount for on, amount in notes.billed if period.contains(on))
         invoices = [row for row in app.service(InvoicesService).invoices().rows if period.contains(row.issued_on)]
-        vat = sum(-row.tax if row.cancels else row.tax for row in invoices)
+        vat = sum(-row.tax if row.is_credit_note else row.tax for row in invoices)
         assert report.vat - before.vat == vat
         deferred = report.deferred + report.advance_dues - before.deferred - before.advance_dues
         assert report.result == direct + billed - vat - deferred

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 from datetime import date
+from decimal import Decimal
 from xml.etree.ElementTree import Element, fromstring
 
 import pypdfium2
@@ -11,7 +12,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
-from secretariat.features.invoices.commands import CreditInvoice
+from secretariat.features.invoices.commands import CreditInvoice, LowerInvoice
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.text import format_undeliverable_invoice_warning
 from secretariat.features.ledger.rules.invoice_tax import Taxation
@@ -100,6 +101,36 @@ def test_a_paid_invoice_has_nothing_payable_and_its_credit_note_refers_to_it(
 
     # Once credited, the invoice itself embeds no XML.
     assert read_embedded_xml(build_invoice_pdfs(app, invoice)[0]) is None
+
+
+def test_a_partial_credit_note_refers_to_its_invoice_which_then_asks_for_the_rest(
+    app: Application, members: dict[str, int]
+) -> None:
+    (invoice,) = issue(app, members["Écume"], taxation=Taxation.VAT)
+
+    note = app.service(InvoicesService).lower_invoice(LowerInvoice(id=invoice, amount=Decimal(100), reason="Geste"))
+
+    paths = ("ExchangedDocument/TypeCode", "InvoiceReferencedDocument/IssuerAssignedID")
+    amounts = ("ChargeAmount", "TaxBasisTotalAmount", "TaxTotalAmount", "DuePayableAmount")
+    (pdf,) = build_invoice_pdfs(app, note)
+    assert read_xml_values(pdf, *paths, *amounts) == ["381", "FAC-2027-0001", "83.33", "83.33", "16.67", "100.00"]
+    (pdf,) = build_invoice_pdfs(app, invoice)
+    assert read_xml_values(pdf, "GrandTotalAmount", "DuePayableAmount") == ["600.00", "500.00"]
+
+
+def test_a_buyer_with_neither_siren_nor_email_gets_a_plain_pdf_and_the_user_is_told(
+    app: Application, members: dict[str, int]
+) -> None:
+    with app.store.write("Sample") as unit:
+        unit.load(Party, members["Awa"]).email = ""
+
+    book = app.service(InvoicesService).invoices()
+    (pdf,) = build_invoice_pdfs(app, *issue(app, members["Awa"], taxation=Taxation.VAT))
+
+    assert read_embedded_xml(pdf) is None
+    assert "sans données Factur-X" in format_undeliverable_invoice_warning(
+        [due_of(app, members["Awa"])], book, Taxation.VAT
+    )
 
 
 def test_held_cheques_are_named_apart_from_what_is_payable(app: Application, members: dict[str, int]) -> None:

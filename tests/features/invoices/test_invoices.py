@@ -540,12 +540,11 @@ def test_another_amount_for_an_invoiced_due_announces_and_issues_its_credit_note
     issue(app, members["Écume"])
     due = due_of(app, members["Écume"])
     command = SaveEnrolment(party_ids=(due.party_id,), year=due.year, amount=Decimal(300), reason="Geste")
-    assert app.dues.quote_enrolment(command).cancels_invoice
+    assert app.dues.quote_enrolment(command).needs_credit_note
 
     app.dues.save_enrolment(command)
 
-    issue(app, members["Écume"])
-    assert [row.total for row in app.service(InvoicesService).invoices().rows if row.is_active] == [300]
+    assert [row.remainder for row in app.service(InvoicesService).invoices().rows if row.is_active] == [300]
 
 
 def test_cancelling_an_invoiced_due_issues_its_credit_note(app: Application, members: dict[str, int]) -> None:
@@ -617,6 +616,8 @@ def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
     settle(app, siret=SIRET)
     service = app.service(InvoicesService)
     place = register_for_training(app, organisation_id=members["Écume"])
+    with app.store.write("Sample") as unit:
+        unit.load(Party, members["Écume"]).siret = "73282932000074"
 
     letters = service.prepare_invoices(
         service.issue_invoices(IssueInvoices(due_ids=(place.receivable_id,), taxation=Taxation.VAT))
@@ -768,7 +769,7 @@ def invoice_place(app: Application, place: RegistrationRow, debtor: SaveDebtor |
     return service.invoices().rows[-1]
 
 
-def test_colleagues_share_an_invoice_that_is_issued_again_when_one_withdraws(
+def test_colleagues_share_an_invoice_that_is_lowered_when_one_withdraws(
     app: Application, members: dict[str, int]
 ) -> None:
     settle(app, siret=SIRET)
@@ -793,14 +794,14 @@ def test_colleagues_share_an_invoice_that_is_issued_again_when_one_withdraws(
     with pytest.raises(InvoiceImmutableError):
         app.tickets.edit_registration(cheaper)
 
-    # Ana's withdrawal credits the whole invoice, and Luc's place is still owed.
+    # Ana's withdrawal credits her place, and Luc's stays on the invoice.
     commits: list[Changes] = []
     app.changes.subscribe(commits.append)
     app.events.cancel_registration(ana.id)
-    assert "1 autre place y figurait" in flat(" ".join(commits[0].notices))
-    assert [(row.signed_total, row.debt.balance) for row in service.listed_invoices()] == [(-200, 100), (200, 100)]
+    assert "réduite par l’avoir AV-2027-0001" in flat(" ".join(commits[0].notices))
+    assert [(row.signed_total, row.debt.balance) for row in service.listed_invoices()] == [(-100, 0), (200, 100)]
 
-    assert invoice_place(app, luc).total == 100
+    assert invoice_place(app, luc).remainder == 100
     assert sum_vat(app) == Decimal("16.67")
 
 

@@ -42,7 +42,7 @@ from tests.helpers.histories.files import (
     StatementLine,
     TicketsFile,
 )
-from tests.helpers.histories.invoices import Bill, CancelInvoice, PayInvoice, Sell
+from tests.helpers.histories.invoices import Bill, CancelInvoice, CreditPart, PayInvoice, Sell
 from tests.helpers.histories.orders import NAMES, REFUNDED, OrderDrawer, sum_payments
 from tests.helpers.histories.treasurer import (
     ACTIVITY_PRICES,
@@ -461,12 +461,13 @@ class JointlyPayingClubLife(FamilyClubLife):
 class InvoicingClubLife(ClubLife):
     """Draw the history of a club that also sells services, and invoices its dues, places and sales.
 
-    With ``changes_income``, an invoice may bear VAT, and a credit note may end its debt.
+    With ``changes_income``, an invoice may bear VAT, and a credit note may lower or end its debt.
     """
 
     def __init__(self, random: Random, treasurer: Treasurer, *, changes_income: bool = True) -> None:
         super().__init__(random, treasurer)
         self._changes_income = changes_income
+        self._partial_credits = Random(f"partial {random.getstate()}")  # apart, so that they change no other draw
 
     def _end_day(self) -> None:
         invoiced = list(self._treasurer.list_invoices())
@@ -475,6 +476,16 @@ class InvoicingClubLife(ClubLife):
             debt = self._random.choice(invoiced)
             actions += [partial(action, debt) for action in (self._pay_invoice, self._pay_invoice, self._credit)]
         self._random.choice(actions)()
+        if self._changes_income and self._partial_credits.random() < 0.3:
+            self._credit_part()
+
+    def _credit_part(self) -> None:
+        """Take off an invoice a few euros, or a third, which rarely leaves a round tax."""
+        invoices = [(debt, row) for debt, row in self._treasurer.list_invoices().items() if row.remainder > 10]
+        if invoices:
+            debt, invoice = self._partial_credits.choice(invoices)
+            amount = self._partial_credits.choice((Decimal(7), invoice.remainder // 3))
+            self._enter(CreditPart(self._day, debt, amount))
 
     def _import_order(self, file: MembersFile | TicketsFile, order: SampleOrder) -> None:
         # The import changes an invoiced due only if the treasurer agrees to its credit note.

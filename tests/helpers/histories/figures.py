@@ -194,9 +194,9 @@ def _read_invoices(treasurer: Treasurer) -> Figures:
     for row in treasurer.invoices.listed_invoices():
         invoice = row.invoice
         _add(figures, f"invoiced to {row.debt.name}", row.signed_total)
-        _add(figures, f"VAT invoiced to {row.debt.name}", -invoice.tax if invoice.cancels else invoice.tax)
+        _add(figures, f"VAT invoiced to {row.debt.name}", -invoice.tax if invoice.is_credit_note else invoice.tax)
         if invoice.is_active:
-            assert invoice.total == row.debt.amount, f"{invoice.number} differs from its debt"
+            assert invoice.remainder == row.debt.amount, f"{invoice.number} differs from its debt"
     return figures
 
 

@@ -5,7 +5,7 @@ from decimal import Decimal
 from typing import Self
 
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, LowerInvoice
 from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod
@@ -93,3 +93,17 @@ class CancelInvoice(Fact):
         treasurer.invoices.credit_invoice(
             CreditInvoice(id=invoice.id, reason="Annulation", is_still_owed=self.is_still_owed)
         )
+
+
+@dataclass(frozen=True)
+class CreditPart(Fact):
+    """Issue a partial credit note on a debt's invoice. It bears the day on which it is entered."""
+
+    debt: Debt
+    amount: Decimal
+
+    def enter(self, treasurer: Treasurer) -> None:
+        invoice = treasurer.find_invoice(self.debt)
+        if invoice is None or invoice.remainder <= self.amount:
+            raise UnexpectedScreenError("this debt has no invoice for more")
+        treasurer.invoices.lower_invoice(LowerInvoice(id=invoice.id, amount=self.amount, reason="Geste commercial"))

@@ -358,7 +358,8 @@ class WrongSaleAmount(Mistake):
         _cancel_invoice(treasurer, self.fact.debt)
 
         sale = treasurer.find_receivable(self.fact.debt)
-        command = replace(self.fact.build_command(treasurer), id=sale.id, version=sale.version)
+        amount = sale.amount - self.excess  # partial credit notes may have lowered it
+        command = replace(self.fact.build_command(treasurer), id=sale.id, version=sale.version, amount=amount)
         with answering(lambda question: question.highlights_alternative):
             treasurer.app.ledger.save_receivable(command)
 

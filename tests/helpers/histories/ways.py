@@ -191,7 +191,7 @@ def _read_proposed_day(treasurer: Treasurer, error: UserError) -> date:
 
 
 def _has_credit_notes(treasurer: Treasurer) -> bool:
-    return any(invoice.cancels for invoice in treasurer.invoices.invoices().rows)
+    return any(invoice.is_credit_note for invoice in treasurer.invoices.invoices().rows)
 
 
 def _make(treasurer: Treasurer, mistake: Mistake) -> bool:

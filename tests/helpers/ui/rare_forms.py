@@ -34,7 +34,7 @@ from secretariat.features.events.ui.change_date_form import open_change_date_for
 from secretariat.features.events.ui.refund_form import open_ticket_refund_form
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
-from secretariat.features.invoices.ui.credit_note_form import build_credit_note_form
+from secretariat.features.invoices.ui.credit_note_form import build_credit_note_form, build_partial_credit_note_form
 from secretariat.features.ledger.routes import FinancialReportRoute
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -209,6 +209,10 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_treasurer_comment_dialog, _with_values(open_treasurer_comment, text="Bonne saison.")),
         (open_account_numbers_dialog, _with_values(open_account_numbers, **{"411000": "411100"})),
         (build_credit_note_form, _make_due_opener("Annuler la facture", is_invoiced=True)),
+        (
+            build_partial_credit_note_form,
+            _with_values(_make_due_opener("Émettre un avoir partiel", is_invoiced=True), amount=Decimal(10)),
+        ),
     ],
     "gifts": GIFT_OPENERS,
     "members, rare": [

@@ -293,8 +293,11 @@ def _build_invoices_table(accounts: PeriodAccounts) -> AccountingTable:
                 invoice.number,
                 _get_member_number(accounts, invoice.party_id),
                 invoice.name,
-                invoice.cancels,
-                *(-amount if invoice.cancels else amount for amount in (invoice.net, invoice.tax, invoice.total)),
+                invoice.credited_invoice,
+                *(
+                    -amount if invoice.is_credit_note else amount
+                    for amount in (invoice.net, invoice.tax, invoice.total)
+                ),
             )
             for invoice in accounts.invoices
         ],

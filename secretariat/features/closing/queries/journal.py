@@ -90,6 +90,7 @@ class JournalBuilder:
 
         self._invoices = defaultdict(list)
         invoices = select(InvoiceItem.receivable_id, Invoice.issued_on, Invoice.number, Invoice.cancels_id)
+        invoices = invoices.add_columns(Invoice.lowers_id)
         for invoice in session.execute(invoices.join_from(InvoiceItem, Invoice).order_by(Invoice.id)):
             self._invoices[invoice.receivable_id].append(invoice)
 
@@ -195,8 +196,9 @@ class JournalBuilder:
     def _list_invoice_numbers(self, receivable_id: int, on: date) -> list[str]:
         """List a receivable's invoices and credit notes issued on a day, or its invoice in force on that day."""
         issued = [invoice for invoice in self._invoices.get(receivable_id, ()) if invoice.issued_on <= on]
+        last = next((invoice for invoice in reversed(issued) if not invoice.lowers_id), None)
         return [
             invoice.number
             for invoice in issued
-            if invoice.issued_on == on or (invoice is issued[-1] and not invoice.cancels_id)
+            if invoice.issued_on == on or (invoice is last and not invoice.cancels_id)
         ]

@@ -121,7 +121,7 @@ class EnrolmentQuote(Struct, frozen=True, kw_only=True):
     has_price: bool = True  # false for a prospect, or while a headcount is missing
     is_protected: bool = False
     is_shared: bool = False  # it also counts other members of the household
-    cancels_invoice: bool = False
+    needs_credit_note: bool = False
     lowerings: tuple[LoweringQuestion, ...] = ()  # an unanswered one lowers nothing in ``after``
 
     @property

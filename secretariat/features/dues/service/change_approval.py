@@ -91,7 +91,7 @@ def format_change_list(heading: str, changes: Sequence[DuesChange]) -> str:
     if len(changes) > _MAX_LISTED_CHANGES:
         lines += ["…", sum_changes(changes).format()]
     if any(change.is_invoiced for change in changes):
-        lines.append(_("Changing an invoiced due cancels its invoice by a credit note."))
+        lines.append(_("Changing an invoiced due needs a credit note."))
     return "\n".join(lines)
 
 

@@ -53,6 +53,7 @@ from secretariat.features.ledger.models import (
     ReceivableAdjustment,
     Refund,
 )
+from secretariat.features.ledger.queries.invoices import load_invoiced_receivable_ids
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.reversals import refund_credit
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, PaymentMethod
@@ -109,7 +110,7 @@ class DueActions(BaseService):
             return queries.load_dues_statuses(unit.session, day, [party_id])[party_id]
 
     def add_due_lines(self, command: AddDueLines) -> None:
-        """Add an entry fee, supplement, reduction or tax to a due.
+        """Add an entry fee, supplement, reduction or tax to a due. An invoiced one takes only a reduction.
 
         Raises ``ValidationError`` for fractions of a franc, or ``DuePaidError`` if the total falls below the amount
         paid.
@@ -117,6 +118,14 @@ class DueActions(BaseService):
         with self._store.write(N_("Due adjusted")) as unit:
             due = unit.load(Due, command.id, command.version)
             currency = load_currency(unit.session)
+            is_reduction = command.amounts.keys() == {AdjustmentKind.REDUCTION} and command.vat_rate is None
+            if is_reduction and load_invoiced_receivable_ids(unit.session, (due.id,)):
+                called, paid = load_amount_and_paid(unit.session, due.id)
+                total = called - check_field_amount(unit, "amounts", command.amounts[AdjustmentKind.REDUCTION])
+                _check_not_below_paid(due, total, paid, currency)
+                change_due_amount(unit, due, total, command.reason, command.changed_on)
+                return
+
             changed_on = _ask_line_date(unit, due, command.changed_on)
             on = _choose_line_date(unit, due, changed_on, command.amounts.get(AdjustmentKind.REDUCTION, ZERO))
 

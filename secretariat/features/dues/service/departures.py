@@ -63,7 +63,7 @@ def follow_departures(unit: WriteUnit) -> None:
     if changes.leaver_ids:
         debts = list(_iter_leaver_debts(unit.session, changes.leaver_ids))
         # Cancelling a due, instead of lowering it, would take the member off the lists of her season.
-        for debt in _drop_kept_invoices(unit, _choose_write_offs(unit.session, debts)):
+        for debt in _drop_kept_invoices(unit, _choose_write_offs(unit.session, debts), is_write_off=True):
             _change_amount(unit, debt, is_write_off=True)
         _notify_other_debts(unit, changes.leaver_ids)
 
@@ -123,10 +123,11 @@ def _notify_missing_seasons(unit: WriteUnit, wrong_dates: Mapping[int, date]) ->
             unit.notices.append(notice)
 
 
-def _drop_kept_invoices(unit: WriteUnit, debts: Sequence[_Debt]) -> Sequence[_Debt]:
+def _drop_kept_invoices(unit: WriteUnit, debts: Sequence[_Debt], *, is_write_off: bool = False) -> Sequence[_Debt]:
     """Leave out the debts whose invoices the user keeps, so that the departure or return is saved all the same."""
-    invoiced_ids = [debt.state.due.id for debt in debts if debt.state.is_invoiced]
-    if not invoiced_ids or ask_to_credit_first(unit, invoiced_ids):
+    sign = 1 if is_write_off else -1
+    decreases = {debt.state.due.id: sign * debt.amount for debt in debts if debt.state.is_invoiced}
+    if not decreases or ask_to_credit_first(unit, decreases):
         return debts
     return [debt for debt in debts if not debt.state.is_invoiced]
 
@@ -297,7 +298,7 @@ def _format_debts(session: Session, debts: Sequence[_Debt]) -> str:
         amount = format_money(paid, load_currency(session))
         lines.append(_("If you waive it, the {amount} already paid becomes an advance.", amount=amount))
     if any(debt.state.is_invoiced for debt in debts):
-        lines.append(_("Changing an invoiced due cancels its invoice by a credit note."))
+        lines.append(_("Changing an invoiced due needs a credit note."))
     return "\n".join(lines)
 
 

@@ -206,10 +206,13 @@ def can_change_in_place(unit: WriteUnit, state: DueState, on: date | None) -> bo
     return is_untouched and (on is None or is_in_same_financial_year(unit, called_on, on))
 
 
-def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | None = None) -> None:
+def change_price(
+    unit: WriteUnit, state: DueState, change: Decimal, on: date | None = None, typed_reason: str = ""
+) -> None:
     """Raise or lower a due: in place if nothing has happened to it, else by a dated line.
 
-    Without ``on``, it corrects a mistake. Its invoice gets a credit note, and any excess paid becomes credit.
+    Without ``on``, it corrects a mistake. Its invoice gets a credit note, which prints ``typed_reason``, and any
+    excess paid becomes credit.
 
     See docs/design/money.md#corrections.
     """
@@ -229,8 +232,8 @@ def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | N
 
     on = announce_change_date(unit, due, on)
     reason = _("Enrolment changed")
-    credit_active_invoice(unit, due, reason)
     total = compute_new_total(state, change, load_currency(unit.session))
+    credit_active_invoice(unit, due, typed_reason or reason, decrease=state.total - total)
 
     for line_kind, amount in _list_change_lines(change, total - state.total - change):
         line = ReceivableAdjustment(
@@ -342,7 +345,7 @@ def set_amount_by_hand(
     change = total - state.total - tax_change
 
     reason = reason or _("Enrolment changed")
-    credit_active_invoice(unit, due, reason)
+    credit_active_invoice(unit, due, reason, decrease=state.total - total)
     for line_kind, amount in _list_change_lines(change, tax_change):
         line = ReceivableAdjustment(
             receivable_id=due.id,

@@ -46,7 +46,9 @@ class DuesSnapshot:
                 sharer_ids |= enrollee_ids
 
         former_ids = due_ids & self._states.keys()
-        invoiced_ids = {due_id for due_id, state in states.items() if state.is_invoiced}
+        invoiced_ids = {
+            id_ for id_, state in states.items() if state.is_invoiced and state.total == self._totals.get(id_)
+        }
         kept = [states[due_id] for due_id in due_ids & states.keys()]
 
         # A relative's due follows through the family discount.
@@ -64,7 +66,7 @@ class DuesSnapshot:
             held_surpluses=self._load_new_held_surpluses(),
             is_protected=any(self._states[due_id].is_protected for due_id in former_ids),
             is_shared=bool(sharer_ids - self._party_ids),
-            cancels_invoice=any(self._states[due_id].is_invoiced for due_id in former_ids - invoiced_ids),
+            needs_credit_note=any(self._states[due_id].is_invoiced for due_id in former_ids - invoiced_ids),
         )
 
     def _load_new_held_surpluses(self) -> tuple[HeldSurplus, ...]:

@@ -59,9 +59,10 @@ from secretariat.features.ledger.corrections import (
     load_amount_date,
 )
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.models import FormerChoice
+from secretariat.features.members.models import FormerChoice, Party
 from secretariat.features.members.mutations.former_choices import find_first_new_id, keep_former_enrolment
 from secretariat.features.members.queries.season_members import MAX_FILTERED_PARTIES
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.season_rows import SeasonChoice
 
 
@@ -636,7 +637,7 @@ class Repricing:
             followed = self._limited_changes.get(due.id, change)
             if followed != change:
                 offset_price_change(self._unit, due, change - followed, self._changed_on)
-            change_price(self._unit, group.kept, followed, self._changed_on)
+            change_price(self._unit, group.kept, followed, self._changed_on, self._find_typed_reason(price.holder))
 
         due.category_id = price.holder.category_id
         due.full_amount = price.full_amount
@@ -646,6 +647,16 @@ class Repricing:
         replace_shares(self._unit, due.id, price.shares)
         self._unit.touch(due)
         return due.id
+
+    def _find_typed_reason(self, holder: Enrollee) -> str:
+        """Return the reason that was typed with a total, or with an organisation's new discount; empty without one."""
+        original = self._original.get(holder.party_id)
+        if self._typed_reason or not holder.discount or (original and original.discount == holder.discount):
+            return self._typed_reason
+
+        # The reason for a person's discount is private, and her credit note often goes to an employer.
+        is_person = self._unit.get(Party, holder.party_id).kind is PartyKind.PERSON
+        return "" if is_person else holder.discount.reason
 
     def _save_enrolment(self, member: Enrollee, due_id: int | None) -> None:
         enrolment = self._enrolments[member.party_id]

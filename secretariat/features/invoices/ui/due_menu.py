@@ -12,11 +12,11 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
-from secretariat.features.invoices.commands import CreditInvoice
+from secretariat.features.invoices.commands import CreditInvoice, LowerInvoice
 from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui.actions import print_invoice_copy, send_invoices
-from secretariat.features.invoices.ui.credit_note_form import build_credit_note_form
+from secretariat.features.invoices.ui.credit_note_form import build_credit_note_form, build_partial_credit_note_form
 from secretariat.features.invoices.ui.invoice_form import build_invoice_form
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.ui.context import UiContext
@@ -68,6 +68,7 @@ class InvoiceMenu:
             actions += self._list_document_actions(row, dues[0])
         for row in active:
             actions.append((_("Cancel the invoice by a credit note…"), partial(self._cancel, row, book.currency)))
+            actions.append((_("Issue a partial credit note…"), partial(self._lower, row, book.currency)))
         return actions
 
     def _list_document_actions(self, invoice: InvoiceRow, due: DueRow) -> list[DueMenuAction]:
@@ -92,6 +93,15 @@ class InvoiceMenu:
 
         def issue_credit_note(command: CreditInvoice) -> tuple[int, ...]:
             return (self._service.credit_invoice(command),)
+
+        self._open(form, issue_credit_note)
+
+    @needs(Permission.MONEY)
+    def _lower(self, invoice: InvoiceRow, currency_code: str) -> None:
+        form = build_partial_credit_note_form(invoice, currency_code, self._context.drafts)
+
+        def issue_credit_note(command: LowerInvoice) -> tuple[int, ...]:
+            return (self._service.lower_invoice(command),)
 
         self._open(form, issue_credit_note)
 

@@ -6,6 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, fields
 from typing import Any
 
+from PySide6.QtWidgets import QLineEdit
+
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.identifier_validation import check_iban, check_ridet, check_siret
 from secretariat.core.locale_formatting import format_money
@@ -16,7 +18,7 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.invoices.commands import IssueInvoices, SaveDebtor
 from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt
 from secretariat.features.invoices.rules import find_order_reference, group_by_invoice
-from secretariat.features.invoices.text import format_undeliverable_invoice_warning
+from secretariat.features.invoices.text import format_plain_invoice_warning, format_undeliverable_invoice_warning
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.members import PartyKind
@@ -149,12 +151,21 @@ def _add_tax_notices(form: FormWidget, taxes: ComboField, debts: Sequence[Invoic
     warning = label("", "small", tone="warn", wrap=True)
     form.add_widget(notice)
     form.add_widget(warning)
+    typed_keys = form.fields.keys() & {"siret", "email"}  # of a debtor who is not a member
 
     def update_notices() -> None:
         taxation = Taxation(taxes.currentData()) if taxes.currentIndex() >= 0 else None
         notice.setText(_(taxation.e_invoicing_notice) if taxation else "")
-        warning.setText(format_undeliverable_invoice_warning(debts, book, taxation) if taxation else "")
+        if taxation is None or not taxation.is_vat:
+            warning.setText("")
+        elif not typed_keys:
+            warning.setText(format_undeliverable_invoice_warning(debts, book, taxation))
+        else:
+            is_addressed = any(form.value(key) for key in typed_keys)
+            warning.setText("" if is_addressed else format_plain_invoice_warning([debts[0].name]))
 
+    for key in typed_keys:
+        form.get_control(key, QLineEdit).textChanged.connect(lambda _text: update_notices())
     taxes.currentIndexChanged.connect(lambda _index: update_notices())
     update_notices()
 

@@ -17,7 +17,7 @@ from secretariat.features.invoices.routes import InvoiceRoute
 from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt, ListedInvoice
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui.actions import print_invoice_copy, send_invoices
-from secretariat.features.invoices.ui.credit_note_form import build_credit_note_form
+from secretariat.features.invoices.ui.credit_note_form import build_credit_note_form, build_partial_credit_note_form
 from secretariat.features.invoices.ui.invoice_form import build_invoice_form
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -61,7 +61,7 @@ class InvoicesPage(ListPage[ListedInvoice]):
     def list_filters(self) -> list[tuple[str, str, Callable[[ListedInvoice], bool]]]:
         return [
             ("open", pgettext("dues", "To collect"), lambda row: row.invoice.is_active and row.debt.balance > 0),
-            ("credit_notes", _("Credit notes"), lambda row: bool(row.invoice.cancels)),
+            ("credit_notes", _("Credit notes"), lambda row: row.invoice.is_credit_note),
         ]
 
     def format_footer(self, rows: Sequence[ListedInvoice]) -> str:
@@ -79,6 +79,10 @@ class InvoicesPage(ListPage[ListedInvoice]):
                 _("Total"): f"{_format_total(row)} · {_(invoice.taxation.label)}",
                 _("Order number"): invoice.order_reference,
                 _("Invoice that is cancelled"): invoice.cancels,
+                _("Invoice that is lowered"): invoice.lowers,
+                _("Credit note to deduct"): "\n".join(
+                    f"{note.number} · {format_money(note.total, row.currency)}" for note in invoice.lowered_by
+                ),
                 _("Reason of the credit note"): invoice.reason,
                 _("Credit note"): invoice.cancelled_by,
             },
@@ -103,7 +107,8 @@ class InvoicesPage(ListPage[ListedInvoice]):
 
         if invoice.is_active:
             actions.append((_("Cancel the invoice by a credit note…"), partial(self._cancel, row), self.permission))
-        elif row.debt.is_invoiceable:
+            actions.append((_("Issue a partial credit note…"), partial(self._lower, row), self.permission))
+        elif row.debt.is_invoiceable and not invoice.lowers:
             route = InvoiceReceivablesRoute(invoice.receivable_ids)
             actions.append((_("Invoice again…"), partial(self.go_to, route), self.permission))
 
@@ -149,13 +154,20 @@ class InvoicesPage(ListPage[ListedInvoice]):
             lambda note_id: send_invoices(self.context, (note_id,)),
         )
 
+    def _lower(self, row: ListedInvoice) -> None:
+        self.pane.show_form(
+            build_partial_credit_note_form(row.invoice, row.currency, self.context.drafts),
+            self.context.opened.service(InvoicesService).lower_invoice,
+            lambda note_id: send_invoices(self.context, (note_id,)),
+        )
+
 
 def _format_total(row: ListedInvoice) -> str:
     return format_money(row.signed_total, row.currency)
 
 
 def _get_status(row: ListedInvoice) -> PillSpec:
-    if row.invoice.cancels:
+    if row.invoice.is_credit_note:
         return PillSpec(text=_("Credit note"), tone="plum")
     if row.invoice.cancelled_by:
         return PillSpec(text=pgettext("invoice", "Cancelled"))

@@ -197,10 +197,15 @@ def _add_invoices(
         InvoiceItem.net,
         InvoiceItem.tax,
         Invoice.cancels_id,
+        Invoice.lowers_id,
     ).join_from(InvoiceItem, Invoice)
     query = query.join(Receivable, Receivable.id == InvoiceItem.receivable_id).where(*conditions)
-    for receivable_id, on, number, net, tax, cancels_id in session.execute(query.order_by(Invoice.id)):
-        receivables[receivable_id].invoices.append(InvoiceIssue(on, number, None if cancels_id else tax, net + tax))
+    for receivable_id, on, number, net, tax, cancels_id, lowers_id in session.execute(query.order_by(Invoice.id)):
+        issues = receivables[receivable_id].invoices
+        if lowers_id and (left := issues[-1].total - net - tax):
+            issues.append(InvoiceIssue(on, number, (issues[-1].tax or ZERO) - tax, left, is_partial=True))
+        else:
+            issues.append(InvoiceIssue(on, number, None if cancels_id or lowers_id else tax, net + tax))
 
 
 def _load_splits(session: Session, last_on: date, *conditions: ColumnElement[bool]) -> list[BookedSplit]:

@@ -2,20 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, exists, func, select
+from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_association
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable
-from secretariat.features.ledger.rows.invoices import InvoiceRow
+from secretariat.features.ledger.rows.invoices import InvoiceRow, InvoiceShare, PartialCredit
 from secretariat.features.ledger.rules.invoice_tax import Taxation
-from secretariat.features.ledger.rules.kinds import ReceivableKind
+from secretariat.features.ledger.rules.kinds import ZERO, ReceivableKind
+
+_ItemRow = Row[*tuple[Any, ...]]
 
 
 def is_credited() -> ColumnElement[bool]:
@@ -23,17 +26,34 @@ def is_credited() -> ColumnElement[bool]:
     return exists().where(alias(Invoice, "later").cancels_id == Invoice.id)
 
 
+def _is_in_force(on: date | None = None) -> ColumnElement[bool]:
+    """Build the SQL condition that an item is on an invoice, and that credit notes leave some of it, by a date."""
+    note = alias(Invoice, "later")
+    note_item = alias(InvoiceItem, "later_item")
+    is_issued = () if on is None else (note.issued_on <= on,)
+    lowered = select(func.coalesce(func.sum(note_item.net + note_item.tax), 0)).where(
+        note.lowers_id == Invoice.id,
+        note_item.invoice_id == note.id,
+        note_item.receivable_id == InvoiceItem.receivable_id,
+        *is_issued,
+    )
+    return and_(
+        Invoice.cancels_id.is_(None),
+        Invoice.lowers_id.is_(None),
+        ~exists().where(note.cancels_id == Invoice.id, *is_issued),
+        InvoiceItem.net + InvoiceItem.tax > lowered.scalar_subquery(),
+    )
+
+
 def select_invoiced(*columns: Any) -> Select[Any]:
     """Select columns of the invoices in force, joined to their items."""
-    return select(*columns).join_from(InvoiceItem, Invoice).where(Invoice.cancels_id.is_(None), ~is_credited())
+    return select(*columns).join_from(InvoiceItem, Invoice).where(_is_in_force())
 
 
 def select_invoiced_on(on: date) -> Select[Any]:
     """Select the ids of the receivables that had an invoice in force on a date."""
-    note = alias(Invoice, "later")
-    was_credited = exists().where(note.cancels_id == Invoice.id, note.issued_on <= on)
     query = select(InvoiceItem.receivable_id).join_from(InvoiceItem, Invoice)
-    return query.where(Invoice.cancels_id.is_(None), Invoice.issued_on <= on, ~was_credited)
+    return query.where(Invoice.issued_on <= on, _is_in_force(on))
 
 
 def build_due_date(on: date) -> ColumnElement[date]:
@@ -41,14 +61,12 @@ def build_due_date(on: date) -> ColumnElement[date]:
 
     Dues keep their own, on which the right to vote may depend.
     """
-    note = alias(Invoice, "later")
     invoiced = select(func.max(Invoice.due_on)).where(
         InvoiceItem.receivable_id == Receivable.id,
         InvoiceItem.invoice_id == Invoice.id,
         Receivable.kind != ReceivableKind.DUE,
-        Invoice.cancels_id.is_(None),
         Invoice.issued_on <= on,
-        ~exists().where(note.cancels_id == Invoice.id, note.issued_on <= on),
+        _is_in_force(on),
     )
     return func.coalesce(invoiced.scalar_subquery(), Receivable.due_on)
 
@@ -91,24 +109,29 @@ def load_invoice_rows(
     earlier = alias(Invoice, "earlier")
     later = alias(Invoice, "later")
     query = (
-        select(Invoice, earlier.number, earlier.issued_on, later.number, InvoiceItem.receivable_id)
+        select(Invoice, earlier.number, earlier.issued_on, later.number)
+        .add_columns(InvoiceItem.receivable_id, InvoiceItem.net, InvoiceItem.tax)
         .join(InvoiceItem, InvoiceItem.invoice_id == Invoice.id)
-        .outerjoin(earlier, earlier.id == Invoice.cancels_id)
+        .outerjoin(earlier, earlier.id == func.coalesce(Invoice.cancels_id, Invoice.lowers_id))
         .outerjoin(later, later.cancels_id == Invoice.id)
         .where(*conditions)
         .order_by(Invoice.id, InvoiceItem.id)
     )
 
     # The query gives one row for each receivable of an invoice.
-    covered: dict[tuple[Invoice, str | None, date | None, str | None], list[int]] = {}
-    for invoice, cancels, cancelled_issue_on, cancelled_by, receivable_id in session.execute(query):
-        covered.setdefault((invoice, cancels, cancelled_issue_on, cancelled_by), []).append(receivable_id)
+    items: defaultdict[tuple[Invoice, str, date | None, str | None], list[_ItemRow]] = defaultdict(list)
+    for item in session.execute(query):
+        invoice, credited, credited_issue_on, cancelled_by = item[:4]
+        items[invoice, credited, credited_issue_on, cancelled_by].append(item)
+    if not items:
+        return ()
 
-    return tuple(
+    lowered = _load_lowered_items(session, conditions)
+    rows = (
         InvoiceRow(
             id=invoice.id,
             number=invoice.number,
-            receivable_ids=tuple(covered_ids),
+            shares=tuple(_iter_shares(invoice, own_items, lowered[invoice.id])),
             party_id=invoice.party_id,
             name=invoice.particulars["name"],
             parties=tuple(map(tuple, invoice.particulars["parties"])),
@@ -120,17 +143,55 @@ def load_invoice_rows(
             tax=invoice.tax,
             order_reference=invoice.order_reference,
             reason=invoice.reason,
-            cancels=cancels or "",
-            cancelled_issue_on=cancelled_issue_on,
+            cancels=credited if invoice.cancels_id else "",
+            lowers=credited if invoice.lowers_id else "",
+            credited_issue_on=credited_issue_on,
             cancelled_by=cancelled_by or "",
+            lowered_by=tuple(_iter_partial_credits(lowered[invoice.id])),
             look=invoice.look,
             traders=tuple(invoice.particulars.get("traders", ())),
             received=_parse_received(invoice.particulars.get("received")),
             held=Decimal(invoice.particulars.get("held", 0)),
-            replaces=() if cancels else tuple(map(tuple, invoice.particulars.get("replaces", ()))),
+            replaces=() if credited else tuple(map(tuple, invoice.particulars.get("replaces", ()))),
         )
-        for (invoice, cancels, cancelled_issue_on, cancelled_by), covered_ids in covered.items()
+        for (invoice, credited, credited_issue_on, cancelled_by), own_items in items.items()
     )
+    if receivable_ids is None:
+        return tuple(rows)
+
+    wanted_ids = set(receivable_ids)
+    return tuple(row for row in rows if wanted_ids.intersection(row.receivable_ids))
+
+
+def _load_lowered_items(
+    session: Session, conditions: Sequence[ColumnElement[bool]]
+) -> defaultdict[int, list[_ItemRow]]:
+    """Load by invoice id the items of the partial credit notes of the matching invoices, in order of issue."""
+    note = alias(Invoice, "later")
+    query = select(note.lowers_id, note.number, InvoiceItem.receivable_id, InvoiceItem.net, InvoiceItem.tax)
+    query = query.where(note.lowers_id == Invoice.id, InvoiceItem.invoice_id == note.id, *conditions)
+
+    items: defaultdict[int, list[_ItemRow]] = defaultdict(list)
+    for item in session.execute(query.order_by(note.id)):
+        items[item.lowers_id].append(item)
+    return items
+
+
+def _iter_shares(invoice: Invoice, items: Sequence[_ItemRow], lowered: Sequence[_ItemRow]) -> Iterator[InvoiceShare]:
+    """Yield what the ``lowered`` items of partial credit notes leave of each item. A due has several lines."""
+    for item, (text, _amount) in zip(items, invoice.particulars["lines"], strict=False):
+        parts = [part for part in lowered if part.receivable_id == item.receivable_id]
+        net = item.net - sum(part.net for part in parts)
+        tax = item.tax - sum(part.tax for part in parts)
+        if net or tax:
+            yield InvoiceShare(item.receivable_id, text, net, tax)
+
+
+def _iter_partial_credits(lowered: Sequence[_ItemRow]) -> Iterator[PartialCredit]:
+    for number in dict.fromkeys(part.number for part in lowered):
+        parts = [part for part in lowered if part.number == number]
+        net = sum((part.net for part in parts), ZERO)
+        yield PartialCredit(number, net, net + sum(part.tax for part in parts))
 
 
 def _parse_received(stored: Sequence[str] | None) -> tuple[Decimal, date | None] | None:

@@ -110,16 +110,20 @@ class AmountChange(NamedTuple):
 
 
 class InvoiceIssue(NamedTuple):
-    """Hold an invoice's date and number, and one receivable's tax and total; ``tax`` is None for a credit note."""
+    """Hold the date and number of an invoice or a credit note, with one receivable's tax and total.
+
+    ``tax`` is None for a credit note that cancels them. For one that ``is_partial``, both are what it leaves.
+    """
 
     on: date
     number: str
     tax: Decimal | None
     total: Decimal
+    is_partial: bool = False
 
     @property
     def is_credit_note(self) -> bool:
-        return self.tax is None
+        return self.tax is None or self.is_partial
 
     @property
     def cause(self) -> EntryCause:
@@ -218,6 +222,7 @@ class ReceivableHistory(Struct):
             causes[invoice.on] = invoice.cause
         for change in self.changes:
             causes[change.on] = EntryCause.CHANGED
+        causes |= {invoice.on: invoice.cause for invoice in self.invoices if invoice.is_partial}
         if self.cancelled_on is not None:
             causes[self.cancelled_on] = EntryCause.CANCELLED
         causes[self.called_on] = EntryCause.CALLED
@@ -230,9 +235,10 @@ class ReceivableHistory(Struct):
         """Build an entry whose voucher is the invoice in force or that day's credit note, or else the reference."""
         voucher = self.reference
         for invoice in self.invoices:
-            if invoice.on <= on:
-                is_earlier_credit_note = invoice.is_credit_note and invoice.on < on
-                voucher = self.reference if is_earlier_credit_note else invoice.number
+            if invoice.on == on or (invoice.on < on and not invoice.is_credit_note):
+                voucher = invoice.number
+            elif invoice.on < on and not invoice.is_partial:
+                voucher = self.reference
 
         postings = tuple([self.build_posting(target, amount) for target, amount in amounts if amount])
         return BookEntry(on, cause, voucher, postings, None, self.id, self.party_id, self.name, self.description)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from decimal import Decimal
 
 from secretariat.core.i18n import N_, TextChoices
+from secretariat.core.money import Currency, round_half_up
 from secretariat.features.association.rules import Territory
 from secretariat.features.ledger.rules.kinds import ZERO
 
@@ -29,6 +30,10 @@ class Taxation(TextChoices):
     def rate(self) -> Decimal:
         """Return the tax rate as a percentage; 0 if no tax is charged."""
         return _VAT_RATES.get(self) or _TGC_RATES.get(self) or ZERO
+
+    def remove_tax(self, amount: Decimal, currency: Currency) -> Decimal:
+        """Return an amount without the tax that it includes."""
+        return round_half_up(amount * 100 / (100 + self.rate), currency)
 
     @property
     def is_vat(self) -> bool:

@@ -20,6 +20,7 @@ BILLING_MAILING_KINDS = frozenset(
         "account_statement",
         "invoice",
         "credit_note",
+        "partial_credit_note",
         "headcount_request",
     }
 )

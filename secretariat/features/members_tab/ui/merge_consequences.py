@@ -144,7 +144,7 @@ class DuplicateDueBox(Panel):
             amount = format_money(total, self._currency)
             parts.append(_("With the activities of both records, the dues come to {amount}.", amount=amount))
             if kept_due.invoice:
-                parts.append(_("Changing an invoiced due cancels its invoice by a credit note."))
+                parts.append(_("Changing an invoiced due needs a credit note."))
 
         moved = min(other.paid, max(total - kept_due.paid, ZERO))
         if moved:

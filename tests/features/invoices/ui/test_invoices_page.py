@@ -59,6 +59,28 @@ def test_an_invoice_is_paid_and_cancelled_from_its_list(demo_window: MainWindow)
     ]
 
 
+def test_a_place_is_credited_from_the_list_of_invoices(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
+    service = app.service(InvoicesService)
+    debt = next(row for row in app.ledger.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,))) if row.party_id)
+    app.events.register(RegisterParticipant(event_id=debt.event_id, organisation_id=debt.party_id, name="Luc Roy"))
+    service.issue_invoices(IssueInvoices(due_ids=(debt.id,), taxation=Taxation.OUTSIDE))
+    demo_window.go_to(InvoicesRoute())
+    settle(demo_window)
+    page = demo_window.current_page()
+    assert isinstance(page, InvoicesPage)
+    place = page.rows[0].invoice.shares[-1]
+
+    next(call for text, call, _is_possible in page.list_actions(page.rows[0]) if "avoir partiel" in text)()
+    panel = page.pane.form()
+    assert panel is not None
+    panel.form.set_values({"receivable_id": place.receivable_id, "reason": "Place offerte"})
+    panel.submit()
+    settle(demo_window)
+
+    assert service.invoices().rows[-1].shares == (place,)
+
+
 def test_the_form_proposes_the_order_number_of_the_cancelled_invoice(demo_window: MainWindow) -> None:
     app = get_app(demo_window)
     service = app.service(InvoicesService)

@@ -151,6 +151,7 @@ def test_template_samples_use_a_real_recipient_wherever_the_demonstration_has_on
         "cancellation",
         "invoice",
         "credit_note",
+        "partial_credit_note",
         "missing_papers",  # the demonstration requires no paper
         "tax_receipt",
     }

@@ -129,7 +129,7 @@ class EnrolmentFields(QObject):
 
         warning = format_held_surpluses(quote.held_surpluses, self._draft.currency)
         detail = join_texts(warning, *self._explain_family(quote), self._explain(quote))
-        self.total.set_result("warn" if warning or quote.cancels_invoice else "info", text, detail)
+        self.total.set_result("warn" if warning or quote.needs_credit_note else "info", text, detail)
         self.amount.setPlaceholderText(amount)
 
     def _explain_family(self, quote: EnrolmentQuote) -> Iterator[str]:
@@ -146,8 +146,8 @@ class EnrolmentFields(QObject):
 
     def _explain(self, quote: EnrolmentQuote) -> str:
         season = self.offer.period.label
-        if quote.cancels_invoice:
-            return _("Changing an invoiced due cancels its invoice by a credit note.")
+        if quote.needs_credit_note:
+            return _("Changing an invoiced due needs a credit note.")
         if self._draft.is_renewal or self.offer.enrolled_ids == self.offer.choices.keys():
             return ""
         if self.offer.enrolled_ids:
