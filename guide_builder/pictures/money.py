@@ -22,8 +22,8 @@ from secretariat.features.dues.routes import (
 )
 from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.features.gifts.routes import NewGiftRoute
-from secretariat.features.ledger.routes import FinancialReportRoute, NewTransactionRoute
-from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.ledger.routes import FinancialReportRoute, NewTransactionRoute, TransactionsRoute
+from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
 
 _WIDE = (1280, 680)  # a narrower window hides the side panels
 
@@ -75,6 +75,15 @@ def expense(scene: Scene) -> Subject:
     scene.fill("Montant", "45,90")
     scene.fill("Libellé", "Trousse de secours")
     scene.fill("Catégorie", "Petit matériel", scene.find(TransactionForm))
+    return scene.window
+
+
+@picture("compter-caisse", size=_WIDE)
+def cash_count(scene: Scene) -> Subject:
+    scene.go_to(TransactionsRoute())
+    cash = next(account for account in scene.app.ledger.accounts() if account.kind is AccountKind.CASH)
+    scene.click("Compter")
+    scene.fill("Somme comptée", str(int(cash.balance) - 4))
     return scene.window
 
 

@@ -21,7 +21,7 @@ from tests.helpers.histories.club_life import (
     InvoicingClubLife,
     JointlyPayingClubLife,
 )
-from tests.helpers.histories.figures import Figures, list_differences, read_figures, read_final_figures
+from tests.helpers.histories.figures import Figures, check_positions, list_differences, read_figures, read_final_figures
 from tests.helpers.histories.locks import check_locked_years, lock_too_early, lock_when_complete
 from tests.helpers.histories.misfiled_renewals import RENEWALS_BEFORE_ORDERS, list_facts_before_order
 from tests.helpers.histories.mistakes import draw_wrong_rate
@@ -88,6 +88,7 @@ def check_same_figures(
     if differences := list_differences(expected, read(careless_treasurer)):
         pytest.fail("\n".join(differences), pytrace=False)
     check_locked_years(careless_treasurer)
+    check_positions(careless_treasurer)
 
 
 @parametrize_seeds(gate=(0, 3))

@@ -5,20 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from datetime import date
 from decimal import Decimal
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.db.column_types import Cents
 from secretariat.features.accounts_tab.transaction_rows import (
     VAT_ROW_ID,
     BookLine,
     BookListing,
 )
-from secretariat.features.events.models import Event
 from secretariat.features.ledger.models import (
     Account,
     Invoice,
@@ -152,14 +149,3 @@ def iter_vat_rows(session: Session, today: date) -> Iterator[ReceivableRow]:
             amount=balance,
             paid=ZERO,
         )
-
-
-def load_event_choices(session: Session, today: date) -> tuple[tuple[int, str], ...]:
-    """Load the events as (id, text), nearest to today first."""
-    days = {}
-    texts = {}
-    for event in session.execute(select(Event.id, Event.title, Event.starts_at, Event.time_zone)):
-        days[event.id] = event.starts_at.astimezone(ZoneInfo(event.time_zone)).date()
-        texts[event.id] = join_details(event.title, format_short_date(days[event.id]))
-    nearest_first = sorted(days, key=lambda event_id: abs(days[event_id] - today))
-    return tuple((event_id, texts[event_id]) for event_id in nearest_first)

@@ -59,7 +59,7 @@ def _describe_other_criteria(chosen: TransactionFilter, title: str) -> str:
     text = ""
     if chosen.figure is BookFigure.BALANCE:
         text = _("Opening balance included")
-    elif any(criteria):
+    elif any(criteria) or chosen.part is not None or chosen.charged_grant_id is not None:
         text = title or _("Selection")
 
     is_of_categories = chosen.is_report_figure and chosen.figure in (None, BookFigure.RESULT)

@@ -14,7 +14,6 @@ from secretariat.features.accounts_tab.queries import (
     iter_vat_rows,
     load_book_listing,
     load_cleared_balance,
-    load_event_choices,
 )
 from secretariat.features.accounts_tab.transaction_rows import (
     VAT_ROW_ID,
@@ -34,6 +33,7 @@ from secretariat.features.association.queries import (
 from secretariat.features.dues.queries import load_payer_rows
 from secretariat.features.dues.queries.dues_to_collect import load_later_call_ids
 from secretariat.features.dues.queries.season_periods import load_period
+from secretariat.features.events.queries.event_names import load_event_names
 from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction
 from secretariat.features.ledger.models import (
     Transaction,
@@ -47,6 +47,7 @@ from secretariat.features.ledger.queries.accounts import (
     load_imported_account_ids,
 )
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
+from secretariat.features.ledger.queries.result_parts import load_grant_names, load_part_choices
 from secretariat.features.ledger.recording import record_typed_transaction
 from secretariat.features.ledger.rows.book import (
     ReceivableFilter,
@@ -105,7 +106,7 @@ class TransactionListService(BaseService):
 
     def choices(self) -> BookChoices:
         with self._store.read() as unit:
-            events = load_event_choices(unit.session, self._today(unit))
+            parts = load_part_choices(unit.session, load_event_names(unit.session, self._today(unit)))
             payers = load_payer_rows(unit.session, self._today(unit))
 
             contacts_by_payer = load_card_contacts(unit.session)
@@ -113,8 +114,13 @@ class TransactionListService(BaseService):
             for payer in payers:
                 for contact in contacts_by_payer.get(payer.party_id, ()):
                     contacts.append(NameChoice(contact.person_id, contact.name, aliases=(payer.name,)))
-            open_on = load_first_unlocked_date(unit.session)
-            return BookChoices(payers=payers, contacts=tuple(contacts), events=events, first_unlocked_on=open_on)
+            return BookChoices(
+                payers=payers,
+                contacts=tuple(contacts),
+                parts=parts,
+                grants=tuple(load_grant_names(unit.session).items()),
+                first_unlocked_on=load_first_unlocked_date(unit.session),
+            )
 
     def save(self, command: SaveTransaction, receipt: Path | None = None) -> int:
         """Save a transaction with a receipt and return its id; a split on ``VAT_ROW_ID`` pays the VAT held."""

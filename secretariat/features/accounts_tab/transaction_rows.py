@@ -11,6 +11,7 @@ from secretariat.core.structs import Struct
 from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow, ReceivableRow, TransactionRow
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind
+from secretariat.features.ledger.rules.result_parts import ResultPart
 from secretariat.features.members.rows import PayerRow
 
 VAT_ROW_ID = -1
@@ -64,9 +65,10 @@ class BookOverview(Struct, frozen=True, kw_only=True):
 
 
 class BookChoices(Struct, frozen=True, kw_only=True):
-    """Hold what the forms offer: the members, their contacts, and the events as (id, text), nearest to today first."""
+    """Hold what the forms offer: the members, their contacts, the classes and events, and the grants as (id, name)."""
 
     payers: tuple[PayerRow, ...]
-    events: tuple[tuple[int, str], ...]
+    parts: tuple[tuple[ResultPart, str], ...] = ()
+    grants: tuple[tuple[int, str], ...] = ()
     contacts: tuple[NameChoice[int], ...] = ()
     first_unlocked_on: date = date.min

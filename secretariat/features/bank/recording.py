@@ -346,7 +346,8 @@ class BankMatchRecorder:
         if share.counterpart is not None and share.counterpart.account_kind is not None:
             return [SplitDraft(share.amount, account_id=self._get_or_create_account_id(share.counterpart))]
         if share.counterpart is not None:
-            return [SplitDraft(share.amount, category_id=share.counterpart.category_id, event_id=share.event_id)]
+            split = SplitDraft(share.amount, category_id=share.counterpart.category_id)
+            return [split._replace(event_id=share.part.event_id, activity_id=share.part.activity_id)]
 
         if share.receivable_id is not None:
             left = self._balances.get(share.receivable_id, ZERO)

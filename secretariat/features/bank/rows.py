@@ -13,6 +13,7 @@ from secretariat.features.bank.rules.matching_types import BankMovement, Counter
 from secretariat.features.bank.rules.proposals import BankLineShare, BankMatchProposal, MatchKind
 from secretariat.features.bank.rules.statement_checks import StatementFinding
 from secretariat.features.ledger.rules.kinds import CategoryKey
+from secretariat.features.ledger.rules.result_parts import ResultPart
 from secretariat.importing.left_out import LeftOutAmount
 from secretariat.importing.payment_questions import PaymentQuestions
 
@@ -216,13 +217,13 @@ class BankAccountDetail(Struct, frozen=True, kw_only=True):
 class MatchChoices(Struct, frozen=True, kw_only=True):
     """Hold the choices that the user has to match a line by hand.
 
-    ``records`` are the receivables other than dues and the unconfirmed transactions, each with its date. ``events``
-    holds ``(id, title)`` pairs, latest first.
+    ``records`` are the receivables other than dues and the unconfirmed transactions, each with its date. ``parts``
+    holds the classes, then the latest events, with their names.
     """
 
     counterparts: tuple[Counterpart, ...] = ()
     records: tuple[tuple[BankLineShare, date], ...] = ()
-    events: tuple[tuple[int, str], ...] = ()
+    parts: tuple[tuple[ResultPart, str], ...] = ()
     awaited: frozenset[CategoryKey | None] = frozenset()  # the categories in which something is owed
 
 

@@ -1,6 +1,6 @@
 """Refuse any action, undo or redo that would change a figure of a locked period (docs/design/money.md#locks).
 
-Ticks, labels, notes, receipts and account numbers are no figures, and stay free.
+Ticks, labels, notes, receipts, an expense's grant and account numbers are no figures, and stay free.
 """
 
 from __future__ import annotations
@@ -85,7 +85,7 @@ class _FactExtractor:
     def iter_receivable_facts(self, row: _RowValues) -> Iterator[_Fact]:
         if row.kind in (ReceivableKind.CREDIT, ReceivableKind.VAT):  # these have no amount of their own
             return
-        subject = (row.id, row.booked_to or row.party_id, row.finance_category_id, row.event_id)
+        subject = (row.id, row.booked_to or row.party_id, row.finance_category_id, row.event_id, row.activity_id)
         yield _Fact(row.called_on, (subject, row.reference, row.amount), "called_on")
         yield _Fact(max(row.called_on, row.starts_on), row.id)
         yield _Fact(row.cancelled_on, (row.id, row.is_withdrawn, row.is_corrected))
@@ -120,7 +120,8 @@ class _FactExtractor:
         if row.transaction_id not in self._booking_dates:
             query = select(Transaction.booked_on).where(Transaction.id == row.transaction_id)
             self._booking_dates[row.transaction_id] = self._session.scalar(query)
-        value = (row.transaction_id, row.receivable_id, row.category_id, row.account_id, row.event_id, row.amount)
+        destination = (row.receivable_id, row.category_id, row.account_id, row.event_id, row.activity_id)
+        value = (row.transaction_id, destination, row.amount)
         yield _Fact(self._booking_dates[row.transaction_id], value)
 
     @cached_property

@@ -32,6 +32,7 @@ from secretariat.features.association.queries import (
 )
 from secretariat.features.closing.commands import SetAccountNumbers, SetClosingDate, UnlockAccounts
 from secretariat.features.closing.documents.accountant_archive import AccountantArchive
+from secretariat.features.closing.locked_parts import delete_unlocked_parts, store_locked_parts
 from secretariat.features.closing.models import AccountantExport, AccountNumber
 from secretariat.features.closing.queries.closing_checks import find_balance_issues
 from secretariat.features.closing.queries.period_accounts import (
@@ -83,6 +84,7 @@ class PeriodLockActions(BaseService):
             basis = load_accounting_basis(unit.session).value
             person = self._store.person
             unit.add(PeriodLock(until=until, locked_on=today, locked_by=person, basis=basis))
+            store_locked_parts(unit, until)
             unit.is_undoable = False
 
     def unlock(self, command: UnlockAccounts) -> None:
@@ -110,6 +112,7 @@ class PeriodLockActions(BaseService):
                 values = PeriodLock.column_values(lifted[0]) | {"until": day_before, "unlocked_on": None, "reason": ""}
                 unit.add(PeriodLock(**values))
 
+            delete_unlocked_parts(unit, command.first_on)
             exports = select(AccountantExport).where(AccountantExport.last_on > day_before)
             for export in unit.session.scalars(exports).all():
                 export.is_withdrawn = True

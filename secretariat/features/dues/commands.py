@@ -273,6 +273,7 @@ class RecordPayment(Struct, frozen=True, kw_only=True):
     keep_credit: bool = False
     rest_category: CategoryKey | int | None = None
     event_id: int | None = None  # of what goes to ``rest_category``
+    activity_id: int | None = None  # likewise, a class
     description: str = ""
     receipt_path: Path | None = None
     cheques: tuple[Cheque, ...] = ()

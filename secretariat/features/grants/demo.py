@@ -22,6 +22,7 @@ _FAIR = "Salon du numérique"
 _FIRMS = "Accompagnement des entreprises"
 _FRANCS_PER_EURO = 60  # a scale for the demo's amounts, not an exchange rate
 _HALF_YEAR_SALES = 62_000  # pays for what the funders do not
+_PLANNED_INCOME = {CategoryKey.GRANTS: 190_000, CategoryKey.SERVICES: 115_000}
 _SMALL_DEMO_HALF_YEAR_SALES = 94_000  # this year, the small demo has the same expenses but two grants fewer
 
 
@@ -43,13 +44,14 @@ class _DemoExpense(NamedTuple):
     category: CategoryKey
     yearly_amount: int
     day_of_month: int
+    purpose: str = ""  # of the grant that pays for it
 
 
 _EXPENSES = (
-    _DemoExpense("Salaires, 3 postes", CategoryKey.SALARIES, yearly_amount=168_000, day_of_month=20),
-    _DemoExpense("Salles et traiteurs", CategoryKey.RENT, yearly_amount=38_500, day_of_month=21),
-    _DemoExpense("Intervenants", CategoryKey.PROFESSIONAL_FEES, yearly_amount=24_000, day_of_month=22),
-    _DemoExpense("Communication", CategoryKey.ADVERTISING, yearly_amount=18_000, day_of_month=23),
+    _DemoExpense("Salaires, 3 postes", CategoryKey.SALARIES, yearly_amount=168_000, day_of_month=20, purpose=_MAIN),
+    _DemoExpense("Salles et traiteurs", CategoryKey.RENT, yearly_amount=38_500, day_of_month=21, purpose=_FAIR),
+    _DemoExpense("Intervenants", CategoryKey.PROFESSIONAL_FEES, yearly_amount=24_000, day_of_month=22, purpose=_FIRMS),
+    _DemoExpense("Communication", CategoryKey.ADVERTISING, yearly_amount=18_000, day_of_month=23, purpose=_FAIR),
     _DemoExpense("Frais du siège", CategoryKey.OTHER_EXPENSES, yearly_amount=27_000, day_of_month=24),
 )
 
@@ -69,24 +71,25 @@ def _create_demo_grants(demo: DemoContext) -> None:
         europe = "Gouvernement de la Nouvelle-Calédonie"
 
     year = demo.today.year
-    builder.record_spending(year - 1, spent_percent=100, half_year_sales=_HALF_YEAR_SALES)
     builder.create_grant(year - 1, _DemoGrant(region, _MAIN, 120_000, granted=120_000, advance=72_000, agreement="118"))
     builder.create_grant(year - 1, _DemoGrant("État", _FAIR, 45_000, granted=45_000, advance=45_000))
     builder.create_grant(year - 1, _DemoGrant(town, _FIRMS, 20_000, granted=20_000, advance=20_000))
+    builder.record_spending(year - 1, spent_percent=100, half_year_sales=_HALF_YEAR_SALES)
 
-    sales = _HALF_YEAR_SALES if demo.is_full else _SMALL_DEMO_HALF_YEAR_SALES
-    builder.record_spending(year, spent_percent=100, half_year_sales=sales)
     builder.create_grant(year, _DemoGrant(region, _MAIN, 120_000, granted=120_000, advance=72_000, agreement="096"))
     if demo.is_full:
         builder.create_grant(year, _DemoGrant("État", _FAIR, 45_000, granted=42_000, advance=42_000))
         builder.create_grant(year, _DemoGrant(town, _FIRMS, 22_000, granted=22_000, advance=22_000))
+    sales = _HALF_YEAR_SALES if demo.is_full else _SMALL_DEMO_HALF_YEAR_SALES
+    builder.record_spending(year, spent_percent=100, half_year_sales=sales)
 
     builder.create_next_application(europe)
     if demo.is_full:
-        builder.record_spending(year - 2, spent_percent=98, half_year_sales=_HALF_YEAR_SALES)
         builder.create_grant(year - 2, _DemoGrant(region, _MAIN, 120_000, granted=110_000, advance=66_000))
         builder.create_grant(year - 2, _DemoGrant("État", _FAIR, 45_000, granted=40_000, advance=40_000))
         builder.create_grant(year - 2, _DemoGrant(town, _FIRMS, 20_000, granted=18_000, advance=18_000))
+        builder.record_spending(year - 2, spent_percent=98, half_year_sales=_HALF_YEAR_SALES)
+    builder.complete_budgets(year)
 
 
 class _DemoGrantBuilder:
@@ -100,6 +103,7 @@ class _DemoGrantBuilder:
         self._service = demo.app.service(GrantsService)
         self._today = demo.today
         self._units = Decimal(units)
+        self._grant_ids: dict[tuple[int, str], int] = {}  # by year and purpose
         self._category_ids = {category.key: category.id for category in demo.app.ledger.categories()}
 
     def create_grant(self, year: int, grant: _DemoGrant) -> None:
@@ -118,6 +122,7 @@ class _DemoGrantBuilder:
                 reported_on=reported_on if reported_on <= self._today else None,
             )
         )
+        self._grant_ids[year, grant.purpose] = grant_id
         if not is_decided:
             return
 
@@ -155,10 +160,25 @@ class _DemoGrantBuilder:
         for expense in _EXPENSES:
             half = expense.yearly_amount * spent_percent // 100 // 2
             split = SplitDraft(-half * self._units, category_id=self._category_ids[expense.category])
+            grant_id = self._grant_ids.get((year, expense.purpose))
             for month in (4, 10):
-                self._record_if_past(split, expense.label, date(year, month, expense.day_of_month))
+                self._record_if_past(split, expense.label, date(year, month, expense.day_of_month), grant_id=grant_id)
 
-    def _record_if_past(self, split: SplitDraft, description: str, day: date, payer: str = "") -> None:
+    def complete_budgets(self, year: int) -> None:
+        """Add the funded activity to the budgets of a year and of the one before."""
+        planned = {expense.category: expense.yearly_amount for expense in _EXPENSES} | _PLANNED_INCOME
+        ledger = self._app.ledger
+        rows = {row.key: row for row in ledger.report(year).categories}
+        for key, amount in planned.items():
+            row = rows[key]
+            for budget_year, former in ((year - 1, row.previous_budget), (year, row.budget)):
+                ledger.set_budget(row.id, budget_year, (former or 0) + amount * self._units)
+
+    def _record_if_past(
+        self, split: SplitDraft, description: str, day: date, payer: str = "", grant_id: int | None = None
+    ) -> None:
         if day <= self._today:
-            command = SaveTransaction(paid_on=day, splits=(split,), description=description, payer=payer)
+            command = SaveTransaction(
+                paid_on=day, splits=(split,), description=description, payer=payer, grant_id=grant_id
+            )
             self._app.ledger.save_transaction(command)

@@ -8,11 +8,15 @@ from secretariat.core.i18n import N_
 from secretariat.features.association.hookspecs import FINANCIAL_YEAR_CHANGES
 from secretariat.features.grants import FEATURE
 from secretariat.features.grants.routes import GrantsRoute, NewGrantRoute
+from secretariat.features.ledger.hookspecs import GRANT_NAMES
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+
+    from sqlalchemy.orm import Session
 
     from secretariat.application import Application
     from secretariat.db.unit_of_work import WriteUnit
@@ -25,6 +29,22 @@ def _follow_financial_years(unit: WriteUnit) -> None:
     from secretariat.features.grants.awards import follow_financial_years
 
     follow_financial_years(unit)
+
+
+@GRANT_NAMES.implement(FEATURE)
+def _load_grant_names(session: Session) -> dict[int, str]:
+    from secretariat.features.grants.queries import load_chargeable_grants
+
+    return load_chargeable_grants(session)
+
+
+def _add_commands(commands: Subparsers) -> None:
+    from secretariat.features.grants.cli import add_commands
+
+    add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("grants",), _add_commands, Tab.ACCOUNTS))
 
 
 def _count_near_deadlines(app: Application) -> int:

@@ -29,13 +29,12 @@ def correct_payment(unit: WriteUnit, command: CorrectGrantPayment) -> None:
     """Change the amount, date or grant of a payment; the rest of its transaction stays. Raises ``UserError``."""
     transaction = unit.load(Transaction, command.transaction_id, command.version)
     own_splits, other_splits = _divide_splits(unit, transaction.id, command.former_grant_id)
-    kept = tuple(
-        SplitDraft(split.amount, split.receivable_id, split.category_id, split.account_id, split.event_id)
-        for split in other_splits
-    )
+    kept = tuple(SplitDraft.from_split(split) for split in other_splits)
 
     category_id = load_category_id(unit.session, CategoryKey.GRANTS)
-    income = SplitDraft(command.amount, category_id=category_id, event_id=own_splits[0].event_id)
+    income = SplitDraft.from_split(own_splits[0])._replace(
+        amount=command.amount, receivable_id=None, category_id=category_id
+    )
     correction = SaveTransaction(
         id=transaction.id,
         paid_on=command.paid_on,

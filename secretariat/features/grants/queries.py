@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.structs import Struct
 from secretariat.db.column_types import Cents
 from secretariat.features.association.queries import load_currency, load_financial_years
@@ -177,3 +178,14 @@ def load_grant_payments(session: Session) -> list[GrantPaymentRow]:
         first = payments.get(key)
         payments[key] = replace(first, amount=first.amount + income.amount) if first else income
     return [payment for payment in payments.values() if payment.amount]
+
+
+def load_chargeable_grants(session: Session) -> dict[int, str]:
+    """Load by id the title and funder of the grants that were not refused, those of the latest years first."""
+    query = select(Grant, Funder.name).join(Funder).where(~Grant.is_refused)
+    years = load_financial_years(session)
+    names = {}
+    for grant, funder in session.execute(query.order_by(Grant.year_to.desc(), Grant.id.desc())):
+        period = compute_grant_period(years, grant.year_from, grant.year_to)
+        names[grant.id] = join_details(format_grant_title(grant.purpose, period), funder)
+    return names

@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, timedelta
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.file_names import guess_media_type
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key
@@ -18,7 +19,13 @@ from secretariat.db.attachments import load_attachment_content, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.paper_files import read_paper_file
-from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
+from secretariat.features.association.queries import (
+    load_association_detail,
+    load_currency,
+    load_first_unlocked_date,
+    load_logo,
+    load_today,
+)
 from secretariat.features.grants import payments, queries
 from secretariat.features.grants.awards import load_grant_receivables, set_award, set_given_up
 from secretariat.features.grants.commands import CorrectGrantPayment, SaveGrant
@@ -26,9 +33,18 @@ from secretariat.features.grants.models import Funder, Grant, GrantFile
 from secretariat.features.grants.queries import load_grant
 from secretariat.features.grants.rows import GrantDeadline, GrantPaymentRow, GrantRow
 from secretariat.features.grants.rules import NEAR_DAYS, AidType
+from secretariat.features.grants.statement import (
+    GrantStatement,
+    build_statement_tables,
+    list_statement_notes,
+    load_grant_statement,
+)
 from secretariat.features.ledger.corrections import announce_correction_date
 from secretariat.features.ledger.field_checks import check_field_amount
 from secretariat.features.ledger.rules.kinds import ZERO
+
+if TYPE_CHECKING:
+    from secretariat.pdf.atomic_file_output import Target
 
 _HAS_PAYMENTS = N_("Payments were received for this grant. Delete them first.")
 
@@ -47,6 +63,33 @@ class GrantsService(BaseService):
         """Count the deadlines that are overdue or near."""
         with self._store.read() as unit:
             return len(queries.load_grant_deadlines(unit.session, self._today(unit) + timedelta(days=NEAR_DAYS)))
+
+    def statement(self, grant_id: int) -> GrantStatement:
+        """Load a grant's statement as of today. Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            return load_grant_statement(unit.session, grant_id, self._today(unit))
+
+    @document_language()
+    def write_statement_pdf(self, grant_id: int, target: Target) -> int:
+        """Write a grant's statement under the association's letterhead, and return the page count."""
+        from secretariat.features.association.letterhead_data import build_letterhead
+        from secretariat.features.ledger.report_documents import write_tables_pdf
+
+        with self._store.read() as unit:
+            letterhead = build_letterhead(load_association_detail(unit.session), load_logo(unit.session))
+        statement = self.statement(grant_id)
+        notes = list_statement_notes(statement)
+        tables = build_statement_tables(statement)
+        return write_tables_pdf(target, statement.title, notes, tables, statement.grant.currency.code, letterhead)
+
+    @document_language()
+    def write_statement_workbook(self, grant_id: int, target: Path) -> None:
+        from secretariat.features.ledger.report_documents import write_tables_workbook
+
+        statement = self.statement(grant_id)
+        notes = [statement.title, *list_statement_notes(statement)]
+        tables = build_statement_tables(statement)
+        write_tables_workbook(target, _("Financial statement"), notes, tables, statement.grant.currency.code)
 
     def save_grant(self, command: SaveGrant) -> int:
         """Create or update a grant, with what its funder owes in the ledger, and return its id.

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from argparse import Namespace
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING, TypeVar
 
+from secretariat.cli.arguments import parse_financial_year_argument
 from secretariat.cli.command_context import (
     CommandContext,
     add_command,
@@ -17,22 +18,25 @@ from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import NOTHING, format_money
 from secretariat.core.money import get_currency, parse_amount
-from secretariat.core.text_normalization import name_key
+from secretariat.core.text_normalization import name_key, normalize
 from secretariat.features.ledger.commands import (
+    CountCash,
     RecordRefund,
     SaveAccount,
     SaveFinanceCategory,
     SaveTransaction,
     SplitDraft,
 )
+from secretariat.features.ledger.report_text import describe_cash_gap
 from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow
-from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKind
+from secretariat.features.ledger.rules.kinds import AccountKind, BudgetSource, CategoryKind
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.features.ledger.report_tables import ReportTable
 
 Named = TypeVar("Named", AccountRow, FinanceCategoryRow)
 
@@ -62,12 +66,14 @@ def add_commands(commands: Subparsers) -> None:
         parser.set_defaults(kind=kind)
         parser.add_argument("--account", metavar="NAME", required=True)
         parser.add_argument("--category", metavar="NAME", required=True)
+        parser.add_argument("--class", dest="class_name", metavar="NAME", help=_("the class that it is for"))
+    expense.add_argument("--grant", metavar="TEXT", help=_("the grant that pays for it, by words of its name"))
 
     transfer = add_command(finance, "transfer", record_transfer, _("move money between two accounts"), has_json=True)
     transfer.add_argument("--from", dest="source", metavar="NAME", required=True)
     transfer.add_argument("--to", dest="target", metavar="NAME", required=True)
     for parser in (income, expense, transfer):
-        parser.set_defaults(again=False)
+        parser.set_defaults(again=False, grant=None)
         parser.add_argument("amount", metavar=_("AMOUNT"))
         parser.add_argument("--label", metavar="TEXT", default="")
 
@@ -79,9 +85,18 @@ def add_commands(commands: Subparsers) -> None:
     refund.add_argument("--account", metavar="NAME", required=True)
     refund.add_argument("--category", metavar="NAME")
 
+    count = add_command(finance, "count", count_cash, _("compare the cash box with the sum counted"), has_json=True)
+    count.add_argument("amount", metavar=_("AMOUNT"))
+    count.add_argument("--account", metavar="NAME", required=True)
+    count.add_argument("--record", action="store_true", help=_("record the gap as a sundry income or expense"))
+
+    budget = add_command(finance, "budget", start_budget, _("start a year’s budget from the year before"))
+    budget.add_argument("--year", type=parse_financial_year_argument, metavar="Y", required=True)
+    budget.add_argument("--from", dest="source", choices=[source.value for source in BudgetSource], required=True)
+
     for parser in (income, refund):
         parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
-    for parser in (account, income, expense, transfer, refund):
+    for parser in (account, income, expense, transfer, refund, count):
         parser.add_argument("--on", metavar=_("DATE"), default="")
 
 
@@ -139,7 +154,32 @@ def record_income_or_expense(context: CommandContext, arguments: Namespace) -> N
         raise UserError(message, name=category.name)
 
     split = SplitDraft(amount if arguments.kind is CategoryKind.INCOME else -amount, category_id=category.id)
+    if arguments.class_name:
+        split = split._replace(activity_id=find_id_by_words(app.ledger.class_names(), arguments.class_name))
     _save_transaction(app, arguments, arguments.account, split)
+
+
+def count_cash(context: CommandContext, arguments: Namespace) -> None:
+    app = context.app
+    command = CountCash(
+        account_id=find_by_name(app.ledger.accounts(), arguments.account).id,
+        counted_on=_parse_day(app, arguments.on),
+        amount=_parse_amount(app, arguments.amount),
+    )
+    gap = app.ledger.record_cash_gap(command) if arguments.record else app.ledger.compute_cash_gap(command)
+    if arguments.json:
+        echo_json({"gap": f"{gap:.2f}"})
+        return
+
+    echo(describe_cash_gap(gap, app.association.detail().currency))
+    if gap:
+        echo(_("Transaction recorded") if arguments.record else _("Add --record to record this gap."))
+
+
+def start_budget(context: CommandContext, arguments: Namespace) -> None:
+    context.app.ledger.start_budget(arguments.year, BudgetSource(arguments.source))
+    label = context.app.association.financial_years().get(arguments.year).label
+    echo(_("Budget {year} started from the previous year", year=label))
 
 
 def record_refund(context: CommandContext, arguments: Namespace) -> None:
@@ -171,15 +211,37 @@ def find_by_name(rows: Sequence[Named], name: str) -> Named:
     raise NotFoundError(N_("“{name}” does not exist. Choose among: {names}."), name=name, names=names)
 
 
+def find_id_by_words(names: Mapping[int, str], text: str) -> int:
+    """Return the id of the name that is a text, or of the only one with its words. Raises ``NotFoundError``."""
+    words = normalize(text).split()
+    ids = [id_ for id_, name in names.items() if name_key(name) == name_key(text)]
+    ids = ids or [id_ for id_, name in names.items() if all(word in normalize(name) for word in words)]
+    if len(ids) > 1:
+        message = N_("“{name}” fits several names. Choose among: {names}.")
+        raise NotFoundError(message, name=text, names=", ".join(names[id_] for id_ in ids))
+    if not ids:
+        message = N_("“{name}” does not exist. Choose among: {names}.")
+        raise NotFoundError(message, name=text, names=", ".join(names.values()) or NOTHING)
+    return ids[0]
+
+
 def _save_transaction(app: Application, arguments: Namespace, account: str, split: SplitDraft) -> None:
     command = SaveTransaction(
         paid_on=_parse_day(app, arguments.on),
         account_id=find_by_name(app.ledger.accounts(), account).id,
         description=arguments.label,
         splits=(split,),
+        grant_id=find_id_by_words(app.ledger.grant_names(), arguments.grant) if arguments.grant else None,
         is_another=arguments.again,
     )
     _echo_saved(arguments, app.ledger.save_transaction(command), _("Transaction recorded"))
+
+
+def echo_report_tables(tables: Sequence[ReportTable], currency: str) -> None:
+    for table in tables:
+        echo("")
+        lines = [(line.label, *(cell.format(currency) or NOTHING for cell in line.cells)) for line in table.lines]
+        echo_table((table.title, *table.headers), lines)
 
 
 def _echo_saved(arguments: Namespace, record_id: int, message: str) -> None:

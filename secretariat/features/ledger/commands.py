@@ -14,6 +14,7 @@ from secretariat.core.structs import Struct
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKind, PaymentMethod
 
 if TYPE_CHECKING:
+    from secretariat.features.ledger.models import Split
     from secretariat.features.ledger.queries.allocations import Allocation
 
 
@@ -31,6 +32,7 @@ class SplitDraft(NamedTuple):
     category_id: int | None = None
     account_id: int | None = None
     event_id: int | None = None
+    activity_id: int | None = None
 
     @property
     def has_destination(self) -> bool:
@@ -39,7 +41,25 @@ class SplitDraft(NamedTuple):
     @classmethod
     def from_allocation(cls, allocation: Allocation, amount: Decimal) -> SplitDraft:
         """Build a split of an amount with the same destination as an allocation."""
-        return cls(amount, allocation.receivable_id, allocation.category_id, event_id=allocation.event_id)
+        return cls(
+            amount,
+            receivable_id=allocation.receivable_id,
+            category_id=allocation.category_id,
+            event_id=allocation.event_id,
+            activity_id=allocation.activity_id,
+        )
+
+    @classmethod
+    def from_split(cls, split: Split, sign: int = 1) -> SplitDraft:
+        """Copy a saved split, negated if ``sign`` is -1."""
+        return cls(
+            sign * split.amount,
+            receivable_id=split.receivable_id,
+            category_id=split.category_id,
+            account_id=split.account_id,
+            event_id=split.event_id,
+            activity_id=split.activity_id,
+        )
 
 
 def clean_cheque_number(text: str) -> str:
@@ -129,6 +149,7 @@ class SaveTransaction(Struct, frozen=True, kw_only=True):
     cheque_number: str = ""
     bank: str = ""
     note: str = ""
+    grant_id: int | None = None  # that an expense is charged to
     receipt: ReceiptFile | None = None
     is_another: bool = False  # the user confirmed that a similar transaction is not this one
 
@@ -160,6 +181,8 @@ class SaveReceivable(Struct, frozen=True, kw_only=True):
     party_id: int | None = None
     counterparty: str = ""
     event_id: int | None = None
+    activity_id: int | None = None
+    grant_id: int | None = None  # that a bill is charged to
     receipt: ReceiptFile | None = None  # None keeps the current file
 
     def __post_init__(self) -> None:
@@ -211,3 +234,17 @@ class WaiveClaim(Struct, frozen=True, kw_only=True):
     id: int
     version: int | None = None
     paid_on: date
+
+
+class CountCash(Struct, frozen=True, kw_only=True):
+    """The sum that was counted in a cash box on a day, after the transactions entered so far for that day."""
+
+    account_id: int
+    counted_on: date
+    amount: Decimal
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        if self.amount < 0:
+            check.add_error("amount", N_("Enter the amount without a minus sign."))
+        check.finish()

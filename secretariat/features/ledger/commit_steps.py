@@ -1,4 +1,4 @@
-"""Declare what follows an action for bank matches, invoices and opening balances."""
+"""Declare what follows an action for bank matches, invoices, cash counts and opening balances."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import PeriodLock
 from secretariat.features.ledger import FEATURE
 from secretariat.features.ledger.bank_models import BankMatch
-from secretariat.features.ledger.models import Invoice, Split, Transaction
+from secretariat.features.ledger.models import Account, Invoice, Split, Transaction
 from secretariat.hookspecs.database import check, effect, notice, question
 
 
@@ -17,6 +17,13 @@ def update_bank_matches(unit: WriteUnit) -> None:
     from secretariat.features.ledger.bank_matches import follow_changes
 
     follow_changes(unit)
+
+
+@effect(FEATURE, follows=(Transaction, Split, Account), after=("ledger.update_bank_matches",))
+def follow_cash_counts(unit: WriteUnit) -> None:
+    from secretariat.features.ledger import cash_counts
+
+    cash_counts.follow_cash_counts(unit)
 
 
 @check(FEATURE, follows=(BankMatch, Transaction, Split))

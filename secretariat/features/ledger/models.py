@@ -115,6 +115,25 @@ class TreasurerComment(Record):
     text: Mapped[str] = mapped_column(Text)
 
 
+class LockedPart(Record):
+    """A line of the result by class or event, as it was when the financial year that ends on ``ends_on`` was locked.
+
+    The general running has no id and no name. A row with a ``supplement_count`` is a supplement, outside the sum of
+    the parts; its ``income`` is the sum collected.
+    """
+
+    __tablename__ = "locked_part"
+    __is_derived__ = True
+
+    ends_on: Mapped[date]
+    event_id: Mapped[int | None] = mapped_column(Identifier, default=None)
+    activity_id: Mapped[int | None] = mapped_column(Identifier, default=None)
+    name: Mapped[str]
+    income: Mapped[Decimal] = mapped_column(Cents)
+    expenses: Mapped[Decimal] = mapped_column(Cents, default=ZERO)
+    supplement_count: Mapped[int | None] = mapped_column(default=None)
+
+
 class Receivable(Record):
     """Store what somebody owes; a bill or an expense claim is a receivable with a negative amount.
 
@@ -122,7 +141,8 @@ class Receivable(Record):
     ``ends_on`` give the period that it pays for, so it is earned from the later of ``called_on`` and ``starts_on``.
     ``counterparty`` names a debtor or creditor who is not in the directory. ``debited_on`` is the date of a planned
     direct debit. ``booked_to`` is the party recorded in locked accounts, if it has since been moved to another.
-    ``grant_id`` is no foreign key, because grants are an optional feature.
+    ``grant_id`` is the grant that is owed, or that a bill is charged to. It is no foreign key, because grants are an
+    optional feature.
     """
 
     __tablename__ = "receivable"
@@ -139,6 +159,7 @@ class Receivable(Record):
     description: Mapped[str] = mapped_column(default="", server_default="")
     finance_category_id: Mapped[int | None] = mapped_column(ForeignKey("finance_category.id"), index=True)
     event_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), index=True, default=None)
+    activity_id: Mapped[int | None] = mapped_column(ForeignKey("activity.id"), index=True, default=None)
     grant_id: Mapped[int | None] = mapped_column(Identifier, default=None)
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("ledger_transaction.id"), default=None)
     amount: Mapped[Decimal] = mapped_column(Cents)
@@ -314,6 +335,9 @@ class Transaction(Record):
     ending: Mapped[PaymentReversal | None] = mapped_column(EnumType(PaymentReversal), default=None)
     booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
     refunded_expense_id: Mapped[int | None] = mapped_column(Identifier, default=None)  # which may be deleted since
+    grant_id: Mapped[int | None] = mapped_column(Identifier, default=None)  # that an expense is charged to
+    # Set on the gap of a cash count: the sum that was counted.
+    counted_balance: Mapped[Decimal | None] = mapped_column(Cents, index=True, default=None)
     # A reallocation that no user chose, which may be redone.
     is_automatic: Mapped[bool] = mapped_column(default=False, server_default=false())
     # From this date, a payment's credit is kept for the season ``reserved_year`` or, without one, is to be refunded.
@@ -385,7 +409,8 @@ class Split(Record):
     """Store the part of a transaction that settles a receivable, goes to a category, or comes from another account.
 
     Exactly one of the three ids is set. The amount has the transaction's sign, so the other account moves by its
-    opposite; ``is_cleared`` is that account's tick. ``event_id`` is set with a category only.
+    opposite; ``is_cleared`` is that account's tick. ``event_id``, or the class ``activity_id``, is set with a
+    category only.
     """
 
     __tablename__ = "split"
@@ -396,6 +421,7 @@ class Split(Record):
     category_id: Mapped[int | None] = mapped_column(ForeignKey("finance_category.id"), index=True, default=None)
     account_id: Mapped[int | None] = mapped_column(ForeignKey("account.id"), index=True, default=None)
     event_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), index=True, default=None)
+    activity_id: Mapped[int | None] = mapped_column(ForeignKey("activity.id"), index=True, default=None)
     is_cleared: Mapped[bool] = mapped_column(default=False)
 
 
@@ -488,6 +514,6 @@ PERSONAL_DATA_SPECS = (
         file_named_by=(Transaction.receipt_name,),
         dated=Transaction.paid_on,
     ),
-    *ownerless_tables(N_("Accounts"), Account, FinanceCategory, Budget, TreasurerComment, Split),
+    *ownerless_tables(N_("Accounts"), Account, FinanceCategory, Budget, TreasurerComment, LockedPart, Split),
 )
 PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=45)

@@ -11,6 +11,7 @@ from typing import TypeVar
 from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import (
     Account,
@@ -22,7 +23,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.queries.conditions import select_splits
+from secretariat.features.ledger.queries.conditions import is_held, select_splits
 from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind
 from secretariat.features.ledger.rules.numbering import format_payment_series, format_serial_number
@@ -102,6 +103,7 @@ def replace_splits(unit: WriteUnit, transaction: Transaction, splits: Iterable[S
                 category_id=destination.category_id,
                 account_id=destination.account_id,
                 event_id=destination.event_id,
+                activity_id=destination.activity_id,
                 is_cleared=(destination.account_id, amount) in cleared_sides,
             )
             unit.add(split)
@@ -157,6 +159,19 @@ def _falls_before(unit: WriteUnit, row: Receivable | Transaction, open_on: date)
 
     paid_in_advance = select_splits(Split.id).where(Split.receivable_id == row.id, Transaction.booked_on < open_on)
     return unit.session.scalar(paid_in_advance.limit(1)) is not None
+
+
+def move_class_money(unit: WriteUnit, former_id: int, activity_id: int, first_on: date) -> None:
+    """Give another class the income and expenses that name one, from a day on. Locked ones stay."""
+    first_on = max(first_on, load_first_unlocked_date(unit.session))
+    splits = select_splits(Split).where(Split.activity_id == former_id, is_held() | (Transaction.booked_on >= first_on))
+    for split in unit.session.scalars(splits).all():
+        split.activity_id = activity_id
+        unit.touch(unit.get(Transaction, split.transaction_id))
+
+    receivables = select(Receivable).where(Receivable.activity_id == former_id, Receivable.called_on >= first_on)
+    for receivable in unit.session.scalars(receivables).all():
+        receivable.activity_id = activity_id
 
 
 def build_credit_values(payment_id: int, paid_on: date) -> dict[str, object]:

@@ -82,10 +82,7 @@ def delete_reallocations(unit: WriteUnit, payment: Transaction, since: date = da
 def load_net_splits(unit: WriteUnit, payment: Transaction, sign: int = 1) -> list[SplitDraft]:
     """Load the splits of a payment and of all that followed it, each multiplied by ``sign``."""
     query = select_splits(Split).where(is_of_payments([payment.id])).order_by(Split.id)
-    return [
-        SplitDraft(sign * split.amount, split.receivable_id, split.category_id, split.account_id, split.event_id)
-        for split in unit.session.scalars(query)
-    ]
+    return [SplitDraft.from_split(split, sign) for split in unit.session.scalars(query)]
 
 
 def _load_last_date(unit: WriteUnit, payment: Transaction) -> date:

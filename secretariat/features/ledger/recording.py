@@ -52,7 +52,7 @@ from secretariat.features.ledger.queries.accounts import (
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.receiving import convert_to_payment, name_payer, offer_income_to_debts, receive_money
-from secretariat.features.ledger.refunds import check_expense_refund, refund_income
+from secretariat.features.ledger.refunds import check_expense_refund, follow_expense_parts, refund_income
 from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rows.book import SplitRow, TransactionFilter, TransactionRow
 from secretariat.features.ledger.rules.errors import NotEditableError
@@ -112,12 +112,17 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     if (transaction.amount, transaction.account_id) != (command.amount, placement.account_id):
         # The tick confirmed the former amount on the former account.
         transaction.is_cleared = False
+        transaction.counted_balance = None  # a gap that is typed over no longer follows its count
+    if transaction.paid_on != command.paid_on:
+        transaction.counted_balance = None
     has_other_number = (transaction.cheque_number, transaction.bank) != (command.cheque_number, command.bank)
     if placement.is_same_cheque and has_other_number:
         command = replace(command, cheque_number=clean_cheque_number(command.cheque_number))
         check_new_cheques(unit, [(command.cheque_number, command.bank)], command.id)
 
     has_other_party = is_correction and transaction.party_id != command.party_id
+    if is_correction and command.amount < 0:
+        follow_expense_parts(unit, transaction.id, command.splits)
     _set_typed_fields(transaction, command)
     if has_other_party and command.amount > 0:
         name_payer(unit, transaction)
@@ -215,7 +220,7 @@ def add_refund_transaction(unit: WriteUnit, command: RecordRefund) -> Transactio
     original, part = _load_refunded_part(unit, command)
     check_book_date(command.refunded_on, load_today(unit), "refunded_on", earliest=original.booked_on)
     amount = check_field_amount(unit, "amount", command.amount)
-    split = SplitDraft(amount, category_id=part.category_id, event_id=part.event_id)
+    split = SplitDraft(amount, category_id=part.category_id, event_id=part.event_id, activity_id=part.activity_id)
     account = unit.get(Account, command.account_id)
     method = _REFUND_METHODS.get(account.kind, PaymentMethod.TRANSFER)
 
@@ -360,3 +365,4 @@ def _set_typed_fields(transaction: Transaction, command: SaveTransaction) -> Non
     transaction.cheque_number = collapse_spaces(command.cheque_number)
     transaction.bank = collapse_spaces(command.bank)
     transaction.note = collapse_spaces(command.note)
+    transaction.grant_id = command.grant_id

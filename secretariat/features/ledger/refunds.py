@@ -1,5 +1,6 @@
 """Tie money that goes back to the income that brought it, so that a gift and its tax receipt follow."""
 
+from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
 
@@ -59,6 +60,22 @@ def check_expense_refund(session: Session, expense_id: int, split: SplitDraft, c
     amounts = _load_amounts_left(session, split.category_id, is_of_payments([expense_id, *session.scalars(others)]))
     if expense_id in amounts:
         _check_refund_amount(session, split.amount, max(-sum(amounts.values(), ZERO), ZERO))
+
+
+def follow_expense_parts(unit: WriteUnit, expense_id: int, splits: Iterable[SplitDraft]) -> None:
+    """Give the refunds of an expense the class or event of its new ``splits``, where they had its former one."""
+    session = unit.session
+    refund_ids = session.scalars(select(Transaction.id).where(Transaction.refunded_expense_id == expense_id)).all()
+    if not refund_ids:
+        return
+
+    former_splits = session.scalars(select(Split).where(Split.transaction_id == expense_id))
+    former_parts = {split.category_id: (split.event_id, split.activity_id) for split in former_splits}
+    new_parts = {split.category_id: (split.event_id, split.activity_id) for split in splits}
+    for split in session.scalars(select_splits(Split).where(is_of_payments(refund_ids))).all():
+        part = (split.event_id, split.activity_id)
+        if part == former_parts.get(split.category_id):
+            split.event_id, split.activity_id = new_parts.get(split.category_id, part)
 
 
 def _check_refund_amount(session: Session, amount: Decimal, limit: Decimal) -> None:

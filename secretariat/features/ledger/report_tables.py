@@ -2,20 +2,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+import enum
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from typing import NamedTuple
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
-from secretariat.features.ledger.rows.financial_report import CategoryFigures, FinancialReport
-from secretariat.features.ledger.rules.kinds import ZERO, BookFigure, CategoryKind
+from secretariat.features.ledger.rows.financial_report import (
+    CategoryFigures,
+    FinancialPosition,
+    FinancialReport,
+    PartFigures,
+)
+from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, BookFigure, CategoryKind
 
-# Columns of the tables of income, expenses and result. The two budgets follow them.
+# Columns of the tables of income, expenses and result. This year's budget, its gap and the next budget follow.
 _CURRENT_COLUMN = 0
 _PREVIOUS_COLUMN = 1
+_BUDGET_COLUMN = 2
+
+
+class CellStyle(enum.Enum):
+    """The ways of writing a number."""
+
+    MONEY = enum.auto()
+    CHANGE = enum.auto()  # money, with a plus sign too
+    COUNT = enum.auto()
 
 
 class ReportCell(NamedTuple):
@@ -24,6 +39,15 @@ class ReportCell(NamedTuple):
     amount: Decimal | None
     filter: TransactionFilter | ReceivableFilter | None = None
     budget_key: tuple[int, int] | None = None
+    style: CellStyle = CellStyle.MONEY
+
+    def format(self, currency: str) -> str:
+        if self.amount is None:
+            return ""
+        if self.style is CellStyle.COUNT:
+            return str(self.amount)
+        sign = "+" if self.style is CellStyle.CHANGE and self.amount > 0 else ""
+        return sign + format_money(self.amount, currency)
 
 
 class ReportLine(NamedTuple):
@@ -36,6 +60,7 @@ class ReportTable(NamedTuple):
     title: str
     headers: tuple[str, ...]
     lines: tuple[ReportLine, ...]
+    note: str = ""
 
 
 def build_result_tables(report: FinancialReport, shown_ids: Collection[int] = ()) -> list[ReportTable]:
@@ -47,6 +72,7 @@ def build_result_tables(report: FinancialReport, shown_ids: Collection[int] = ()
         report.financial_year.label,
         report.previous_year.label,
         _("Budget {year}", year=report.financial_year.label),
+        pgettext("budget", "Variance"),
         _("Budget {year}", year=report.next_year.label),
     )
 
@@ -72,7 +98,8 @@ def build_result_tables(report: FinancialReport, shown_ids: Collection[int] = ()
 
 def _build_category_lines(report: FinancialReport, kind: CategoryKind, shown_ids: Collection[int]) -> list[ReportLine]:
     rows = [row for row in report.categories if row.kind is kind and (row.is_used or row.id in shown_ids)]
-    return [_build_category_line(report, row) for row in rows]
+    has_budget = any(row.budget for row in report.categories)
+    return [_build_category_line(report, row, has_budget=has_budget) for row in rows]
 
 
 def _build_result_line(report: FinancialReport, income_total: ReportLine, expense_total: ReportLine) -> ReportLine:
@@ -91,14 +118,17 @@ def _build_result_line(report: FinancialReport, income_total: ReportLine, expens
 
 
 def build_balance_tables(report: FinancialReport) -> list[ReportTable]:
-    """Build the tables of the accounts and advances at both ends of the year, and of what is unsettled at its end."""
+    """Build the tables of the accounts, the position and the change in cash, then any unpaid debts outside them."""
     headers = tuple(_("On {day}", day=format_short_date(day)) for day in report.period)
     _start_header, end_header = headers
-    return [
+    tables = [
         ReportTable(_("Account balances"), headers, _build_account_lines(report)),
-        *_iter_advance_tables(report, headers),
-        ReportTable(_("To receive and to pay"), (end_header,), _build_unsettled_lines(report)),
+        ReportTable(_("Simplified financial position"), headers, _build_position_lines(report)),
+        ReportTable(_("From the result to the cash"), (report.financial_year.label,), _build_cash_flow_lines(report)),
     ]
+    if report.basis is AccountingBasis.CASH and (lines := _build_unpaid_lines(report)):
+        tables.append(ReportTable(_("Unpaid amounts, outside the totals"), (end_header,), lines))
+    return tables
 
 
 def _build_account_lines(report: FinancialReport) -> tuple[ReportLine, ...]:
@@ -115,37 +145,117 @@ def _build_account_lines(report: FinancialReport) -> tuple[ReportLine, ...]:
     return (*lines, ReportLine(_("Total"), (ReportCell(opening), ReportCell(closing)), is_total=True))
 
 
-def _build_unsettled_lines(report: FinancialReport) -> tuple[ReportLine, ...]:
-    """Build the line of what is still owed, then those of the other unsettled amounts that are not zero."""
+def _build_position_lines(report: FinancialReport) -> tuple[ReportLine, ...]:
+    """Build the assets, then the reserves and the debts, at both ends of the year. Most empty lines are left out."""
+    opening = report.opening
+    closing = report.closing
+    eve = report.period.day_before
     last_on = report.period.last_on
-    owed = ReportCell(report.owed, ReceivableFilter(on=last_on, side=CategoryKind.INCOME))
-    lines = [ReportLine(_("Still owed to the association"), (owed,))]
 
-    to_pay = ReceivableFilter(on=last_on, side=CategoryKind.EXPENSE)
-    until_end = TransactionFilter(last_on=last_on, basis=report.basis)
-    other_cells = {
-        _("of which cheques received, to be deposited later"): ReportCell(report.held_cheques),
-        _("Bills and expense claims to pay"): ReportCell(report.to_pay, to_pay),
-        _("VAT invoiced"): ReportCell(report.vat, replace(until_end, figure=BookFigure.VAT)),
-        _("Income for a later period"): ReportCell(report.deferred, replace(until_end, figure=BookFigure.DEFERRED)),
+    def build(label: str, get: Callable[[FinancialPosition], Decimal], *, is_total: bool = False) -> ReportLine:
+        return ReportLine(label, (ReportCell(get(opening)), ReportCell(get(closing))), is_total)
+
+    def build_if_used(
+        label: str, get: Callable[[FinancialPosition], Decimal], listed: BookFigure | CategoryKind | None
+    ) -> list[ReportLine]:
+        cells = []
+        for position, day in ((opening, eve), (closing, last_on)):
+            chosen: TransactionFilter | ReceivableFilter | None = None
+            if isinstance(listed, BookFigure):
+                chosen = TransactionFilter(last_on=day, basis=report.basis, figure=listed)
+            elif listed is not None:
+                chosen = ReceivableFilter(on=day, side=listed)
+            cells.append(ReportCell(get(position), chosen))
+        return [ReportLine(label, tuple(cells))] if any(cell.amount for cell in cells) else []
+
+    owed = build_if_used(_("Still owed to the association"), lambda one: one.receivables, CategoryKind.INCOME)
+    if owed and report.held_cheques:
+        cells = (ReportCell(None), ReportCell(report.held_cheques))
+        owed.append(ReportLine(_("of which cheques received, to be deposited later"), cells))
+
+    return (
+        build(_("Cash and bank"), lambda one: one.cash),
+        *owed,
+        *build_if_used(_("Prepaid expenses"), lambda one: one.prepaid, None),
+        build(_("Total assets"), lambda one: one.assets, is_total=True),
+        build(_("Reserves"), lambda one: one.reserves),
+        ReportLine(_("Result of the year"), (ReportCell(None), ReportCell(closing.result))),
+        *build_if_used(_("Bills and expense claims to pay"), lambda one: one.payables, CategoryKind.EXPENSE),
+        *build_if_used(_("VAT invoiced"), lambda one: one.vat, BookFigure.VAT),
+        *build_if_used(_("Dues received in advance"), lambda one: one.advance_dues, BookFigure.ADVANCE_DUES),
+        *build_if_used(_("Credits and advances received"), lambda one: one.credits, BookFigure.CREDITS),
+        *build_if_used(_("Income for a later period"), lambda one: one.deferred, BookFigure.DEFERRED),
+        build(_("Total liabilities"), lambda one: one.liabilities, is_total=True),
+    )
+
+
+def _build_cash_flow_lines(report: FinancialReport) -> tuple[ReportLine, ...]:
+    """Build the result, the changes of the position that moved the cash too, and the change in cash."""
+    opening = report.opening
+    closing = report.closing
+    changes = {
+        _("Change in amounts to receive"): opening.receivables - closing.receivables,
+        _("Change in prepaid expenses"): opening.prepaid - closing.prepaid,
+        _("Change in amounts to pay"): closing.payables - opening.payables,
+        _("Change in VAT to pay"): closing.vat - opening.vat,
+        _("Change in advances and deferred income"): closing.received_ahead - opening.received_ahead,
     }
-    lines += [ReportLine(label, (cell,)) for label, cell in other_cells.items() if cell.amount]
-    return tuple(lines)
+
+    def build(label: str, amount: Decimal, *, is_total: bool = False) -> ReportLine:
+        return ReportLine(label, (ReportCell(amount, style=CellStyle.CHANGE),), is_total)
+
+    return (
+        build(_("Result of the year"), closing.result),
+        *(build(label, amount) for label, amount in changes.items() if amount),
+        build(_("Change in cash"), closing.cash - opening.cash, is_total=True),
+    )
 
 
-def _iter_advance_tables(report: FinancialReport, headers: tuple[str, ...]) -> Iterator[ReportTable]:
-    """Yield the table of the money that is in the accounts but is no income yet, if there is any."""
-    lines = []
-    for label, figure, opening, closing in (
-        (_("Dues received in advance"), BookFigure.ADVANCE_DUES, report.opening_advance_dues, report.advance_dues),
-        (_("Credits and advances received"), BookFigure.CREDITS, report.opening_credits, report.credits),
+def _build_unpaid_lines(report: FinancialReport) -> tuple[ReportLine, ...]:
+    owed = ReceivableFilter(on=report.period.last_on, side=CategoryKind.INCOME)
+    cells = {
+        _("Still owed to the association"): ReportCell(report.owed, owed),
+        _("of which cheques received, to be deposited later"): ReportCell(report.held_cheques),
+        _("Bills and expense claims to pay"): ReportCell(report.to_pay, replace(owed, side=CategoryKind.EXPENSE)),
+    }
+    return tuple(ReportLine(label, (cell,)) for label, cell in cells.items() if cell.amount)
+
+
+def build_breakdown_tables(report: FinancialReport) -> list[ReportTable]:
+    """Build the tables of the result by class or event and of the supplements, each only if there are some."""
+    tables = []
+    parts = report.breakdown.parts
+    if len(parts) > 1:
+        totals = tuple(map(ReportCell, (report.income, report.expenses, report.result)))
+        title = _("Result by event")
+        note = ""
+        if any(row.part.activity_id for row in parts):
+            title = _("Result by class or event")
+            note = _("A due is shared in proportion to its prices. Rates and supplements count in the general running.")
+        sides = (pgettext("financial report", "Income"), pgettext("financial report", "Expenses"), _("Result"))
+        part_lines = (*(_build_part_line(report, row) for row in parts), ReportLine(_("Total"), totals, is_total=True))
+        tables.append(ReportTable(title, sides, part_lines, note))
+
+    if lines := tuple(
+        ReportLine(row.name, (ReportCell(Decimal(row.count), style=CellStyle.COUNT), ReportCell(row.collected)))
+        for row in report.breakdown.supplements
     ):
-        if opening or closing:
-            at_end = TransactionFilter(last_on=report.period.last_on, basis=report.basis, figure=figure)
-            at_start = replace(at_end, last_on=report.period.day_before)
-            lines.append(ReportLine(label, (ReportCell(opening, at_start), ReportCell(closing, at_end))))
-    if lines:
-        yield ReportTable(_("Received in advance"), headers, tuple(lines))
+        headers = (pgettext("supplements", "Number taken"), pgettext("supplements", "Sum collected"))
+        tables.append(ReportTable(_("Supplements"), headers, lines))
+    return tables
+
+
+def _build_part_line(report: FinancialReport, row: PartFigures) -> ReportLine:
+    first_on, last_on = report.period
+    chosen = TransactionFilter(first_on=first_on, last_on=last_on, basis=report.basis, part=row.part)
+    # A list would share the dues of a locked year by their lines of today, unlike the stored figure.
+    has_income_list = row.part.event_id is not None or not report.breakdown.is_stored
+    cells = (
+        ReportCell(row.income, replace(chosen, category_kind=CategoryKind.INCOME) if has_income_list else None),
+        ReportCell(row.expenses, replace(chosen, category_kind=CategoryKind.EXPENSE)),
+        ReportCell(row.result),
+    )
+    return ReportLine(row.name or _("General running"), cells)
 
 
 def build_printed_tables(report: FinancialReport) -> list[ReportTable]:
@@ -157,7 +267,7 @@ def build_printed_tables(report: FinancialReport) -> list[ReportTable]:
     for column in range(len(tables[0].headers)):
         if column == _CURRENT_COLUMN or any(line.cells[column].amount for line in lines):
             columns.append(column)
-    return [*_keep_columns(tables, columns), *build_balance_tables(report)]
+    return [*_keep_columns(tables, columns), *build_balance_tables(report), *build_breakdown_tables(report)]
 
 
 def _keep_columns(tables: Iterable[ReportTable], columns: Sequence[int]) -> list[ReportTable]:
@@ -169,24 +279,31 @@ def _keep_columns(tables: Iterable[ReportTable], columns: Sequence[int]) -> list
     return narrowed
 
 
-def _build_category_line(report: FinancialReport, row: CategoryFigures) -> ReportLine:
-    actual = _build_cells(report, TransactionFilter(category_id=row.id), (row.amount, row.previous or None))
-    budgets = (
-        ReportCell(row.budget, budget_key=(row.id, report.year)),
-        ReportCell(row.next_budget, budget_key=(row.id, report.next_year.key)),
-    )
-    return ReportLine(row.name, (*actual, *budgets))
+def _build_category_line(report: FinancialReport, row: CategoryFigures, *, has_budget: bool) -> ReportLine:
+    """Build a category's line. Once the year has a budget, a line without one has a gap too, so that gaps add up."""
+    gap = row.amount - (row.budget or ZERO) if has_budget and (row.amount or row.budget) else None
+    amounts = (row.amount, row.previous or None, row.budget, gap, row.next_budget)
+    cells = list(_build_cells(report, TransactionFilter(category_id=row.id), amounts))
+    cells[_BUDGET_COLUMN] = ReportCell(row.budget, budget_key=(row.id, report.year))
+    cells[-1] = ReportCell(row.next_budget, budget_key=(row.id, report.next_year.key))
+    return ReportLine(row.name, tuple(cells))
 
 
 def _build_cells(
     report: FinancialReport, chosen: TransactionFilter, amounts: Sequence[Decimal | None]
 ) -> tuple[ReportCell, ...]:
-    """Build the cells of this year and last year, which open ``chosen``, then plain cells for any further amounts."""
-    current_amount, previous_amount, *budgets = amounts
+    """Build the cells of this year and last year, which open ``chosen``, then those of the budgets and the gap."""
+    current_amount, previous_amount, budget, gap, next_budget = amounts
     current = replace(chosen, first_on=report.period.first_on, last_on=report.period.last_on, basis=report.basis)
     first_on, last_on = report.previous_period
     previous = replace(chosen, first_on=first_on, last_on=last_on, basis=report.previous_basis)
-    return ReportCell(current_amount or ZERO, current), ReportCell(previous_amount, previous), *map(ReportCell, budgets)
+    return (
+        ReportCell(current_amount or ZERO, current),
+        ReportCell(previous_amount, previous),
+        ReportCell(budget),
+        ReportCell(gap, style=CellStyle.CHANGE),
+        ReportCell(next_budget),
+    )
 
 
 def _add_up(amounts: Iterable[Decimal | None]) -> Decimal | None:

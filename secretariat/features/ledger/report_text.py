@@ -1,9 +1,12 @@
-"""Word the title, the dates and the basis of the financial report."""
+"""Word the title, the dates and the basis of the financial report, and the gap of a cash count."""
 
 from __future__ import annotations
 
+from decimal import Decimal
+
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date
+from secretariat.core.locale_formatting import format_date, format_money
+from secretariat.core.money import Currency
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules.kinds import AccountingBasis
 
@@ -32,10 +35,20 @@ def describe_basis(report: FinancialReport) -> str:
 
     if report.previous_basis is not report.basis and any(row.previous for row in report.categories):
         sentences.append(_("The previous year was locked with the other method, and keeps its figures."))
-    if report.opening_advance_dues or report.advance_dues or report.deferred:
+    if report.opening.advance_dues or report.advance_dues or report.deferred:
         sentences.append(_("Dues for a later period count only when that period starts."))
-    if report.opening_credits or report.credits:
+    if report.opening.credits or report.credits:
         sentences.append(_("A credit counts only once it is used."))
     if report.has_tax:
         sentences.append(_("Invoiced income is shown before tax; other income and expenses include any tax."))
     return " ".join(sentences)
+
+
+def describe_cash_gap(gap: Decimal, currency: Currency | str) -> str:
+    """Say how the sum counted in a cash box compares with its balance."""
+    amount = format_money(abs(gap), currency)
+    if gap < 0:
+        return _("The cash box holds {amount} less than the accounts say.", amount=amount)
+    if gap > 0:
+        return _("The cash box holds {amount} more than the accounts say.", amount=amount)
+    return _("The cash box agrees with the accounts.")

@@ -24,6 +24,7 @@ from secretariat.features.association.queries import (
     load_financial_years,
 )
 from secretariat.features.ledger.bank_matches import release_lines
+from secretariat.features.ledger.cash_counts import load_cash_gap, record_cash_count
 from secretariat.features.ledger.chart import (
     add_or_update_account,
     check_kind_remains,
@@ -31,6 +32,7 @@ from secretariat.features.ledger.chart import (
     find_free_category_number,
 )
 from secretariat.features.ledger.commands import (
+    CountCash,
     ReceiptFile,
     RecordRefund,
     SaveAccount,
@@ -79,6 +81,7 @@ from secretariat.features.ledger.queries.financial_report import load_book_years
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
+from secretariat.features.ledger.queries.result_parts import load_grant_names
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.recording import (
     add_refund_transaction,
@@ -94,9 +97,11 @@ from secretariat.features.ledger.rules.kinds import (
     ZERO,
     AccountingBasis,
     AdjustmentKind,
+    BudgetSource,
     CategoryKey,
     ReceivableKind,
 )
+from secretariat.features.members.queries.dues_options import load_class_names
 
 if TYPE_CHECKING:
     from secretariat.pdf.atomic_file_output import Target
@@ -112,6 +117,8 @@ class LedgerService(BaseService):
     categories = query_method(load_category_rows)
     transactions = query_method(load_transaction_rows)
     receivables = query_method(load_receivable_rows)
+    class_names = query_method(load_class_names)
+    grant_names = query_method(load_grant_names)
     count_unbalanced = query_method(count_unbalanced_transactions)
 
     def save_account(self, command: SaveAccount) -> int:
@@ -280,6 +287,8 @@ class LedgerService(BaseService):
             receivable.finance_category_id = unit.get(FinanceCategory, command.category_id).id
             receivable.description = command.description
             receivable.event_id = command.event_id
+            receivable.activity_id = command.activity_id
+            receivable.grant_id = command.grant_id
             receivable.party_id = command.party_id
             receivable.counterparty = "" if command.party_id else command.counterparty
             receivable.called_on = command.called_on
@@ -386,6 +395,38 @@ class LedgerService(BaseService):
             budget = budget or Budget(category_id=category_id, year=year)
             budget.amount = check_amount(amount, load_currency(unit.session))
             unit.add(budget)
+
+    def start_budget(self, year: int, source: BudgetSource) -> None:
+        """Fill the empty lines of a financial year's budget from the budget or the result of the year before.
+
+        Raises ``UserError`` if that adds no line.
+        """
+        with self._store.write() as unit:
+            session = unit.session
+            years = load_financial_years(session)
+            planned_year = years.get(year)
+            unit.label(N_("Budget {year} started from the previous year"), year=planned_year.label)
+
+            report = load_financial_report(session, years.find_previous(planned_year).key, self._today(unit))
+            amounts = report.propose_budget(source, is_next=True)
+            typed_ids = {row.id for row in report.categories if row.next_budget is not None}
+            if amounts.keys() <= typed_ids:
+                raise UserError(N_("The previous year has no amount to add to this budget."))
+            for category_id, amount in amounts.items():
+                if category_id not in typed_ids:
+                    unit.add(Budget(category_id=category_id, year=planned_year.key, amount=amount))
+
+    def compute_cash_gap(self, command: CountCash) -> Decimal:
+        """Return the sum counted less the cash box's balance, and record nothing. Raises ``ValidationError``."""
+        with self._store.read() as unit:
+            return load_cash_gap(unit.session, command, self._today(unit))
+
+    def record_cash_gap(self, command: CountCash) -> Decimal:
+        """Record the gap of a cash count as a sundry income or expense, and return it. Raises ``ValidationError``."""
+        with self._store.write() as unit:
+            gap = record_cash_count(unit, command)
+            unit.label(N_("Cash box counted: gap of {amount}"), amount=format_money(gap, load_currency(unit.session)))
+            return gap
 
     def save_report_comment(self, command: SaveTreasurerComment) -> None:
         """Save a financial year's comment, even if that year is locked. Raises ``StaleRecordError``."""

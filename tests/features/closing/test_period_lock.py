@@ -67,6 +67,7 @@ TABLES_OUTSIDE_THE_ACCOUNTS = {
     "due_rise",
     "stored_share",
     "former_choice",
+    "locked_part",
     "member_discount",
     "order_item",
     "order_refund",
@@ -292,7 +293,7 @@ def save_opening(app: Application, amount: int, on: date) -> int:
 UNLOCKED_COLUMNS = {
     "campaign": {"ends_on", "due_on", "closed_on", "sent_on"},
     "invoice": {"due_on"},
-    "ledger_transaction": {"reserved_on", "paid_on", "cancelled_on", "deposit_from"},
+    "ledger_transaction": {"reserved_on", "paid_on", "cancelled_on", "deposit_from", "counted_balance"},
     "receivable": {"renewed_on", "ends_on", "promised_on", "debited_on", "full_amount"},
 }
 """Dates and amounts on which no figure of the accounts depends."""

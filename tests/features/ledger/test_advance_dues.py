@@ -62,7 +62,7 @@ def test_an_advance_is_income_of_its_season_in_both_reports_and_the_journal(
     assert after.income == income
 
     for report, advances, deferred in ((before, [0, 300], 300 + unpaid), (after, [300, 0], 0)):
-        (line,) = build_balance_tables(report)[1].lines
+        (line,) = (line for line in build_balance_tables(report)[1].lines if line.label.endswith("reçues d’avance"))
         assert (line.label, [cell.amount for cell in line.cells]) == ("Cotisations reçues d’avance", advances)
         assert [sum(row.share for row in app.ledger.transactions(cell.filter)) for cell in line.cells] == advances
         assert "seulement au début de cette période" in describe_basis(report)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from io import BytesIO
@@ -18,24 +17,26 @@ from secretariat.core.errors import UserError
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.ledger.commands import SaveTreasurerComment
+from secretariat.features.ledger.commands import SaveAccount, SaveTreasurerComment
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.queries.entries import load_entries
-from secretariat.features.ledger.report_tables import build_printed_tables
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rows.financial_report import FinancialReport
-from secretariat.features.ledger.rules.kinds import AccountingBasis, AdjustmentKind, CategoryKey, CategoryKind
+from secretariat.features.ledger.rules.kinds import (
+    AccountingBasis,
+    AdjustmentKind,
+    BudgetSource,
+    CategoryKey,
+)
 from secretariat.formats.table_reader import read_table
 from tests.helpers.club import create_club
 from tests.helpers.club_year import LATER_DAY, add_debt, enter_club_year, find_category, record, settle_debt
+from tests.helpers.financial_reports import assert_figures_equal_their_lists, read_table_lines
 from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.tables import assert_undoable
 
 CASH = AccountingBasis.CASH
 ACCRUAL = AccountingBasis.ACCRUAL
-
-# Positions among the printed tables.
-EXPENSES_TABLE = 1
-ACCOUNTS_TABLE = 3
 
 
 @pytest.fixture
@@ -59,21 +60,6 @@ def add_vat(app: Application, receivable_id: int, amount: str, on: date) -> None
     with app.store.write("VAT") as unit:
         kind = AdjustmentKind.VAT
         unit.add(ReceivableAdjustment(receivable_id=receivable_id, kind=kind, amount=Decimal(amount), noted_on=on))
-
-
-def assert_figures_equal_their_lists(app: Application, report: FinancialReport) -> None:
-    """Check that each amount of the report is the total of the list that a click on it opens."""
-    for index, table in enumerate(build_printed_tables(report)):
-        for line in table.lines:
-            # An account's list adds up to its closing balance only.
-            cells = line.cells[-1:] if index == ACCOUNTS_TABLE else line.cells
-            for cell in cells:
-                if isinstance(cell.filter, ReceivableFilter):
-                    total = sum(row.balance for row in app.ledger.receivables(cell.filter))
-                    assert (-total if cell.filter.side is CategoryKind.EXPENSE else total) == cell.amount, line.label
-                elif cell.filter is not None:
-                    total = sum(row.share for row in app.ledger.transactions(cell.filter))
-                    assert (-total if index == EXPENSES_TABLE else total) == (cell.amount or 0), line.label
 
 
 @pytest.mark.both_databases
@@ -216,14 +202,69 @@ def test_a_budget_is_saved_replaced_removed_and_never_negative(cluster: Applicat
         cluster.ledger.set_budget(rent, 2028, Decimal(-1))
 
 
-def test_the_pdf_has_one_page_even_with_every_category(club: Application) -> None:
+def test_the_position_and_the_way_to_the_cash_are_those_worked_out_by_hand(club: Application) -> None:
+    add_debt(club, "-90", CategoryKey.RENT, LATER_DAY)
+    accrued = club.ledger.report(2025, ACCRUAL)
+    assert read_table_lines(accrued, "Situation financière simplifiée") == {
+        "Trésorerie": (4245, Decimal("4587.30")),
+        "Sommes dues à l’association": (0, 80),
+        "Total de l’actif": (4245, Decimal("4667.30")),
+        "Réserves": (4245, 4245),
+        "Résultat de l’exercice": (None, Decimal("332.30")),
+        "Factures et notes de frais à payer": (0, 90),
+        "Total du passif": (4245, Decimal("4667.30")),
+    }
+    steps = read_table_lines(accrued, "Du résultat à la trésorerie")
+    assert [amount for (amount,) in steps.values()] == [Decimal("332.30"), -80, 90, Decimal("342.30")]
+    assert club.ledger.report(2026, ACCRUAL).closing.reserves == Decimal("4577.30")
+
+    paid = club.ledger.report(2025, CASH)
+    assert (paid.closing.assets, paid.closing.liabilities) == (Decimal("4587.30"), Decimal("4587.30"))
+    assert list(read_table_lines(paid, "Sommes impayées, hors totaux").values()) == [(80,), (90,)]
+
+
+def test_reserves_count_an_opening_balance_once_even_if_it_includes_earlier_transactions(cluster: Application) -> None:
+    record(cluster, "-200", CategoryKey.RENT, date(2026, 3, 2))
+    cluster.ledger.save_account(SaveAccount(name="Banque", opening_balance=Decimal(1000), opened_on=date(2026, 6, 1)))
+
+    reports = [cluster.ledger.report(year) for year in (2026, 2027)]
+    assert [report.closing.reserves for report in reports] == [1200, 1000]
+    for report in reports:
+        assert_figures_equal_their_lists(cluster, report)
+
+
+def test_a_budget_starts_from_last_years_result_or_budget_and_keeps_what_was_typed(club: Application) -> None:
+    def read_budget(year: int) -> dict[CategoryKey | None, Decimal]:
+        return {row.key: row.budget for row in club.ledger.report(year).categories if row.budget}
+
+    club.ledger.set_budget(find_category(club, CategoryKey.RENT), 2026, Decimal(650))
+    assert_undoable(club, lambda: club.ledger.start_budget(2026, BudgetSource.RESULT))
+    assert read_budget(2026) == read_amounts(club.ledger.report(2025)) | {CategoryKey.RENT: 650}
+
+    club.ledger.start_budget(2027, BudgetSource.BUDGET)
+    assert read_budget(2027) == read_budget(2026)
+    with pytest.raises(UserError, match="aucun montant"):
+        club.ledger.start_budget(2027, BudgetSource.BUDGET)
+
+
+def test_every_line_shows_its_gap_to_the_budget_and_the_gaps_add_up(club: Application) -> None:
+    for key, amount in ((CategoryKey.RENT, 650), (CategoryKey.TAXES, 40)):
+        club.ledger.set_budget(find_category(club, key), 2025, Decimal(amount))
+
+    lines = read_table_lines(club.ledger.report(2025), "Dépenses")
+    assert lines["Loyers et salles"] == (600, 650, -50)
+    assert lines["Impôts et taxes"] == (0, 40, -40)
+    assert lines["Frais bancaires"] == (15, None, 15)
+    assert lines["Total des dépenses"] == (Decimal("821.70"), 690, Decimal("131.70"))
+
+
+def test_the_pdf_has_two_pages_even_with_every_category(club: Application) -> None:
     for row in club.ledger.categories():
         club.ledger.set_budget(row.id, 2026, Decimal(100))
-    report = replace(club.ledger.report(2025), to_pay=Decimal(1), credits=Decimal(1), vat=Decimal(1))
 
     pdf = BytesIO()
-    assert club.ledger.write_report_pdf(report, pdf) == 1
-    text = extract_pdf_text(pdf.getvalue())
+    assert club.ledger.write_report_pdf(club.ledger.report(2025), pdf) == 2
+    text = " ".join(extract_pdf_text(pdf.getvalue()).split())
     assert all(part in text for part in ("2025-2026", "342,30", "Budget 2026-2027", "trésorerie"))
     assert "Budget 2025-2026" not in text
 
@@ -253,6 +294,9 @@ def test_the_command_prints_the_report_and_writes_its_workbook(run, tmp_path: Pa
     assert printed["categories"] == [{"name": "Assurance", "kind": "expense", "amount": "12.50"}]
     assert printed["accounts"] == [{"name": "Banque", "opening": "100.00", "closing": "87.50"}]
     assert ("Banque", "100", "87,5") in [row.cells for row in read_table(workbook).rows]
+    assert (printed["reserves"], printed["assets"]) == ("100.00", "87.50")
+    run(*finance, "budget", "--year", day.year + 1, "--from", "result")
+    assert f"Budget {day.year + 1}" in run(*finance, "report", "--year", day.year).out
     assert "Résultat (déficit)" in run(*finance, "report", "--year", day.year).out
 
 

@@ -15,6 +15,7 @@ from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, CategoryKey
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.merges import select_absorbed_ids
+from tests.helpers.histories.position import check_report_balances
 from tests.helpers.histories.treasurer import FIRST_DAY, READING_DAY, SEASONS, Treasurer, get_last_name
 
 Figures = dict[str, Decimal | int]
@@ -53,6 +54,25 @@ def read_final_figures(treasurer: Treasurer) -> Figures:
     for report in reports:
         for label, amount in _read_gifts(app, report.year).items():
             _add(figures, re.sub(r" on [\d-]+", "", label), amount)
+    return _drop_zeros(figures)
+
+
+def check_positions(treasurer: Treasurer) -> None:
+    """Check the financial position and the parts of every year, on both bases."""
+    app = treasurer.app
+    for year in _list_years(app):
+        for basis in AccountingBasis:
+            check_report_balances(app, app.ledger.report(year.key, basis))
+
+
+def read_parts(app: Application, year: FinancialYear) -> Figures:
+    """Read a financial year's result by class or event and its supplements, without zeros."""
+    breakdown = app.ledger.report(year.key).breakdown
+    figures: Figures = {}
+    for part in breakdown.parts:
+        figures |= {f"income of {part.name}": part.income, f"expenses of {part.name}": part.expenses}
+    for one in breakdown.supplements:
+        figures |= {f"number of {one.name}": one.count, f"collected for {one.name}": one.collected}
     return _drop_zeros(figures)
 
 

@@ -16,7 +16,7 @@ from secretariat.features.closing.commands import UnlockAccounts
 from secretariat.features.ledger.rules.errors import PartlyRefundedError
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.histories.facts import Fact
-from tests.helpers.histories.figures import Figures, list_differences, read_year
+from tests.helpers.histories.figures import Figures, list_differences, read_parts, read_year
 from tests.helpers.histories.treasurer import FIRST_DAY, LAST_DAY, Treasurer
 
 _DAY = timedelta(days=1)
@@ -89,7 +89,7 @@ def _list_closing_days(treasurer: Treasurer) -> list[date]:
 
 def _read_accounts(treasurer: Treasurer, year: FinancialYear) -> Figures:
     """Read a year's figures, each line of its journal, and its last day's debts. A merge may rename their debtors."""
-    figures = read_year(treasurer.app, year)
+    figures = read_year(treasurer.app, year) | read_parts(treasurer.app, year)
     accounts = treasurer.app.closing.accounts(AccountingPeriod.from_year(year))
     figures |= {f"debt {debt.reference}": debt.balance for debt in accounts.owed}
 

@@ -17,7 +17,7 @@ from secretariat.features.accounts_tab.transaction_routes import ReceivablesRout
 from secretariat.features.accounts_tab.ui.transactions_page import TransactionsPage
 from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.routes import TransactionsRoute
-from secretariat.features.ledger.rules.kinds import CategoryKey
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 from secretariat.shell.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.club import create_club
@@ -43,6 +43,11 @@ def open_refund_form(window: MainWindow) -> None:
     shown.start_refund(
         next(line.transaction for line in shown.rows if line.expense > 0 and line.transaction.refundable_splits)
     )
+
+
+def open_cash_count(window: MainWindow) -> None:
+    page = show_book(window)
+    page.count_cash(next(account for account in page.book.accounts if account.kind is AccountKind.CASH))
 
 
 def open_waiver_form(window: MainWindow, *, is_cancellation: bool = False) -> None:

@@ -23,6 +23,7 @@ from secretariat.features.accounts_tab.transaction_routes import (
 from secretariat.features.accounts_tab.ui.accountant_page import AccountantPage, open_unlock_dialog
 from secretariat.features.accounts_tab.ui.accounts_list import AccountsList
 from secretariat.features.accounts_tab.ui.book_form import ask_new_category
+from secretariat.features.accounts_tab.ui.cash_count_form import CashCountForm
 from secretariat.features.accounts_tab.ui.categories_list import FinanceCategoriesList
 from secretariat.features.accounts_tab.ui.claim_waiver_form import ClaimWaiverForm
 from secretariat.features.accounts_tab.ui.receivable_form import ReceivableForm
@@ -114,7 +115,7 @@ from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 from tests.helpers.ui import registration_forms
-from tests.helpers.ui.book_driver import open_refund_form, open_waiver_form
+from tests.helpers.ui.book_driver import open_cash_count, open_refund_form, open_waiver_form
 from tests.helpers.ui.controls import (
     choose_duplicate,
     choose_edit,
@@ -474,6 +475,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (TransactionForm, lambda window: window.go_to(NewTransactionRoute())),
         (TransferForm, lambda window: window.go_to(NewTransactionRoute(kind=None))),
         (RefundForm, open_refund_form),
+        (CashCountForm, open_cash_count),
         (ClaimWaiverForm, open_waiver_form),
         (ReceivablesList.start_cancellation, lambda window: open_waiver_form(window, is_cancellation=True)),
         (ReceivableForm, lambda window: window.go_to(NewReceivableRoute())),

@@ -10,6 +10,7 @@ from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.accounts_tab.ui.book_list import BookList
+from secretariat.features.accounts_tab.ui.cash_count_form import open_cash_count_form
 from secretariat.features.accounts_tab.ui.ledger_number_field import add_ledger_number
 from secretariat.features.ledger.commands import SaveAccount
 from secretariat.features.ledger.routes import TransactionsRoute
@@ -83,6 +84,8 @@ class AccountsList(BookList[AccountRow]):
         actions.append((_("See the transactions"), partial(self.context.go_to, route), True))
         if row.kind is AccountKind.CHEQUES:
             return actions
+        if row.kind is AccountKind.CASH:
+            actions.append((_("Count the cash box…"), partial(open_cash_count_form, self, row), self.permission))
 
         text = _("Reopen the account") if row.is_closed else _("Close the account")
         return [*actions, (text, partial(self._toggle_closed, row), self.permission), self.get_delete_action(row)]

@@ -20,7 +20,8 @@ from secretariat.features.ledger.commands import (
 )
 from secretariat.features.ledger.rows.book import ReceivableRow, TransactionFilter
 from secretariat.features.ledger.rules.kinds import CategoryKind
-from secretariat.features.ledger.ui.shared.pickers import AccountComboBox, CategoryComboBox
+from secretariat.features.ledger.rules.result_parts import ResultPart
+from secretariat.features.ledger.ui.shared.pickers import AccountComboBox, CategoryComboBox, PartComboBox
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_choices import describe_payer
 from secretariat.ui.dialogs.base import ModalDialog
@@ -79,6 +80,7 @@ class BookForm(FormWidget):
         """Keep the setting and follow changes. A subclass calls this before it adds any field."""
         self.setting = setting
         self.book = setting.book
+        self._former_grant_id: int | None = None
         self._pickers: list[CategoryComboBox] = []
         self.changed.connect(self._on_changed)
 
@@ -150,8 +152,24 @@ class BookForm(FormWidget):
         path = self.value("receipt")
         return Path(path) if path else None
 
-    def add_event(self, event_id: int | None) -> None:
-        self.add_choice("event_id", _("Event"), event_id, [(None, ""), *self.setting.choices.events])
+    def add_part(self, part: ResultPart) -> None:
+        """Add the choice of a class or an event."""
+        self.part_picker = PartComboBox(self.setting.choices.parts)
+        self.part_picker.part = part
+        self.add("part", self.part_picker.title, self.part_picker)
+
+    def add_grant(self, grant_id: int | None) -> None:
+        """Add the choice of the grant that an expense is charged to, if there are grants."""
+        self._former_grant_id = grant_id
+        grants = dict(self.setting.choices.grants)
+        if grants:
+            chosen_id = grant_id if grant_id in grants else None
+            self.add_choice("grant_id", _("Grant that pays for it"), chosen_id, [(None, ""), *grants.items()])
+
+    @property
+    def grant_id(self) -> int | None:
+        """Return the chosen grant, or the former one while grants are switched off."""
+        return self.value("grant_id") if "grant_id" in self.fields else self._former_grant_id
 
     def add_category(self, key: str, label: str, kind: CategoryKind, category_id: int | None, span: int = 12) -> None:
         """Add a choice of category whose last line adds a new one."""

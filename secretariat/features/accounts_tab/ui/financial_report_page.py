@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
@@ -22,10 +23,11 @@ from secretariat.features.accounts_tab.ui.accountant_cards import ClosingIssuesC
 from secretariat.features.accounts_tab.ui.report_tables_card import BudgetEdit, ReportTablesCard
 from secretariat.features.closing.text import format_closing_issue
 from secretariat.features.ledger.commands import SaveTreasurerComment
-from secretariat.features.ledger.report_tables import build_balance_tables, build_result_tables
+from secretariat.features.ledger.report_tables import build_balance_tables, build_breakdown_tables, build_result_tables
 from secretariat.features.ledger.report_text import describe_basis, format_report_dates, format_report_title
 from secretariat.features.ledger.routes import FinancialReportRoute
 from secretariat.features.ledger.rows.financial_report import FinancialReport
+from secretariat.features.ledger.rules.kinds import BudgetSource
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.ui import theme
 from secretariat.ui.actions import act
@@ -35,7 +37,7 @@ from secretariat.ui.icons import set_icon
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_output import preview_print
-from secretariat.ui.permissions import needs
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.save_file import write_file
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -94,8 +96,17 @@ class FinancialReportPage(Page):
 
         self.results = ReportTablesCard(context)
         self.balances = ReportTablesCard(context)
-        self.results.add(row(self.all_button, None), None)
+        self.breakdown = ReportTablesCard(context)
+        self.results.add(row(self.all_button, None))
         self.balances.add(12, self.comment, row(self.comment_button, None), None)
+        self.budget_links = {
+            (is_next, source): button("", "link", on=partial(self.start_budget, source, is_next=is_next), compact=True)
+            for is_next in (False, True)
+            for source in BudgetSource
+        }
+        links = column(*(row(link, None) for link in self.budget_links.values()), spacing=0)
+        self.results.add(links)
+        restrict(Permission.MONEY, *self.budget_links.values())
 
         self.header = PageHeader(_("Financial report"), export=self.export_rows)
         self.header.add_filters(self.years)
@@ -103,12 +114,13 @@ class FinancialReportPage(Page):
         self.header.add_actions(button("PDF", icon="file", on=self.print_rows))
         self.header.add_main_action(self.attach_button)
 
-        self._cards = row((self.results, 3), (self.balances, 2), spacing=16)
+        self._cards = row((column(self.results, self.breakdown, None, spacing=16), 5), (self.balances, 3), spacing=16)
         scroller = ScrollColumn(wrap_layout(column(self.warnings, self._cards, None, spacing=16, margins=(16, 12))))
         self.setLayout(column(self.header, (scroller, 1), spacing=0))
 
         self.attach_button.hide()
         self.warnings.hide()
+        self.breakdown.hide()
         self.warnings.remedy_requested.connect(self._open_remedy)
         self.years.activated.connect(self._on_year_chosen)
         self.show_year(None)
@@ -162,12 +174,39 @@ class FinancialReportPage(Page):
 
         self.results.show_tables(build_result_tables(report, self._shown_ids), report.currency, describe_basis(report))
         self.balances.show_tables(build_balance_tables(report), report.currency)
+        if breakdown := build_breakdown_tables(report):
+            self.breakdown.show_tables(breakdown, report.currency, breakdown[0].note)
+        self.breakdown.setVisible(bool(breakdown))
+        self._show_budget_links(report)
         has_more = any(
             not (category.is_used or category.is_hidden or category.id in self._shown_ids)
             for category in report.categories
         )
         self.all_button.setVisible(has_more)
         self._show_assembly(detail.assembly)
+
+    def _show_budget_links(self, report: FinancialReport) -> None:
+        """Offer to start each budget that is still empty from the year before it."""
+        for (is_next, source), link in self.budget_links.items():
+            year = report.next_year if is_next else report.financial_year
+            previous = report.financial_year if is_next else report.previous_year
+            if source is BudgetSource.BUDGET:
+                link.setText(_("Budget {year}: copy the budget {previous}", year=year.label, previous=previous.label))
+            else:
+                link.setText(_("Budget {year}: copy the actual {previous}", year=year.label, previous=previous.label))
+
+            is_empty = not any(row.next_budget if is_next else row.budget for row in report.categories)
+            link.setVisible(is_empty and bool(report.propose_budget(source, is_next=is_next)))
+
+    @needs(Permission.MONEY)
+    def start_budget(self, source: BudgetSource, *, is_next: bool) -> None:
+        """Fill the budget of the year on screen, or of the next, from the year before it."""
+        if self.detail is not None:
+            self._commit_typing()
+            report = self.detail.report
+            year = report.next_year.key if is_next else report.year
+            ledger = self.context.opened.ledger
+            act(self.context, lambda _progress: ledger.start_budget(year, source), owner=self)
 
     def _show_assembly(self, assembly: AccountsAssembly | None) -> None:
         self.attach_button.setVisible(assembly is not None)

@@ -12,6 +12,7 @@ from secretariat.features.ledger.commands import (
 )
 from secretariat.features.ledger.rows.book import ReceivableRow
 from secretariat.features.ledger.rules.kinds import CategoryKind
+from secretariat.features.ledger.rules.result_parts import GENERAL_RUNNING
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 
 
@@ -39,9 +40,13 @@ class ReceivableForm(BookForm):
         self.add_receipt(edited.receipt_name if edited else "")
         self.show_field("receipt", kind is CategoryKind.EXPENSE)
 
+        first_optional = len(self.fields)
         due_on = edited.due_on if edited and edited.due_on != edited.called_on else None
         self.add_date("due_on", _("Payment deadline"), due_on, tense=DateTense.COMING)
-        self.add_event(edited.event_id if edited else None)
+        self.add_part(edited.part if edited else GENERAL_RUNNING)
+        if kind is CategoryKind.EXPENSE:
+            self.add_grant(edited.grant_id if edited else None)
+        self._optional_keys = list(self.fields)[first_optional:]
         self.more = button(_("More options"), "link", on=self._expand)
         self.add_widget(wrap_layout(row(self.more, None)))
         self.update_fields()
@@ -52,11 +57,11 @@ class ReceivableForm(BookForm):
         self.focus("due_on")
 
     def update_fields(self) -> None:
-        if self.get_control("due_on", QLineEdit).text() or self.value("event_id"):
+        if self.get_control("due_on", QLineEdit).text() or self.part_picker.value() or self.grant_id:
             self._is_expanded = True
         if self._is_expanded:
             self.more.hide()
-        for key in ("due_on", "event_id"):
+        for key in self._optional_keys:
             self.show_field(key, self._is_expanded)
 
     def build_command(self) -> SaveReceivable:
@@ -70,5 +75,7 @@ class ReceivableForm(BookForm):
             description=self.value("description"),
             party_id=self.party_id,
             counterparty=self.other_name,
-            event_id=self.value("event_id"),
+            event_id=self.part_picker.part.event_id,
+            activity_id=self.part_picker.part.activity_id,
+            grant_id=self.grant_id,
         )

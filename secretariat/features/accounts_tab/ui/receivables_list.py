@@ -101,6 +101,8 @@ class ReceivablesList(BookList[ReceivableRow]):
             _("Paid already"): self.format_amount(abs(row.paid)) if row.paid else "",
             _("Deferred cheques"): self.format_amount(row.held) if row.held else "",
             _("Category"): row.category,
+            _("Event") if row.event_id else _("Class"): dict(self.host.choices.parts).get(row.part, ""),
+            _("Grant"): dict(self.host.choices.grants).get(row.grant_id or 0, "") if row.amount < 0 else "",
             _("Supporting document"): row.receipt_name,
         }
         return RecordSummary(row.label, [format_short_date(row.called_on), row.reference], sections)

@@ -13,7 +13,6 @@ from PySide6.QtWidgets import QGridLayout, QLabel, QPushButton, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.features.accounts_tab.transaction_routes import ReceivablesRoute
@@ -40,6 +39,7 @@ from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _AMOUNT_WIDTH = 118
+_LINE_HEIGHT = 28  # that of a link, so that lines without one are no tighter
 
 
 class CellPosition(NamedTuple):
@@ -118,7 +118,7 @@ class ReportTablesCard(CardPanel):
         """Show the tables, with ``note`` under the first one."""
         self._tables = list(tables)
         shape: list[object] = [
-            (table.headers, [[cell.budget_key for cell in line.cells] for line in table.lines]) for table in tables
+            (table.title, table.headers, [_describe_shape(line) for line in table.lines]) for table in tables
         ]
         if shape != self._shape:
             self._shape = shape
@@ -130,7 +130,7 @@ class ReportTablesCard(CardPanel):
             name.setText(tables[table_index].lines[line_index].label)
         for position, widget in self.cells.items():
             cell = self._get_cell(position)
-            text = "" if cell.amount is None else format_money(cell.amount, currency)
+            text = cell.format(currency)
             if isinstance(widget, BudgetEdit):
                 widget.show_saved(cell.amount, currency)
                 widget.setAccessibleName(self._format_name(position))
@@ -170,7 +170,7 @@ class ReportTablesCard(CardPanel):
         first_column = 1 + width - len(table.headers)
         if table.title:
             grid_row = grid.rowCount()
-            grid.addWidget(label(table.title, "sub"), grid_row, 0)
+            grid.addWidget(label(table.title, "sub"), grid_row, 0, 1, first_column)
             for index, header in enumerate(table.headers, start=first_column):
                 grid.addWidget(_pad(label(header, "small")), grid_row, index, right)
                 grid.setColumnMinimumWidth(index, theme.current().px(_AMOUNT_WIDTH - 14))
@@ -180,6 +180,7 @@ class ReportTablesCard(CardPanel):
                 grid.addWidget(divider_line(), grid.rowCount(), 0, 1, width + 1)
 
             grid_row = grid.rowCount()
+            grid.setRowMinimumHeight(grid_row, theme.current().px(_LINE_HEIGHT))
             name = ElidedLabel("", "strong" if line.is_total else "")
             self._labels[table_index, line_index] = name
             grid.addWidget(name, grid_row, 0, 1, first_column)
@@ -226,6 +227,11 @@ class ReportTablesCard(CardPanel):
             self._context.go_to(ReceivablesRoute(chosen, self._format_name(position)))
         elif chosen is not None:
             self._context.go_to(TransactionsRoute(chosen, self._get_line(position).label))
+
+
+def _describe_shape(line: ReportLine) -> object:
+    """Return what decides the widgets of a line."""
+    return line.is_total, [(cell.budget_key, cell.filter is None) for cell in line.cells]
 
 
 def _pad(text: QLabel) -> QLabel:

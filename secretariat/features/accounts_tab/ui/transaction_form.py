@@ -17,6 +17,7 @@ from secretariat.features.ledger.commands import (
 )
 from secretariat.features.ledger.rows.book import ReceivableRow, TransactionRow
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKind, PaymentMethod, ReceivableKind
+from secretariat.features.ledger.rules.result_parts import ResultPart
 from secretariat.features.ledger.ui.shared.pickers import CategoryComboBox
 from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
 from secretariat.ui.widgets.combo_field import ComboField
@@ -158,14 +159,27 @@ class TransactionForm(BookForm):
         first_optional = len(self.fields)
         if kind is CategoryKind.EXPENSE:
             self._add_person(_("Paid to"))
-        self._event_id = self._category_splits[0].event_id if self._category_splits else self.setting.defaults.event_id
-        self.add_event(self._event_id)
+        defaults = self.setting.defaults
+        self._part = defaults.part or ResultPart(event_id=defaults.event_id)
+        if self._category_splits:
+            self._part = self._category_splits[0].part
+        self.add_part(self._part)
+        if kind is CategoryKind.EXPENSE:
+            self.add_grant(edited.grant_id if edited else defaults.charged_grant_id)
         self.add_text("note", _("Note"), edited.note if edited else "")
         self.add_receipt(edited.receipt_name if edited else "")
         self._optional_keys = list(self.fields)[first_optional:]
 
-        event = None if self._event_id is None else dict(self.setting.choices.events).get(self._event_id)
-        self.event_text = label(_("Event: {title}", title=event) if event else "", "small", wrap=True)
+        # What the form starts with is said while its field is hidden.
+        part_name = dict(self.setting.choices.parts).get(self._part)
+        grant_name = dict(self.setting.choices.grants).get(self.grant_id or 0)
+        texts = []
+        if part_name:
+            is_event = self._part.event_id is not None
+            texts.append(_("Event: {title}", title=part_name) if is_event else _("Class: {name}", name=part_name))
+        if grant_name:
+            texts.append(_("Grant: {name}", name=grant_name))
+        self.event_text = label("\n".join(texts), "small", wrap=True)
         self.add_widget(self.event_text)
         self.more = button(_("More options"), "link", on=self._expand)
         self.split_button = button(_("Split between several categories"), "link", on=self.add_split)
@@ -247,7 +261,7 @@ class TransactionForm(BookForm):
                 self.set_required(key, self.value(other_key) is not None)
 
         for key in self._optional_keys:
-            self.show_field(key, self._is_expanded and (key != "event_id" or has_category))
+            self.show_field(key, self._is_expanded and (key not in ("part", "grant_id") or has_category))
         self.event_text.setVisible(bool(self.event_text.text()) and has_category and not self._is_expanded)
         self.more.setVisible(not self._is_expanded)
         self.split_button.setVisible(self._is_expanded and self._extra_count < len(self._extra_keys))
@@ -295,15 +309,14 @@ class TransactionForm(BookForm):
         if first < 0 and not was_negative:
             raise ValidationError({"amount": UserError(N_("The parts add up to more than the amount."))})
 
-        # Unless the user chose another event, each category keeps its own.
-        event_id = self.value("event_id")
-        events = (
-            {part.category_id: part.event_id for part in self._category_splits} if event_id == self._event_id else {}
-        )
+        # Unless the user chose another class or event, each category keeps its own.
+        chosen = self.part_picker.part
+        parts = {split.category_id: split.part for split in self._category_splits} if chosen == self._part else {}
         splits = [SplitDraft(settled * self._sign, self._receivable_picker.value()), *self._hidden_splits]
         for category_id, amount in ((self.value("category_id"), first), *extras):
-            part_event_id = events.get(category_id, event_id)
-            splits.append(SplitDraft(amount * self._sign, category_id=category_id, event_id=part_event_id))
+            part = parts.get(category_id, chosen)
+            split = SplitDraft(amount * self._sign, category_id=category_id)
+            splits.append(split._replace(event_id=part.event_id, activity_id=part.activity_id))
         return tuple(split for split in splits if split.amount)
 
     def build_command(self) -> SaveTransaction:
@@ -341,4 +354,5 @@ class TransactionForm(BookForm):
             cheque_number=self.value("cheque_number") if method is PaymentMethod.CHEQUE else "",
             bank=bank,
             note=self.value("note"),
+            grant_id=self.grant_id,
         )

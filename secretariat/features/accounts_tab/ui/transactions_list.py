@@ -49,6 +49,7 @@ from secretariat.features.ledger.rules.kinds import (
     TransactionKind,
 )
 from secretariat.features.ledger.rules.periods import AccountingPeriod, list_years_since
+from secretariat.features.ledger.rules.result_parts import ResultPart
 from secretariat.ui.actions import act
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu
@@ -280,13 +281,16 @@ class TransactionsList(BookList[BookLine]):
         if not transaction.is_transaction:
             return RecordSummary(transaction.description, subtitles, {_("Category"): transaction.destinations})
 
-        event_ids = {split.event_id for split in transaction.splits}
-        events = [text for event_id, text in self.host.choices.events if event_id in event_ids]
+        parts = {split.part for split in transaction.splits}
+        part_names = {part: name for part, name in self.host.choices.parts if part in parts}
+        grant_ids = {transaction.grant_id, *(split.grant_id for split in transaction.splits)}
         sections = {
             _("Received from") if transaction.amount > 0 or is_waiver else _("Paid to"): transaction.name,
             _("Account"): _format_accounts(row),
             _("Category"): "" if transaction.is_transfer else self._format_splits(transaction),
-            _("Event"): "\n".join(events),
+            _("Class"): "\n".join(name for part, name in part_names.items() if part.activity_id),
+            _("Event"): "\n".join(name for part, name in part_names.items() if part.event_id),
+            _("Grant"): "\n".join(name for grant_id, name in self.host.choices.grants if grant_id in grant_ids),
             _("Cheque number"): transaction.cheque_number,
             _("Supporting document"): transaction.receipt_name,
             _("Note"): transaction.note,
@@ -437,12 +441,12 @@ class TransactionsList(BookList[BookLine]):
             is_income=True,
             party_ids=[defaults.party_id] if defaults.party_id else [],
             category=defaults.category_id,
-            event_id=defaults.event_id,
+            part=defaults.part or ResultPart(event_id=defaults.event_id),
             account_id=defaults.account_id,
             paid_on=self.last_date,
             then=self._show_new,
             options=IncomeOptions(
-                events=setting.choices.events,
+                parts=setting.choices.parts,
                 ask_new_category=partial(ask_new_category, setting.page, CategoryKind.INCOME),
                 split=self._split_income,
             ),

@@ -26,6 +26,7 @@ from secretariat.features.accounts_tab.transaction_rows import BookChoices, Book
 from secretariat.features.accounts_tab.ui.accounts_list import AccountsList
 from secretariat.features.accounts_tab.ui.book_form import FormSetting
 from secretariat.features.accounts_tab.ui.book_list import BookList
+from secretariat.features.accounts_tab.ui.cash_count_form import open_cash_count_form
 from secretariat.features.accounts_tab.ui.categories_list import FinanceCategoriesList
 from secretariat.features.accounts_tab.ui.opening_balances_form import open_opening_balances_form
 from secretariat.features.accounts_tab.ui.receivables_list import ReceivablesList
@@ -78,7 +79,7 @@ class TransactionsPage(Page):
         super().__init__(parent)
         self.context = context
         self.book = _UNLOADED_BOOK
-        self.choices = BookChoices(payers=(), events=())
+        self.choices = BookChoices(payers=())
         self._shown_accounts: list[AccountRow] = []
         self._has_route_filter = False
         self._was_left = False
@@ -236,6 +237,7 @@ class TransactionsPage(Page):
         name = button(account.name, "link", on=show, tip=_("See the transactions"))
         amount = label(format_money(account.balance, self.book.currency), "sub")
         set_prop(amount, tone="bad" if account.balance < 0 else "")
+        amount.setMinimumHeight(name.sizeHint().height())  # level with the amounts that have a link beside them
         figures = row(amount, None, margins=(4, 0, 0, 0))  # in line with the text of the link
 
         if account.kind is AccountKind.CHEQUES and account.balance > 0:
@@ -249,7 +251,15 @@ class TransactionsPage(Page):
         elif account.kind is AccountKind.VOUCHERS and account.balance > 0:
             start = partial(self._start_reimbursement, account.id)
             figures.insertWidget(1, button(_("Reimbursed…"), "link", on=start, needs=Permission.MONEY))
+        elif account.kind is AccountKind.CASH:
+            count = partial(self.count_cash, account)
+            figures.insertWidget(1, button(_("Count…"), "link", on=count, needs=Permission.MONEY))
         return wrap_layout(column((name, Qt.AlignmentFlag.AlignLeft), figures, spacing=0, margins=(0, 0, 16, 0)))
+
+    @needs(Permission.MONEY)
+    def count_cash(self, account: AccountRow) -> None:
+        self.choice.choose("transactions")
+        open_cash_count_form(self.transactions, account)
 
     @needs(Permission.MONEY)
     def _start_reimbursement(self, account_id: int) -> None:

@@ -23,6 +23,7 @@ from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import Receivable, Split, Transaction
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentReversal, TransactionKind
+from secretariat.features.ledger.rules.result_parts import ResultPart
 from secretariat.features.members.models import Party
 
 
@@ -152,4 +153,5 @@ def _iter_shares(
                 counterpart = categories.get(split.category_id)
             elif split.account_id is not None:
                 counterpart = accounts.get(split.account_id)
-            yield classed._replace(amount=split.amount, counterpart=counterpart, event_id=split.event_id)
+            part = ResultPart(split.event_id, split.activity_id)
+            yield classed._replace(amount=split.amount, counterpart=counterpart, part=part)

@@ -36,6 +36,7 @@ from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankSta
 from secretariat.features.ledger.models import Account, Split, Transaction
 from secretariat.features.ledger.queries.accounts import load_account_balances
 from secretariat.features.ledger.queries.conditions import is_booked, select_splits
+from secretariat.features.ledger.queries.result_parts import load_part_choices
 from secretariat.features.ledger.rules.kinds import ZERO
 
 _MAX_MATCHED_LINES = 300  # recent matches displayed per account
@@ -65,7 +66,7 @@ def _load_choices(session: Session, context: MatchingContext) -> MatchChoices:
         counterparts=tuple(load_offered_counterparts(session)),
         records=tuple(records),
         awaited=frozenset(owed.category for owed in context.receivables if owed.left > 0),
-        events=tuple((id_, title) for id_, title in events),
+        parts=load_part_choices(session, dict(events.all())),
     )
 
 

@@ -17,6 +17,7 @@ from secretariat.features.bank.rules.matching_types import (
     UnmatchedDeposit,
 )
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
+from secretariat.features.ledger.rules.result_parts import GENERAL_RUNNING, ResultPart
 
 
 class MatchKind(enum.StrEnum):
@@ -105,7 +106,7 @@ class BankLineShare(NamedTuple):
     left: Decimal | None = None
     is_called: bool = False
     is_credit: bool = False
-    event_id: int | None = None
+    part: ResultPart = GENERAL_RUNNING
     year: int | None = None
     cheque_number: str = ""
 

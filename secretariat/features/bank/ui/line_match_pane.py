@@ -376,7 +376,7 @@ class LineMatchPane(Panel):
         amount = self.row.line.amount
         if amount > 0 and key in self._choices.awaited:
             self._edit_shares([BankLineShare(MatchKind.PAYMENT, amount, label=counterpart.name)])
-        elif key is CategoryKey.EVENTS and self._choices.events:
+        elif key is CategoryKey.EVENTS and any(part.event_id for part, _name in self._choices.parts):
             self._edit_shares([self._build_share(counterpart)])
         else:
             self._request_match((self._build_share(counterpart),))

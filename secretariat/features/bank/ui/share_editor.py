@@ -24,6 +24,8 @@ from secretariat.features.bank.text.matches import (
     format_shares_summary,
 )
 from secretariat.features.ledger.rules.kinds import CategoryKey
+from secretariat.features.ledger.rules.result_parts import GENERAL_RUNNING
+from secretariat.features.ledger.ui.shared.pickers import PartComboBox
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_choices import build_payer_picker, describe_payer
 from secretariat.ui.widgets.basic_controls import (
@@ -91,7 +93,9 @@ class BankShareEditor(QWidget):
 
         self.kind = with_accessible_name(ComboField(self._list_kinds()), _("Nature"), width=190)
         self.record = with_accessible_name(ComboField(), _("Related item"))
-        self.event_field = with_accessible_name(ComboField([(None, _("No event")), *choices.events]), _("Event"))
+        has_classes = any(part.activity_id for part, _name in choices.parts)
+        self.part_field = PartComboBox(choices.parts, _("No class or event") if has_classes else _("No event"))
+        self.part_field.setAccessibleName(self.part_field.title)
         self.member = with_accessible_name(build_payer_picker(), _("Member"))
         self.description = make_placeholder_edit(_("Short description"))
         self.member.set_choices(map(describe_payer, payers))
@@ -101,7 +105,7 @@ class BankShareEditor(QWidget):
         )
         self.remove = icon_button("x", _("Remove this part"))
 
-        stretched = (self.member, self.record, self.description, self.event_field)
+        stretched = (self.member, self.record, self.description, self.part_field)
         self.fields = (self.kind, *stretched, self.amount, self.remove)
         self.setLayout(row(self.kind, *((field, 1) for field in stretched), self.amount, self.remove))
 
@@ -128,7 +132,7 @@ class BankShareEditor(QWidget):
         elif share.counterpart is not None and not share.transaction_id:
             self.kind.set_value([item for item, _text in self._counterparts].index(share.counterpart))
             self.description.setText(share.label)
-            self.event_field.set_value(share.event_id)
+            self.part_field.part = share.part
 
         self._update_visible_fields()
         if is_record:
@@ -150,8 +154,8 @@ class BankShareEditor(QWidget):
         self.record.setVisible(kind in self._record_options)
         self.member.setVisible(kind == _DUES or is_gift)
         self.description.setVisible(counterpart is not None and not is_gift)
-        has_events = self.event_field.count() > 1
-        self.event_field.setVisible(has_events and not is_gift and bool(counterpart and counterpart.category_id))
+        has_parts = self.part_field.count() > 1
+        self.part_field.setVisible(has_parts and not is_gift and bool(counterpart and counterpart.category_id))
 
     def _take_record_amount(self) -> None:
         """Take the chosen record's amount, unless a smaller one is typed for a receivable."""
@@ -205,8 +209,8 @@ class BankShareEditor(QWidget):
             name = self._initial_share.name
 
         share = build_category_share(amount * self._sign, counterpart, self.description.text())
-        event_id = None if self.event_field.isHidden() else self.event_field.value()
-        return share._replace(party_id=party_id, name=name, event_id=event_id)
+        part = GENERAL_RUNNING if self.part_field.isHidden() else self.part_field.part
+        return share._replace(party_id=party_id, name=name, part=part)
 
     def _read_dues_share(self, amount: Decimal) -> BankLineShare:
         party_id, name = self._read_member()

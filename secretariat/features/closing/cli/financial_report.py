@@ -6,9 +6,9 @@ from argparse import Namespace
 
 from secretariat.cli.arguments import check_document_path, parse_financial_year_argument
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
-from secretariat.cli.console import echo, echo_error, echo_json, echo_table
+from secretariat.cli.console import echo, echo_error, echo_json
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_money
+from secretariat.features.ledger.cli import echo_report_tables
 from secretariat.features.ledger.report_tables import build_printed_tables
 from secretariat.features.ledger.report_text import describe_basis, format_report_dates, format_report_title
 from secretariat.features.ledger.rows.financial_report import FinancialReport
@@ -46,15 +46,7 @@ def print_report(context: CommandContext, arguments: Namespace) -> None:
 
     for line in (format_report_title(report), format_report_dates(report), describe_basis(report)):
         echo(line)
-    for table in build_printed_tables(report):
-        echo("")
-        echo_table(
-            (table.title, *table.headers),
-            [
-                (line.label, *(format_money(cell.amount, report.currency) for cell in line.cells))
-                for line in table.lines
-            ],
-        )
+    echo_report_tables(build_printed_tables(report), report.currency)
 
     if report.comment:
         echo("")
@@ -75,6 +67,8 @@ def _build_report_json(report: FinancialReport) -> dict[str, object]:
         "vat": report.vat,
         "deferred": report.deferred,
         "advance_dues": report.advance_dues,
+        "reserves": report.closing.reserves,
+        "assets": report.closing.assets,
     }
     return {
         "year": report.period.first_on.year,
@@ -90,5 +84,13 @@ def _build_report_json(report: FinancialReport) -> dict[str, object]:
         "accounts": [
             {"name": row.name, "opening": f"{row.opening:.2f}", "closing": f"{row.closing:.2f}"}
             for row in report.accounts
+        ],
+        "parts": [
+            {"name": row.name, "income": f"{row.income:.2f}", "expenses": f"{row.expenses:.2f}"}
+            for row in report.breakdown.parts
+        ],
+        "supplements": [
+            {"name": row.name, "count": row.count, "collected": f"{row.collected:.2f}"}
+            for row in report.breakdown.supplements
         ],
     }

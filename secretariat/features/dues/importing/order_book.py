@@ -442,7 +442,7 @@ class OrderBook:
         is_refunded = find_record_by(self._session, Transaction.payment_id, transaction.id) is not None
         if is_refunded or not all(split.category_id for split in splits):
             return []
-        return [SplitDraft(split.amount, category_id=split.category_id, event_id=split.event_id) for split in splits]
+        return [SplitDraft.from_split(split) for split in splits]
 
     def _take_back(self, transaction: Transaction, splits: Sequence[SplitDraft], description: str) -> None:
         """Delete a transaction or, if it is locked, offset it on the first open day."""

@@ -67,6 +67,7 @@ def _load_payment_shares(session: Session, *conditions: ColumnElement[bool]) -> 
             receivable_id=allocation.receivable_id,
             category_id=allocation.category_id,
             event_id=allocation.event_id,
+            activity_id=allocation.activity_id,
         )
         shares.setdefault(allocation.payment_id, []).append(share)
     return shares

@@ -23,6 +23,7 @@ class PaymentShare(Struct, frozen=True, kw_only=True):
     receivable_id: int | None = None
     category_id: int | None = None
     event_id: int | None = None
+    activity_id: int | None = None
 
 
 class PaymentBatchLine(Struct, frozen=True, kw_only=True):

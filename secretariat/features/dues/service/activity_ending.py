@@ -5,6 +5,7 @@ See docs/design/money.md#merging-and-replacing-classes.
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from datetime import date
 from decimal import Decimal
 from functools import partial
 
@@ -35,6 +36,8 @@ from secretariat.features.dues.service.class_schedules import delete_schedules
 from secretariat.features.dues.service.record_following import mark_followed
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.dues.service.waiting_pupils import end_wait
+from secretariat.features.ledger.models import Receivable, Split
+from secretariat.features.ledger.mutations import move_class_money
 from secretariat.features.members.models import Activity, FormerChoice, MemberActivity
 from secretariat.features.members.queries.season_members import load_season_members
 
@@ -136,15 +139,16 @@ def end_activity(unit: WriteUnit, activity: Activity, year: int, successor: Acti
             follow(unit, activity.id, successor.id, load_season(session, year).starts_on)
 
     prices = load_records_by(session, ActivityPrice.activity_id, activity.id)
+    is_new = all(price.year >= year for price in prices)
+    if successor is not None:
+        move_class_money(unit, activity.id, successor.id, date.min if is_new else load_season(session, year).starts_on)
     for row in (*prices, *load_records_by(session, ActivitySuccession.activity_id, activity.id)):
         if row.year >= year:
             unit.delete(row)
 
-    # A due may still charge for an activity that was stopped.
-    is_charged = any(
-        load_records_by(session, key, activity.id) for key in (StoredShare.activity_id, ActivityChange.activity_id)
-    )
-    if not is_charged and all(price.year >= year for price in prices):
+    # A due may still charge for an activity that was stopped, and the book may name it.
+    keys = (StoredShare.activity_id, ActivityChange.activity_id, Split.activity_id, Receivable.activity_id)
+    if is_new and not any(load_records_by(session, key, activity.id) for key in keys):
         _delete_activity(unit, activity, successor)
         return
 

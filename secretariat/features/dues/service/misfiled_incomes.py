@@ -81,10 +81,7 @@ def _offer_to_pay(unit: WriteUnit, income: Transaction, misfiled: Split, debts: 
 
     lock_debts(unit, None, ids=parts)
     query = select(Split).where(Split.transaction_id == income.id, Split.id != misfiled.id)
-    splits = [
-        SplitDraft(split.amount, split.receivable_id, split.category_id, split.account_id, split.event_id)
-        for split in unit.session.scalars(query)
-    ]
+    splits = [SplitDraft.from_split(split) for split in unit.session.scalars(query)]
     splits += [SplitDraft(part, debt_id) for debt_id, part in parts.items()]
 
     # A funder gets no receipt, so a grant needs no number.

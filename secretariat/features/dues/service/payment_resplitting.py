@@ -57,11 +57,7 @@ def load_original_splits(unit: WriteUnit, payment: Payment) -> list[SplitDraft]:
     """Load what a payment paid on its day, leaving out its credit."""
     credit_id = unit.session.scalar(select(Credit.id).where(Credit.payment_id == payment.id))
     splits = unit.session.scalars(select(Split).filter_by(transaction_id=payment.id).order_by(Split.id))
-    return [
-        SplitDraft(split.amount, split.receivable_id, split.category_id, split.account_id, split.event_id)
-        for split in splits
-        if credit_id is None or split.receivable_id != credit_id
-    ]
+    return [SplitDraft.from_split(split) for split in splits if credit_id is None or split.receivable_id != credit_id]
 
 
 def load_original_excess(unit: WriteUnit, payment: Payment) -> Decimal:

@@ -172,7 +172,10 @@ def split_around_held_cheques(
 
 def _build_all_splits(unit: WriteUnit, command: RecordPayment, split: PaymentSplit) -> list[SplitDraft]:
     splits = build_splits(split, load_rest_category_id(unit, command))
-    return [draft._replace(event_id=command.event_id) if draft.category_id else draft for draft in splits]
+    return [
+        draft._replace(event_id=command.event_id, activity_id=command.activity_id) if draft.category_id else draft
+        for draft in splits
+    ]
 
 
 def _read_receipt(command: RecordPayment) -> ReceiptFile | None:

@@ -22,6 +22,7 @@ from secretariat.features.dues.rules.family_totals import split_family_total
 from secretariat.features.dues.rules.settlement import Charge, PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.ui.payer_cache import PayerCache, PayerChoice
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.result_parts import GENERAL_RUNNING, ResultPart
 
 
 class TickedDebts(Struct, frozen=True, kw_only=True):
@@ -99,7 +100,7 @@ class PaymentEntry(Struct, frozen=True, kw_only=True):
     is_whole: bool = False
     description: str = ""
     receipt_path: Path | None = None
-    event_id: int | None = None
+    part: ResultPart = GENERAL_RUNNING
     cheques: tuple[Cheque, ...] = ()
     ticked: TickedDebts | None = None
     account_id: int | None = None
@@ -247,7 +248,8 @@ class PaymentEntry(Struct, frozen=True, kw_only=True):
             year=self.ticked.find_covered_year(parts) if self.ticked else None,
             cheques=self.cheques,
             description=self.description,
-            event_id=self.event_id,
+            event_id=self.part.event_id,
+            activity_id=self.part.activity_id,
             receipt_path=self.receipt_path,
             keep_credit=self.is_excess_kept(cache),
             rest_category=self.category_id,
@@ -266,9 +268,9 @@ class PaymentEntry(Struct, frozen=True, kw_only=True):
 
 
 def can_correct_in_row(line: PaymentBatchLine) -> bool:
-    """Return whether the row can hold a payment, which it cannot with several categories or with an event."""
+    """Return whether the row can hold a payment, which it cannot with several categories, a class or an event."""
     incomes = [share for share in line.shares if share.category_id]
-    return len(incomes) < 2 and not any(share.event_id for share in incomes)
+    return len(incomes) < 2 and not any(share.event_id or share.activity_id for share in incomes)
 
 
 def build_correction_entry(line: PaymentBatchLine, cache: PayerCache) -> PaymentEntry:

@@ -214,10 +214,10 @@ class PaymentForm(CardPanel):
         self.later.closed.connect(lambda: self._close_line(self.later))
 
         self.income.closed.connect(lambda: self._close_line(self.income))
-        for choice in (self.income.category, self.income.event_choice, self.account):
+        for choice in (self.income.category, self.income.part_choice, self.account):
             choice.activated.connect(self._on_edited)
         self.income.receipt.value_changed.connect(self._on_edited)
-        for other_control in (self.income.category, self.income.event_choice, self.account):
+        for other_control in (self.income.category, self.income.part_choice, self.account):
             other_control.installEventFilter(self)
 
         for control in (*self.fields, self.payer_name, self.later.day, self.income.description, self.paid_on):
@@ -387,7 +387,7 @@ class PaymentForm(CardPanel):
             is_whole=not self.income.isHidden() and self.income.is_whole,
             description=self.income.description.text(),
             receipt_path=Path(receipt_path) if receipt_path else None,
-            event_id=self.income.event_choice.value(),
+            part=self.income.part_choice.part,
             cheques=self.cheques.value(),
             ticked=self.debts.value(),
             account_id=self.method.account_id() or self.account.value(),
@@ -420,7 +420,8 @@ class PaymentForm(CardPanel):
 
         self.income.setVisible(entry.is_whole or entry.category_id is not None)
         self.income.offer(self.cache.destinations.categories, entry.category_id)
-        self.income.set_event(entry.event_id)
+        self.income.part_choice.part = entry.part
+        self.income.reveal_part()
         self.income.description.setText(entry.description)
         self.income.receipt.set_value(str(entry.receipt_path or ""))
         self.income.is_whole = entry.is_whole

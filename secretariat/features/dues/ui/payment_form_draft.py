@@ -29,7 +29,7 @@ def read_draft(form: PaymentForm) -> Draft:
         "has_income": not income.isHidden(),
         "is_whole": income.is_whole,
         "category_id": income.category.value(),
-        "event_id": income.event_choice.value(),
+        "part": income.part_choice.value(),
         "receipt": income.receipt.value(),
     }
 
@@ -71,7 +71,8 @@ def _restore_lines(form: PaymentForm, draft: Draft) -> None:
     form.income.setVisible(draft["has_income"])
     form.income.is_whole = draft["is_whole"]
     form.income.category.set_value(draft["category_id"])
-    form.income.set_event(draft["event_id"])
+    form.income.part_choice.set_value(draft["part"])
+    form.income.reveal_part()
     form.income.receipt.set_value(draft["receipt"])
 
 

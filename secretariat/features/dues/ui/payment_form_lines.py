@@ -16,7 +16,8 @@ from secretariat.features.dues.ui.payer_cache import PayerCache
 from secretariat.features.dues.ui.payer_field import PayerNameEdit
 from secretariat.features.ledger.rows.book import FinanceCategoryRow
 from secretariat.features.ledger.rules.kinds import CategoryKind
-from secretariat.features.ledger.ui.shared.pickers import CategoryComboBox
+from secretariat.features.ledger.rules.result_parts import ResultPart
+from secretariat.features.ledger.ui.shared.pickers import CategoryComboBox, PartComboBox
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.widgets.basic_controls import (
@@ -27,7 +28,6 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     wrap_layout,
 )
-from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.value_edits import MoneyEdit
@@ -112,33 +112,34 @@ class OtherIncomeLine(QWidget):
             spacing=12,
         )
 
-        self.event_choice = ComboField()
+        self.part_choice = PartComboBox()
         self.more = button(_("More options"), "link", on=self.expand)
         self.new_category = button(_("+ New category…"), "link")
         self.split_link = button(_("Record, then split between categories…"), "link")
 
-        event_field = FieldRow(_("Event"), self.event_choice)
-        event_field.setFixedWidth(340)
+        self._part_field = FieldRow(_("Event"), self.part_choice)
+        self._part_field.setFixedWidth(340)
         links = row(self.new_category, self.split_link, None)
-        self.options = wrap_layout(column(event_field, links, spacing=4))
+        self.options = wrap_layout(column(self._part_field, links, spacing=4))
 
         self.setLayout(column(fields, row(self.more, None), self.options, spacing=4))
         self.more.hide()
         self.options.hide()
 
-    def offer_options(self, events: Sequence[tuple[int, str]]) -> None:
-        self.event_choice.set_options([(None, ""), *events])
+    def offer_options(self, parts: Sequence[tuple[ResultPart, str]]) -> None:
+        self.part_choice.set_parts(parts)
+        self._part_field.title.setText(self.part_choice.title)
+        self.part_choice.setAccessibleName(self.part_choice.title)
         self.more.show()
 
     def expand(self) -> None:
         self.options.show()
-        self.event_choice.setFocus()
+        self.part_choice.setFocus()
         self.more.hide()
 
-    def set_event(self, event_id: int | None) -> None:
-        """Choose an event, and show its field so that no income is counted for an event that the user cannot see."""
-        self.event_choice.set_value(event_id)
-        if self.event_choice.value() is not None:
+    def reveal_part(self) -> None:
+        """Show the field of a chosen class or event, so that no income is counted for one that the user cannot see."""
+        if self.part_choice.value() is not None:
             self.expand()
 
     def offer(self, categories: Sequence[FinanceCategoryRow], selected_id: int | None) -> None:

@@ -9,7 +9,8 @@ from functools import partial
 
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import N_, _, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_short_date, format_short_money, join_details
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
@@ -18,10 +19,12 @@ from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.grants.rows import GrantDeadline, GrantRow
 from secretariat.features.grants.rules import AidType, GrantState
 from secretariat.features.grants.service import GrantsService
+from secretariat.features.grants.statement import GrantStatement
 from secretariat.features.grants.ui.files_dialog import GrantFilesDialog
 from secretariat.features.grants.ui.grant_form import GrantForm
+from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow
-from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, ReceivableKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.indicator_painting import PillSpec
@@ -29,7 +32,9 @@ from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListPage
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
+from secretariat.ui.save_file import write_file
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
@@ -116,6 +121,11 @@ class GrantList(ListPage[GrantRow]):
         if row.awaited:
             actions.append((_("Record a grant payment…"), partial(self.record_payment, row), self.permission))
         actions += [self.get_edit_action(row), (_("Files…"), partial(self.open_files, row), True)]
+        if not row.is_refused:
+            actions.append((_("Financial statement (PDF)…"), partial(self.print_statement, row), True))
+            actions.append((_("Financial statement (Excel)…"), partial(self.export_statement, row), True))
+        if "accounts_tab" in self.context.features and not row.is_refused:
+            actions.append((_("See the expenses"), partial(self._show_expenses, row), True))
 
         for deadline in row.deadlines:
             text = _("Done: {task}", task=deadline.task)
@@ -152,7 +162,7 @@ class GrantList(ListPage[GrantRow]):
             )
 
         ledger = self.context.opened.ledger
-        of_grant = ReceivableFilter(grant_id=row.id)
+        of_grant = ReceivableFilter(grant_id=row.id, kinds=(ReceivableKind.GRANT,))
         act(self.context, lambda _progress: ledger.receivables(of_grant), on_done=show_form, owner=self)
 
     @needs(Permission.MONEY)
@@ -180,8 +190,46 @@ class GrantList(ListPage[GrantRow]):
         service = self.service
         act(self.context, lambda _progress: service.complete_deadline(row.id, deadline), owner=self)
 
+    def print_statement(self, row: GrantRow) -> None:
+        """Open the print preview of a grant's statement for its funder."""
+        service = self.service
+        preview_print(
+            self.context,
+            self,
+            lambda target, _progress: service.write_statement_pdf(row.id, target),
+            title=_("Financial statement"),
+            file_name=_name_statement_file(row, "pdf"),
+            progress_title=_("Creating the report"),
+        )
+
+    def export_statement(self, row: GrantRow) -> None:
+        """Ask for a file, then write a grant's statement as a workbook."""
+        service = self.service
+        name = _name_statement_file(row, "xlsx")
+        if target := self.context.ask_save(self, _("Save as"), name, [(_("Excel workbook"), "*.xlsx")]):
+            write_file(
+                self.context,
+                target,
+                lambda _progress: service.write_statement_workbook(row.id, target),
+                title=_("Creating the report"),
+                owner=self,
+                format_message=lambda _nothing: _("“{name}” saved", name=target.name),
+            )
+
+    def _show_expenses(self, row: GrantRow) -> None:
+        def show(statement: GrantStatement) -> None:
+            self.context.go_to(TransactionsRoute(statement.expense_filter, row.title))
+
+        service = self.service
+        act(self.context, lambda _progress: service.statement(row.id), on_done=show, owner=self)
+
     def open_files(self, row: GrantRow) -> None:
         GrantFilesDialog(self, self.context, row).open()
+
+
+def _name_statement_file(row: GrantRow, ending: str) -> str:
+    title = for_document(_("Financial statement"))
+    return safe_file_name(f"{title} {row.title}.{ending}")
 
 
 def _format_amount(row: GrantRow, amount: Decimal | None) -> str:

@@ -31,6 +31,7 @@ class Allocation(NamedTuple):
     receivable_id: int | None
     category_id: int | None
     event_id: int | None
+    activity_id: int | None
     amount: Decimal
     is_held: bool
     is_credit: bool
@@ -64,7 +65,7 @@ def load_allocations(session: Session, *conditions: ColumnElement[bool]) -> list
     """
     total = func.sum(Split.amount, type_=Cents)
     credit = alias(Credit, "credit")
-    targets = (original_payment_id(), Split.receivable_id, Split.category_id, Split.event_id)
+    targets = (original_payment_id(), Split.receivable_id, Split.category_id, Split.event_id, Split.activity_id)
     query = (
         select_splits(*targets, total, func.count(Transaction.booked_on) == 0, func.count(credit.id) > 0)
         .outerjoin(credit, credit.id == Split.receivable_id)
@@ -92,7 +93,7 @@ def load_credits(
     by_party: dict[int, list[PaymentCredit]] = {}
     for row in session.execute(query, {"party_ids": list(party_ids or ())}):
         party_id, payment_id, credit_id, paid_on, payment_amount, reserved_on, year, amount, is_unbooked = row
-        allocation = Allocation(payment_id, credit_id, None, None, amount, is_held=is_unbooked, is_credit=True)
+        allocation = Allocation(payment_id, credit_id, None, None, None, amount, is_held=is_unbooked, is_credit=True)
         credit = PaymentCredit(allocation, paid_on, payment_amount, reserved_on is not None, year)
         by_party.setdefault(party_id or UNKNOWN_PAYER_ID, []).append(credit)
     return by_party

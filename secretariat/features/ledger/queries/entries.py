@@ -75,11 +75,13 @@ def load_entries(
     *,
     first_on: date = date.min,
     category_ids: Collection[int] | None = None,
+    with_history: bool = False,
 ) -> list[BookEntry]:
     """Derive the entries between two dates inclusive, oldest first.
 
     Opening balances make no entry: ``load_account_balances`` includes them. With ``category_ids`` it is quicker, but
-    only the postings to those categories are complete.
+    only the postings to those categories are complete. ``with_history`` adds the earlier entries of the receivables
+    that have some between the dates.
     """
     bad_debts_id = load_category_id(session, CategoryKey.BAD_DEBTS)
 
@@ -99,7 +101,7 @@ def load_entries(
     entries = _derive_entries(
         session, basis, receivables, _load_splits(session, last_on, *split_conditions), bad_debts_id
     )
-    return [entry for entry in entries if first_on <= entry.on <= last_on]
+    return [entry for entry in entries if entry.on <= last_on and (with_history or entry.on >= first_on)]
 
 
 def load_money_held(session: Session, on: date) -> Decimal:
@@ -157,6 +159,7 @@ def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dic
             receivable.description,
             receivable.finance_category_id,
             receivable.event_id,
+            receivable.activity_id,
             receivable.grant_id,
             receivable.amount,
             receivable.called_on,
@@ -209,11 +212,16 @@ def _add_invoices(
 
 
 def _load_splits(session: Session, last_on: date, *conditions: ColumnElement[bool]) -> list[BookedSplit]:
-    """Load the splits booked by a date. A transaction that follows a payment takes that payment's number and payer."""
+    """Load the splits booked by a date. A transaction that follows a payment takes that payment's number and payer.
+
+    The refund of an expense takes that expense's grant.
+    """
     original_table = Transaction.__table__.alias("original")
+    expense_table = Transaction.__table__.alias("expense")
     split = Split.__table__.c
     transaction = Transaction.__table__.c
     original = original_table.c
+    expense_id = func.coalesce(transaction.refunded_expense_id, original.refunded_expense_id)
 
     query = (
         select(  # in the order of the fields of ``BookedSplit``
@@ -231,9 +239,12 @@ def _load_splits(session: Session, last_on: date, *conditions: ColumnElement[boo
             split.category_id,
             split.account_id,
             split.event_id,
+            split.activity_id,
+            func.coalesce(transaction.grant_id, expense_table.c.grant_id),
         )
         .join_from(Split.__table__, Transaction.__table__, transaction.id == split.transaction_id)
         .outerjoin(original_table, original.id == transaction.payment_id)
+        .outerjoin(expense_table, expense_table.c.id == expense_id)
         .where(transaction.booked_on <= last_on, *conditions)
         .order_by(transaction.booked_on, transaction.id, split.id)
     )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from decimal import Decimal
 
@@ -13,11 +13,22 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.queries import load_currency, load_financial_years
 from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.ledger.models import Budget, Receivable, Transaction, TreasurerComment
-from secretariat.features.ledger.queries.accounts import load_account_balances, load_account_rows, load_category_rows
+from secretariat.features.ledger.queries.accounts import (
+    load_account_balances,
+    load_account_rows,
+    load_category_rows,
+    load_opening_total,
+)
 from secretariat.features.ledger.queries.entries import load_entries, load_period_basis
 from secretariat.features.ledger.queries.receivables import load_unsettled_rows
+from secretariat.features.ledger.queries.result_parts import load_locked_breakdown, load_result_breakdown
 from secretariat.features.ledger.rows.book import FinanceCategoryRow
-from secretariat.features.ledger.rows.financial_report import AccountFigures, CategoryFigures, FinancialReport
+from secretariat.features.ledger.rows.financial_report import (
+    AccountFigures,
+    CategoryFigures,
+    FinancialPosition,
+    FinancialReport,
+)
 from secretariat.features.ledger.rules.entries import FIGURE_TARGETS, VAT_TARGET, BookEntry, PostingTarget, TargetKind
 from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, AccountKind, BookFigure, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
@@ -44,7 +55,8 @@ def load_financial_report(
 
     period = AccountingPeriod.from_year(year)
     previous_basis = basis or load_period_basis(session, period.day_before)
-    basis = basis or load_period_basis(session, period.last_on)
+    own_basis = load_period_basis(session, period.last_on)
+    basis = basis or own_basis
     previous_period = AccountingPeriod.from_year(previous_year)
     if period.contains(today):
         period = period._replace(last_on=today)
@@ -53,12 +65,19 @@ def load_financial_report(
     previous_entries = entries if previous_basis is basis else load_entries(session, previous_basis, period.day_before)
     in_year = _sum_by_target(entries, period)
     in_previous_year = _sum_by_target(previous_entries, previous_period)
-    until_end = _sum_by_target(entries, AccountingPeriod(date.min, period.last_on))
     until_start = _sum_by_target(entries, AccountingPeriod(date.min, period.day_before))
+    accounts = _load_account_figures(session, period, in_year)
+    opening_balances = load_opening_total(session, period.last_on)
+
+    breakdown = load_locked_breakdown(session, period) if basis is own_basis else None
+    if breakdown is None:
+        breakdown = load_result_breakdown(session, period, basis, entries)
 
     budgets = {
         (budget.category_id, budget.year): budget.amount
-        for budget in session.scalars(select(Budget).where(Budget.year.in_((year.key, next_year.key))))
+        for budget in session.scalars(
+            select(Budget).where(Budget.year.in_((previous_year.key, year.key, next_year.key)))
+        )
     }
     receivables = load_unsettled_rows(session, period.last_on)
     unsettled = [row.balance for row in receivables]
@@ -82,22 +101,20 @@ def load_financial_report(
                 is_hidden=row.is_hidden,
                 amount=_get_category_total(in_year, row),
                 previous=_get_category_total(in_previous_year, row),
+                previous_budget=budgets.get((row.id, previous_year.key)),
                 budget=budgets.get((row.id, year.key)),
                 next_budget=budgets.get((row.id, next_year.key)),
             )
             for row in load_category_rows(session)
         ),
-        accounts=_load_account_figures(session, period, in_year),
+        accounts=accounts,
         owed=sum((balance for balance in unsettled if balance > 0), ZERO),
         held_cheques=sum((min(row.held, row.balance) for row in receivables if row.balance > 0), ZERO),
         to_pay=sum((-balance for balance in unsettled if balance < 0), ZERO),
-        credits=_sum_held(until_end, BookFigure.CREDITS),
-        vat=_sum_held(until_end, BookFigure.VAT),
         has_tax=VAT_TARGET in in_year or VAT_TARGET in in_previous_year,
-        deferred=_sum_held(until_end, BookFigure.DEFERRED),
-        advance_dues=_sum_held(until_end, BookFigure.ADVANCE_DUES),
-        opening_credits=_sum_held(until_start, BookFigure.CREDITS),
-        opening_advance_dues=_sum_held(until_start, BookFigure.ADVANCE_DUES),
+        opening=_build_position(sum((row.opening for row in accounts), ZERO), opening_balances, until_start, {}),
+        closing=_build_position(sum((row.closing for row in accounts), ZERO), opening_balances, until_start, in_year),
+        breakdown=breakdown,
     )
 
 
@@ -121,8 +138,33 @@ def _sum_by_target(entries: Iterable[BookEntry], period: AccountingPeriod) -> di
     return totals
 
 
-def _sum_held(totals: Mapping[PostingTarget, Decimal], figure: BookFigure) -> Decimal:
-    return ZERO - sum(amount for target, amount in totals.items() if target.kind in FIGURE_TARGETS[figure])
+def _build_position(
+    cash: Decimal,
+    opening_balances: Decimal,
+    earlier: Mapping[PostingTarget, Decimal],
+    in_year: Mapping[PostingTarget, Decimal],
+) -> FinancialPosition:
+    """Build a position from the totals of the earlier years and those of the year so far."""
+
+    def sum_debits(*kinds: TargetKind) -> Decimal:
+        return _sum_kinds(earlier, kinds) + _sum_kinds(in_year, kinds)
+
+    return FinancialPosition(
+        cash=cash,
+        receivables=sum_debits(TargetKind.RECEIVABLE, TargetKind.GRANT_RECEIVABLE),
+        prepaid=sum_debits(TargetKind.PREPAID_EXPENSE),
+        reserves=opening_balances - _sum_kinds(earlier, FIGURE_TARGETS[BookFigure.RESULT]),
+        result=ZERO - _sum_kinds(in_year, FIGURE_TARGETS[BookFigure.RESULT]),
+        payables=ZERO - sum_debits(TargetKind.PAYABLE),
+        vat=ZERO - sum_debits(*FIGURE_TARGETS[BookFigure.VAT]),
+        credits=ZERO - sum_debits(*FIGURE_TARGETS[BookFigure.CREDITS]),
+        advance_dues=ZERO - sum_debits(*FIGURE_TARGETS[BookFigure.ADVANCE_DUES]),
+        deferred=ZERO - sum_debits(*FIGURE_TARGETS[BookFigure.DEFERRED]),
+    )
+
+
+def _sum_kinds(totals: Mapping[PostingTarget, Decimal], kinds: Collection[TargetKind]) -> Decimal:
+    return sum((amount for target, amount in totals.items() if target.kind in kinds), ZERO)
 
 
 def _get_category_total(totals: Mapping[PostingTarget, Decimal], category: FinanceCategoryRow) -> Decimal:

@@ -57,6 +57,7 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
             category_id=receivable.finance_category_id,
             category=categories.get(receivable.finance_category_id, ""),
             event_id=receivable.event_id,
+            activity_id=receivable.activity_id,
             grant_id=receivable.grant_id,
             called_on=receivable.called_on,
             due_on=due_on,

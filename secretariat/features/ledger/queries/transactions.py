@@ -22,6 +22,7 @@ from secretariat.features.ledger.queries.booked_rows import list_category_ids, l
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.refunds import load_refund_origins
+from secretariat.features.ledger.queries.result_parts import load_charged_entries, load_spread_entries
 from secretariat.features.ledger.rows.book import (
     BookRowKind,
     ReceivableFilter,
@@ -38,9 +39,11 @@ from secretariat.features.ledger.rules.kinds import (
     PaymentMethod,
     TransactionKind,
 )
-from secretariat.features.ledger.rules.periods import DAY
+from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.ledger.rules.refund_origins import RefundOrigin
+from secretariat.features.ledger.rules.result_parts import find_part
 from secretariat.features.members.models import Party
+from secretariat.features.members.queries.dues_options import load_class_names
 
 _CAUSE_LABELS = {
     EntryCause.CALLED: N_("amount owed"),
@@ -80,7 +83,7 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
 
     first_on = chosen.first_on or date.min
     last_on = chosen.last_on or LATEST
-    entries = load_entries(session, chosen.basis, last_on, first_on=first_on, category_ids=category_ids)
+    entries = _load_chosen_entries(session, chosen, AccountingPeriod(first_on, last_on), category_ids)
     debts = _load_debts(session, entries)
 
     rows = []
@@ -113,6 +116,30 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
 
     shares = {id_: share for id_, share in transaction_shares.items() if share}
     return [*rows, *_load_rows_with_shares(session, chosen, shares)]
+
+
+def _load_chosen_entries(
+    session: Session, chosen: TransactionFilter, period: AccountingPeriod, category_ids: list[int] | None
+) -> list[BookEntry]:
+    """Load a period's entries, with only the postings of the filter's grant or part of the result if it has one."""
+    entries = load_entries(
+        session,
+        chosen.basis,
+        period.last_on,
+        first_on=period.first_on,
+        category_ids=category_ids,
+        with_history=chosen.part is not None,
+    )
+    if chosen.charged_grant_id is not None:
+        return load_charged_entries(session, entries, chosen.charged_grant_id)
+    if chosen.part is None:
+        return entries
+
+    class_ids = load_class_names(session)
+    return [
+        entry._replace(postings=tuple(one for one in entry.postings if find_part(one, class_ids) == chosen.part))
+        for entry in load_spread_entries(session, entries, period)
+    ]
 
 
 def _compute_refunded_share(origin: RefundOrigin, postings: Collection[Posting], currency: Currency) -> Decimal:

@@ -19,6 +19,7 @@ from secretariat.features.ledger.rules.kinds import (
     ReceivableKind,
     TransactionKind,
 )
+from secretariat.features.ledger.rules.result_parts import ResultPart
 
 _REFUNDABLE_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT, TransactionKind.REALLOCATION)
 
@@ -52,7 +53,8 @@ class TransactionFilter(Struct, frozen=True, kw_only=True):
     """Select transactions; every field that is set narrows the list. Dates are inclusive.
 
     A category, event or grant is matched by a split, or by the receivable that the split settles. A filter on dates and
-    categories alone, or on a ``figure``, lists that figure of the financial report on the ``basis``.
+    categories alone, or on a ``figure``, lists that figure of the financial report on the ``basis``. Only such a
+    figure can be narrowed to a ``part`` of the result, or to what is charged to the grant ``charged_grant_id``.
     """
 
     first_on: date | None = None
@@ -67,6 +69,8 @@ class TransactionFilter(Struct, frozen=True, kw_only=True):
     ids: tuple[int, ...] | None = None
     basis: AccountingBasis = AccountingBasis.CASH
     figure: BookFigure | None = None
+    part: ResultPart | None = None
+    charged_grant_id: int | None = None
 
     @property
     def is_report_figure(self) -> bool:
@@ -76,7 +80,7 @@ class TransactionFilter(Struct, frozen=True, kw_only=True):
 
 
 class SplitRow(Struct, frozen=True, kw_only=True):
-    """Hold a split. For one that settles a receivable, the category, event and grant are the receivable's."""
+    """Hold a split. For one that settles a receivable, the category, event, class and grant are the receivable's."""
 
     amount: Decimal
     receivable_id: int | None
@@ -85,9 +89,14 @@ class SplitRow(Struct, frozen=True, kw_only=True):
     category_id: int | None
     account_id: int | None
     event_id: int | None
+    activity_id: int | None = None
     grant_id: int | None
     destination: str  # name of the category or other account, or the word for credit or VAT
     is_refundable: bool = False  # dues, places, grants and invoices go back through their own features
+
+    @property
+    def part(self) -> ResultPart:
+        return ResultPart(self.event_id, self.activity_id)
 
 
 class BookRowKind(enum.Enum):
@@ -133,6 +142,7 @@ class TransactionRow(Struct, frozen=True, kw_only=True):
     slip_number: str = ""
     payer_name: str = ""  # of somebody else who paid for the party
     guardian_id: int | None = None
+    grant_id: int | None = None  # that an expense is charged to
     is_bounced: bool = False
     is_on_statement: bool = False
     row_kind: BookRowKind = BookRowKind.TRANSACTION
@@ -198,6 +208,7 @@ class ReceivableRow(Struct, frozen=True, kw_only=True):
     category_id: int | None
     category: str
     event_id: int | None
+    activity_id: int | None = None
     grant_id: int | None
     called_on: date
     due_on: date
@@ -209,6 +220,10 @@ class ReceivableRow(Struct, frozen=True, kw_only=True):
     held: Decimal = ZERO  # what cheques kept for later will pay
     is_person: bool = False  # the other party is a person of the directory
     parts: tuple[tuple[date, Decimal], ...] = ()  # the balance by due date, for a due with instalments or rises
+
+    @property
+    def part(self) -> ResultPart:
+        return ResultPart(self.event_id, self.activity_id)
 
     @property
     def is_covered_by_cheques(self) -> bool:

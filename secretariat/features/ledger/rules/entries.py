@@ -57,6 +57,7 @@ class Posting(NamedTuple):
     receivable_id: int | None = None
     event_id: int | None = None
     grant_id: int | None = None
+    activity_id: int | None = None
 
 
 class EntryCause(enum.StrEnum):
@@ -147,6 +148,8 @@ class BookedSplit(NamedTuple):
     category_id: int | None
     account_id: int | None
     event_id: int | None
+    activity_id: int | None
+    grant_id: int | None
 
 
 class ReceivableHistory(Struct):
@@ -160,6 +163,7 @@ class ReceivableHistory(Struct):
     description: str
     category_id: int | None
     event_id: int | None
+    activity_id: int | None
     grant_id: int | None
     amount: Decimal
     called_on: date
@@ -229,7 +233,7 @@ class ReceivableHistory(Struct):
         return causes
 
     def build_posting(self, target: PostingTarget, amount: Decimal) -> Posting:
-        return Posting(target, amount, self.id, self.event_id, self.grant_id)
+        return Posting(target, amount, self.id, self.event_id, self.grant_id, self.activity_id)
 
     def build_entry(self, on: date, cause: EntryCause, amounts: Iterable[tuple[PostingTarget, Decimal]]) -> BookEntry:
         """Build an entry whose voucher is the invoice in force or that day's credit note, or else the reference."""

@@ -293,7 +293,9 @@ def _iter_transaction_entries(
                 postings.append(Posting(PostingTarget(TargetKind.ACCOUNT, split.account_id), -split.amount))
             else:
                 category = PostingTarget(TargetKind.CATEGORY, split.category_id)
-                postings.append(Posting(category, -split.amount, event_id=split.event_id))
+                postings.append(
+                    Posting(category, -split.amount, None, split.event_id, split.grant_id, split.activity_id)
+                )
 
         # Every split carries the values of its transaction, so the last one serves.
         if total:

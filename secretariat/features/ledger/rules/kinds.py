@@ -53,6 +53,13 @@ class BookFigure(enum.StrEnum):
     ADVANCE_DUES = "advance_dues"
 
 
+class BudgetSource(enum.StrEnum):
+    """The figures of the year before from which a budget can start."""
+
+    BUDGET = "budget"
+    RESULT = "result"
+
+
 class CategoryKind(enum.StrEnum):
     INCOME = "income"
     EXPENSE = "expense"

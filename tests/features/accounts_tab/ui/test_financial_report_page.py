@@ -81,7 +81,7 @@ def test_a_category_figure_filters_the_transactions_until_the_page_is_left(
 
 
 def test_clicking_the_amount_owed_opens_the_list_of_unpaid_dues(window: MainWindow, page: FinancialReportPage) -> None:
-    page.balances.cells[1, 0, 0].click()
+    find_cell(page, "Sommes dues").click()
     settle(window)
 
     book = window.current_page()
@@ -132,6 +132,18 @@ def test_enter_saves_a_budget_and_goes_down_the_column(window: MainWindow, page:
     assert second.property("state") == "error"
     assert [row.next_budget for row in page.detail.report.categories if row.next_budget] == [Decimal(300)]
     assert find_cell(page, "Total des recettes · Budget 2026-2027").text().startswith("300,00")
+
+
+def test_one_click_starts_next_years_budget_from_this_years_result(
+    window: MainWindow, page: FinancialReportPage
+) -> None:
+    (link,) = (link for link in page.budget_links.values() if link.isVisible())
+    assert link.text().endswith("reprendre le réalisé 2025-2026")
+
+    link.click()
+    settle(window)
+    assert find_cell(page, "Résultat (excédent) · Budget 2026-2027").text().startswith("342,30")
+    assert not link.isVisible()
 
 
 def test_attaching_the_report_fills_the_assemblys_accounts_document_and_can_update_it(

@@ -19,15 +19,19 @@ from secretariat.features.accounts_tab.transaction_routes import (
     NewReceivableRoute,
     ReceivablesRoute,
 )
+from secretariat.features.association.queries import load_association, load_enabled_features
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import StartSeason
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.events.commands.events import CreateEvent
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.commands import SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.routes import NewTransactionRoute, TransactionsRoute
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rules.kinds import (
     AccountingBasis,
+    AccountKind,
     AdjustmentKind,
     BookFigure,
     CategoryKey,
@@ -42,6 +46,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from tests.helpers.backdating import on_day
 from tests.helpers.club_year import settle_debt
 from tests.helpers.services.bank_sample import class_line
+from tests.helpers.services.grants import granted
 from tests.helpers.ui.book_driver import TODAY, BookDriver, show_book
 from tests.helpers.ui.money_received import fill_payment, save_payment
 from tests.helpers.ui.screens import get_app
@@ -244,7 +249,7 @@ def test_an_expense_is_split_for_an_event_with_a_new_category_and_a_receipt(
     form.fields["receipt"].control.click()
 
     # A part cannot exceed the whole amount.
-    book.save(category_1="Réceptions", amount_1="130", event_id="Concert")
+    book.save(category_1="Réceptions", amount_1="130", part="Concert")
     assert form.invalid_keys() == ("amount",)
 
     book.save(amount_1="30")
@@ -595,10 +600,10 @@ def test_an_income_is_split_for_an_event_with_a_new_category(book: BookDriver) -
     event_id = book.app.events.create_event(event)
     book.click(book.page.income_button)
     income = fill_payment(book.window, "100", method="cash").income
-    assert not income.event_choice.isVisible()
+    assert not income.part_choice.isVisible()
 
     income.more.click()
-    income.event_choice.set_value(event_id)
+    income.part_choice.set_value(event_id)
 
     income.new_category.click()
     category_form = income.window().findChild(FormDialog).form
@@ -749,3 +754,40 @@ def test_importing_a_statement_switches_the_bank_on_and_only_matched_lines_are_t
     boxes = page.transactions.list.model.columns[-1]
     assert {row.expense: boxes.value(row) for row in page.transactions.rows} == {3: True, 600: False}
     assert not page.cleared_balance.text()
+
+
+def test_an_expense_names_a_class_and_a_grant_that_can_change_after_a_lock(book: BookDriver) -> None:
+    app = book.app
+    app.dues.save_activities([PricedActivity(name="Jazz", amount=Decimal(300))])
+    with app.store.write("Sample") as unit:
+        association = load_association(unit.session)
+        association.enabled_features = [*load_enabled_features(unit.session), "grants"]
+    grant_id = granted(app, 1000)
+    settle(book.window)
+    book.page = show_book(book.window)  # switching a feature on rebuilds the pages
+
+    book.click(book.page.expense_button)
+    book.form.more.click()
+    book.save(paid_on="12/03", amount="120", description="Cachet", category_id="Honoraires", part="Jazz")
+    book.user.press("Esc")
+    assert [(row.name, row.expenses) for row in app.ledger.report().breakdown.parts] == [("Jazz", 120), ("", 0)]
+
+    app.closing.lock(date(2027, 3, 31))
+    settle(book.window)
+    book.run_action("Cachet", "Modifier")
+    book.form.more.click()
+    book.save(grant_id="Animation")
+    assert app.service(GrantsService).statement(grant_id).spent == 120
+
+
+def test_counting_the_cash_box_shows_the_gap_before_recording_it(book: BookDriver) -> None:
+    cash = book.page.book.find_account(AccountKind.CASH)
+    book.page.count_cash(cash)
+    settle(book.window)
+    book.fill(amount="12,50")
+    settle(book.window)
+    assert book.form.gap_text.text().startswith("Il y a 12,50")
+    assert book.lines("label") == []
+
+    book.save()
+    assert book.lines("label", "category") == ["Écart de caisse Autres recettes"]

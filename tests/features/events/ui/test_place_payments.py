@@ -134,13 +134,13 @@ def test_an_events_income_does_not_give_its_event_to_the_next_transaction(
     user.click(show_panel(club_window, outing_id).add_income)
     user.wait(600)
     (from_event,) = list_open_dialogs(club_window)
-    assert from_event.form.read_entry().event_id == outing_id
+    assert from_event.form.read_entry().part.event_id == outing_id
     user.press("Escape")
 
     user.click(club_window.current_page().income_button)
     user.wait(600)
     (from_accounts,) = list_open_dialogs(club_window)
-    event_id = from_accounts.form.read_entry().event_id
+    event_id = from_accounts.form.read_entry().part.event_id
     user.press("Escape")
     assert event_id is None
 

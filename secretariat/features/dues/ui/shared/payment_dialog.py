@@ -32,6 +32,7 @@ from secretariat.features.dues.ui.payment_form_draft import read_draft, restore_
 from secretariat.features.dues.ui.payment_form_lines import ALIGN_TOP
 from secretariat.features.dues.ui.shared.enrolment_dialog import open_renewal_dialog
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.result_parts import GENERAL_RUNNING, ResultPart
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -51,7 +52,7 @@ _SIZE = QSize(880, 460)
 class IncomeOptions(Struct, frozen=True, kw_only=True):
     """Hold what the book offers under « Plus d'options »; ``split`` receives the id of the recorded income."""
 
-    events: Sequence[tuple[int, str]]
+    parts: Sequence[tuple[ResultPart, str]]
     ask_new_category: Callable[[Callable[[int, str], object], ModalDialog], object]
     split: Callable[[int], object]
 
@@ -68,7 +69,7 @@ def open_payment_form(
     amount: Decimal | None = None,
     category: CategoryKey | int | None = None,
     is_income: bool = False,
-    event_id: int | None = None,
+    part: ResultPart = GENERAL_RUNNING,
     method: PaymentMethod | None = None,
     account_id: int | None = None,
     paid_on: date | None = None,
@@ -86,7 +87,7 @@ def open_payment_form(
         amount: Amount to propose instead of all that is owed.
         category: Category that takes the whole amount, such as that of gifts.
         is_income: Pay no debt, and let the user choose the category.
-        event_id: Event for which other income counts, among those of ``options``.
+        part: Class or event for which other income counts, among those of ``options``.
         is_year_chosen: Whether the user chose ``year``. If it has ended, she must then enter the date.
         then: Receives the id of the payment, or of the first cheque, and its date.
     """
@@ -115,7 +116,7 @@ def open_payment_form(
             amount=amount,
             category_id=destinations.find_category_id(category) if isinstance(category, CategoryKey) else category,
             is_whole=is_income or category is not None,
-            event_id=event_id,
+            part=part,
             account_id=account_id,
         )
 
@@ -157,7 +158,7 @@ def _load_debts(
 
 def _build_draft_name(entry: PaymentEntry) -> str:
     if entry.is_whole:
-        return f"payment-income:{entry.category_id}:{entry.event_id}:{entry.party_id}"
+        return f"payment-income:{entry.category_id}:{entry.part.event_id}:{entry.part.activity_id}:{entry.party_id}"
     if entry.payer is not None and entry.payer.debt_ids:
         return f"payment-debt:{entry.payer.debt_ids[0]}"
     return f"payment:{entry.party_id}"
@@ -245,7 +246,7 @@ class PaymentDialog(ModalDialog):
 
     def offer_options(self, options: IncomeOptions) -> None:
         income = self.form.income
-        income.offer_options(options.events)
+        income.offer_options(options.parts)
         income.new_category.clicked.connect(lambda: options.ask_new_category(self._choose_new_category, self))
         income.split_link.clicked.connect(lambda: self._submit_and_split(options.split))
 

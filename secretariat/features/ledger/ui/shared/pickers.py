@@ -1,4 +1,4 @@
-"""Let the user choose an account or a category. The value of each field is an id, or None until one is chosen."""
+"""Let the user choose an account, a category, or a class or event. A field's value is None until one is chosen."""
 
 from __future__ import annotations
 
@@ -7,9 +7,11 @@ from typing import Any
 
 from PySide6.QtCore import QIdentityProxyModel, QModelIndex, QPersistentModelIndex, Qt
 
+from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, CategoryKind
+from secretariat.features.ledger.rules.result_parts import GENERAL_RUNNING, ResultPart
 from secretariat.ui.widgets.combo_field import ComboField
 
 
@@ -73,3 +75,34 @@ class CategoryComboBox(ComboField):
         self.set_options([(None, ""), *((row.id, row.name) for row in offered)])
         if selected_id is not None:
             self.set_value(selected_id)
+
+
+class PartComboBox(ComboField):
+    """A choice of the class or event that money is for. Read and set it through ``part``."""
+
+    def __init__(self, options: Iterable[tuple[ResultPart, str]] = (), no_choice: str = "") -> None:
+        super().__init__()
+        self.set_parts(options, no_choice)
+
+    def set_parts(self, options: Iterable[tuple[ResultPart, str]], no_choice: str = "") -> None:
+        names = {GENERAL_RUNNING: no_choice, **dict(options)}
+        self._parts = {_to_plain_value(part): part for part in names}
+        self.set_options([(_to_plain_value(part), name) for part, name in names.items()])
+
+    @property
+    def title(self) -> str:
+        """Return the label of the field, which mentions classes only to those who have some."""
+        return _("Class or event") if any(part.activity_id for part in self._parts.values()) else _("Event")
+
+    @property
+    def part(self) -> ResultPart:
+        return self._parts.get(self.value(), GENERAL_RUNNING)
+
+    @part.setter
+    def part(self, part: ResultPart) -> None:
+        self.set_value(_to_plain_value(part))
+
+
+def _to_plain_value(part: ResultPart) -> int | str | None:
+    """Return a value that Qt and a draft can hold."""
+    return part.event_id if part.activity_id is None else f"class:{part.activity_id}"
