@@ -57,7 +57,26 @@ def test_seven_elected_people_are_listed_apart_from_those_who_leave(club):
 
 def test_six_elected_people_are_named_in_one_sentence(club):
     renew_board(club, 6)
-    assert club.statement().endswith("Paul Huetc et Paul Huetd. M. Bruno Caron quitte ses fonctions.")
+    assert club.statement().endswith(
+        "Paul Huetc et Paul Huetd au conseil d’administration. M. Bruno Caron quitte ses fonctions."
+    )
+
+
+@pytest.mark.parametrize(
+    ("is_reelected", "ending"),
+    [
+        (False, "L’assemblée élit Mme Alice Zola comme présidente et M. Bruno Caron au conseil d’administration."),
+        (True, "Mme Alice Zola comme présidente et élit au conseil d’administration M. Bruno Caron."),
+    ],
+    ids=["one clause", "two clauses"],
+)
+def test_a_winner_without_an_office_does_not_seem_to_share_that_of_another(club, is_reelected, ending):
+    candidates = (
+        StatedCandidate(person=club.alice, offices=(Office.PRESIDENT,), is_reelected=is_reelected),
+        StatedCandidate(person=club.bruno),
+    )
+    club.elect(committee_id=CommitteeKind.BOARD, candidates=candidates)
+    assert club.statement().endswith(ending)
 
 
 def test_a_signatory_without_civility_is_named_without_the_office(club):

@@ -25,6 +25,7 @@ from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Candidate, Election
 from secretariat.features.meetings.offices.text import (
     ListCounts,
+    NamedWinner,
     describe_list_vote,
     format_election_statement,
     format_rejected_list,
@@ -107,8 +108,8 @@ def load_statement(session: Session, election: Election) -> str:
         voters=voters,
         is_feminine=is_feminine_committee(kind, voting_name),
         elected_to=elected_to,
-        reelected=[text for row, text in named if row.is_reelected],
-        elected=[text for row, text in named if not row.is_reelected],
+        reelected=[NamedWinner(text, bool(row.offices or row.title)) for row, text in named if row.is_reelected],
+        elected=[NamedWinner(text, bool(row.offices or row.title)) for row, text in named if not row.is_reelected],
         counts=counts,
         is_unanimous=bool(election.stated and election.stated["is_unanimous"]),
     )

@@ -26,13 +26,20 @@ class ListCounts(NamedTuple):
     abstention_count: int | None
 
 
+class NamedWinner(NamedTuple):
+    """The words for an elected person, which include her office if she won one."""
+
+    text: str
+    has_office: bool
+
+
 def format_election_statement(
     *,
     voters: str,
     is_feminine: bool,
     elected_to: str,
-    reelected: Sequence[str],
-    elected: Sequence[str],
+    reelected: Sequence[NamedWinner],
+    elected: Sequence[NamedWinner],
     counts: ListCounts,
     is_unanimous: bool,
 ) -> str:
@@ -41,16 +48,27 @@ def format_election_statement(
     ``is_feminine`` is the grammatical gender of ``voters``.
     """
     is_listed = len(reelected) + len(elected) > MAX_NAMES_IN_SENTENCE
-    clauses = []
-    for message, names in ((N_("re-elects {names}"), reelected), (N_("elects {names}"), elected)):
-        if not names:
+    manner = _("unanimously") if is_unanimous else ""
+    has_officers = any(winner.has_office for winner in (*reelected, *elected))
+    clauses: list[str] = []
+    for message, winners in ((N_("re-elects {names}"), reelected), (N_("elects {names}"), elected)):
+        if not winners:
             continue
-        manner = " ".join(filter(None, (_("unanimously") if is_unanimous else "", elected_to)))
+        names = [winner.text for winner in winners]
         if is_listed:
-            clauses.append(format_name_list(_(message, names=manner).strip(), names))
+            clauses.append(format_name_list(_(message, names=f"{manner} {elected_to}".strip()).strip(), names))
+            continue
+
+        # Beside an officer, a bare name would seem to share her office.
+        officers = [winner.text for winner in winners if winner.has_office]
+        others = [winner.text for winner in winners if not winner.has_office]
+        if officers and others:
+            named = format_list([*officers, f"{format_list(others)} {elected_to}"])
+        elif not clauses or (others and has_officers):
+            named = f"{elected_to} {format_list(names)}".strip()
         else:
-            clauses.append(_(message, names=f"{manner} {format_list(names)}".strip()))
-            elected_to = ""
+            named = format_list(names)
+        clauses.append(_(message, names=f"{manner} {named}".strip()))
 
     votes = _format_counts(*counts)
     vote_sentence = _("{label}: {names}.", label=_("Vote on the whole list"), names=votes) if votes else ""
