@@ -100,6 +100,9 @@ class BoardForm(BoardTable):
                 assert isinstance(line.person, int)
                 self._add_person(row, build_fixed_text(self.people[line.person].name))
                 self._propose(f"civility_{row}", self.people[line.person].civility)
+            # An office left over from another date would seem to be taken from its holder.
+            self._propose(f"office_{row}", format_line_office(line, self.value(f"civility_{row}")))
+            self._propose(f"seat_{row}", line.seat)
             self._propose(f"organisation_{row}", line.organisation_id)
             self._propose(f"origin_{row}", line.origin)
             self._propose(f"planned_end_on_{row}", line.planned_end_on)
